@@ -16,7 +16,7 @@ from ..model.table import Table
 from ..ovsdb import operations as op
 from .fetch import MARKS, marked_by, readable
 from .have import Existing, members
-from .size import MANY, Size, guess, sizes_of
+from .size import MANY, Size, guess, is_many, sizes_of
 
 
 class Ahead:
@@ -35,7 +35,7 @@ class Ahead:
         # The rows that were read, by their tables and UUIDs, and which columns of them.
         self.rows: dict[str, dict[str, Existing]] = {}
         self.columns: dict[str, list[str]] = {}
-        self._many = [table for table, some in spoken.items() if some.count > MANY and self._can_be_marked(table)]
+        self._many = [table for table, some in spoken.items() if is_many(some.count) and self._can_be_marked(table)]
         if self._many:
             self._ask()
 
@@ -59,7 +59,7 @@ class Ahead:
 
     def _few(self) -> list[dict]:
         """Of tables with few entries, those rows that are named."""
-        few = [table for table, some in self._spoken.items() if some.count <= MANY and table.name in self._schema.tables]
+        few = [table for table, some in self._spoken.items() if not is_many(some.count) and table.name in self._schema.tables]
         return [op.select(table.name, [op.by_uuid(ref.uuid)], columns)
                 for table in few for columns in [self._readable(table)] for ref in self._spoken[table].refs]
 

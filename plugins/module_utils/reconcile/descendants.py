@@ -14,7 +14,7 @@ from ..ovsdb import operations as op
 from ..ovsdb.schema import Column, Schema
 from .fetch import Rows
 from .have import Existing, Have, child_columns, members
-from .size import MANY, PASSES
+from .size import PASSES, is_many
 
 # A place of a table whose rows refer to others: its name, and the column.
 Place = tuple[str, Column]
@@ -103,7 +103,7 @@ class Descendants:
     def _referring(self, place: Place, uuids: dict[str, None]) -> Iterator[tuple[str, Existing]]:
         """What refers at a place to these rows: a look for each is a pass, so one is enough for many."""
         table, column = place
-        if len(uuids) <= MANY:
+        if not is_many(len(uuids)):
             queries = [op.select(table, [[column.name, "includes", column.wire(self._reference(column, uuid))]], self.rows.columns(table))
                        for uuid in uuids]
             for uuid, found in zip(uuids, self.database.read_in_pieces(queries, PASSES)):

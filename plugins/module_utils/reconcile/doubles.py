@@ -14,7 +14,7 @@ from ..ovsdb import operations as op
 from .after import After
 from .change import Change, Plan
 from .have import Have, members
-from .size import MANY, is_small
+from .size import is_many, is_small
 
 
 @dataclass(frozen=True, eq=False)
@@ -39,7 +39,7 @@ def note_doubles(want: Want, plan: Plan, after: After, have: Have, database, *, 
     strict."""
     changes = [] if want.closed else [change for change in plan.changes if change.row and have.holder_of(change.row)]
     owners = list(_owners(changes, after))
-    if owners and (strict or len(owners) > MANY or all(is_small(database, table) for table in {each.change.table for each in owners})):
+    if owners and (strict or is_many(len(owners)) or all(is_small(database, table) for table in {each.change.table for each in owners})):
         plan.doubts += _with_others(owners, after, have, database)
 
 
@@ -80,5 +80,5 @@ def _rows(uuids: dict[str, Change], have: Have, database) -> list[dict]:
     tables = {change.table: change.row.ref.table for change in uuids.values()}
     columns = {name: ["_uuid", "name", *sorted(have.schema[name].columns.keys() & table.own.columns)] for name, table in tables.items()}
     looks = [op.select(change.table, [op.by_uuid(uuid)], columns[change.table]) for uuid, change in sorted(uuids.items())]
-    queries = looks if len(looks) <= MANY else [op.select(name, [], some) for name, some in columns.items()]
+    queries = [op.select(name, [], some) for name, some in columns.items()] if is_many(len(looks)) else looks
     return [row for rows in database.read(queries) for row in rows if row["_uuid"] in uuids]

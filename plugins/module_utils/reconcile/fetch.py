@@ -12,10 +12,10 @@ from ..model.table import DECLARED
 from ..ovsdb import operations as op
 from ..ovsdb.schema import Schema
 from .have import Existing, child_columns
-from .size import MANY, Size, sizes_of
+from .size import Size, is_many, sizes_of
 
 # Columns that tell what a row is and whose.
-MARKS = ("external_ids",)
+MARKS = ("external_ids", "name")
 
 
 def marked_by(owner: str) -> list:
@@ -91,7 +91,7 @@ class Rows:
 
     def _pass(self, table: str, wanted: int, sizes: dict[str, Size]) -> list | None:
         """Which rows to go by in one pass, where that costs less than a question for each that is wanted."""
-        if wanted <= MANY:
+        if not is_many(wanted):
             return None
         size = sizes.get(table) or self.sizes([table])[table]
         can_be_marked = self.schema.column(table, "external_ids") is not None

@@ -18,7 +18,7 @@ from ..ovsdb import operations as op
 from ..ovsdb.schema import Schema
 from .fetch import Rows
 from .have import Existing, Have, is_singleton, members
-from .size import MANY, PASSES, Size, guess
+from .size import PASSES, Size, guess, is_many
 
 
 class Finder:
@@ -26,7 +26,7 @@ class Finder:
 
     A C(bold) finder takes a row that is not found under its own UUID for new where the server guards its name: looking
     for the name is a pass over the table, and if the row is there after all, the server refuses to make it twice. Where
-    rows may go, that would not hold.
+    rows may go, that would not hold. Nor does it look for what hangs at a parent that is not there: the server refuses a UUID twice.
     """
 
     def __init__(self, rows: Rows, want: Want, have: Have, *, bold: bool):
@@ -35,6 +35,7 @@ class Finder:
         self.schema: Schema = rows.schema
         self.want = want
         self.have = have
+        self.bold = bold
         # What hangs at places, as far as it was read.
         self.hanging: dict[Link, frozenset] = {}
         # Where rows are wanted, and of which table.
@@ -50,11 +51,11 @@ class Finder:
         self.have.found.update({ref: [] for ref in refs})
         tables = _by_table(ref for ref in refs if ref.scope is None)
         single = {table for table in tables if is_singleton(table)}
-        many = {table for table, some in tables.items() if len(some) > MANY} - single
+        many = {table for table, some in tables.items() if is_many(len(some))} - single
         for table in single:
             self._locate_single(table, tables[table])
         self._locate_few([ref for table in tables.keys() - single - many for ref in tables[table]])
-        if len(self.want.rows) > MANY:
+        if is_many(len(self.want.rows)):
             self.load([link for link in self.links if self.have.get(link.parent)])
             self._fetch_in_place({ref.uuid for ref in refs})
         for table in sorted(many, key=lambda each: bool(each.parents)):
@@ -134,7 +135,7 @@ class Finder:
         """Read those of these rows that hang at these places."""
         unread = set(uuids) - self.rows.known.keys()
         rows = [(table.name, uuid) for link, table in places.items() for uuid in self.hanging[link] & unread]
-        self.rows.fetch(rows, guess(places, self.hanging, self.rows.sizes) if len(rows) > MANY else None)
+        self.rows.fetch(rows, guess(places, self.hanging, self.rows.sizes) if is_many(len(rows)) else None)
 
     def _locate_in_one_pass(self, table: Table, refs: list[Ref]) -> None:
         if not refs:
@@ -184,23 +185,20 @@ class Finder:
                     self.have.found[ref].append(existing)
 
     def _locate_children(self, refs: list[Ref]) -> None:
-        """Rows whose keys say who they are at one parent only: where that is not there yet, neither are they."""
-        refs = [ref for ref in refs if self.have.get(ref.scope)]
+        """Rows whose keys say who they are at one parent only. Somebody may have hung them elsewhere, and removed that parent too."""
         links = {row.ref: row.link for row in self.want.rows if row.link and row.ref.scope}
-        if len(refs) <= MANY:
-            self._by_identity(refs)
-        else:
-            self.have.found.update({ref: self._own(ref) for ref in refs})
-        renamed = set(self._let_go_of_renamed(refs))
-        missing = [ref for ref in refs if not (self.have.found[ref] or ref.fixed) and ref in links]
-        edited = [ref for ref in refs if ref.id and ref in links and self._is_renamed(ref)]
+        placed = [ref for ref in refs if self.have.get(ref.scope)]
+        refs = placed if self.bold else [ref for ref in refs if len(self.have.found.get(ref.scope, ())) < 2]
+        self._by_identity(refs)
+        self._let_go_of_renamed(refs)
+        missing = [ref for ref in placed if not (self.have.found[ref] or ref.fixed) and ref in links]
+        edited = [ref for ref in placed if ref.id and ref in links and self._is_renamed(ref)]
         keys = self._keys_at({links[ref]: ref.table for ref in missing + edited})
         for ref in missing:
-            own = [] if ref in renamed else self._own(ref)
-            self.have.found[ref] += own or _named(ref, keys[links[ref]])
+            self.have.found[ref] += _named(ref, keys[links[ref]])
 
     def _own(self, ref: Ref) -> list[Existing]:
-        """A row by its identity, when it was read among its siblings."""
+        """A row by its identity, if it was read."""
         known = self.rows.known.get(ref.uuid)
         return [known] if known else []
 
@@ -237,7 +235,7 @@ class Finder:
     def hang_in_place(self) -> set[str]:
         """The UUIDs of wanted rows that hang where they are wanted."""
         rows = [(row.link, hit.uuid) for row in self.want.rows if row.link and (hit := self.have.get(row.ref))]
-        if len(rows) > MANY:
+        if is_many(len(rows)):
             self.load({link for link, _uuid in rows})
         asked = [(link, uuid) for link, uuid in rows if link not in self.hanging and self.have.get(link.parent)]
         queries = [self.who_holds(link.parent.table.name, link.column, uuid, [op.by_uuid(self.have.get(link.parent).uuid)])

@@ -16,7 +16,7 @@ from .fetch import Rows
 from .find import Finder
 from .have import Existing, Have, members
 from .scoped import scoped
-from .size import MANY, PASSES
+from .size import PASSES, is_many
 
 
 class Leftovers:
@@ -88,7 +88,7 @@ class Leftovers:
         lost = [(row.ref.table, hit.uuid) for row in self.want.rows
                 if row.ref.table.parents and (hit := self.have.get(row.ref)) and hit.uuid not in in_place]
         lost += [(table, each.uuid) for table, each in self._unwanted() if table.parents]
-        if len(lost) > MANY:
+        if is_many(len(lost)):
             self._holders_in_one_pass(lost)
             return
         places = [(uuid, parent) for table, uuid in lost for parent in table.parents]
@@ -101,13 +101,11 @@ class Leftovers:
     def _holders_in_one_pass(self, lost: list[tuple[Table, str]]) -> None:
         wanted = {uuid for _table, uuid in lost}
         places = list({(parent.table, parent.column) for table, _uuid in lost for parent in table.parents})
-        columns = [[*self.rows.columns(table), column] for table, column in places]
-        replies = self.database.read_each([[op.select(place[0], [], some)] for place, some in zip(places, columns)])
-        for (table, column), (rows,) in zip(places, replies):
-            for row in rows:
-                held = members(row.pop(column)) & wanted
-                holder = self.rows.existing(table, row) if held else None
-                self.have.holders.update(dict.fromkeys(held, (holder, column)))
+        replies = self.database.read_each([[op.select(table, [], ["_uuid", column])] for table, column in places])
+        found = {uuid: (table, row["_uuid"], column) for (table, column), (rows,) in zip(places, replies)
+                 for row in rows for uuid in members(row[column]) & wanted}
+        holders = {each.uuid: each for each in self.rows.fetch({place[:2] for place in found.values()})}
+        self.have.holders.update({uuid: (holders[at], column) for uuid, (_table, at, column) in found.items() if at in holders})
 
     def _refuse_torn_places(self) -> None:
         """A row that hangs where it is wanted after all came there while it was read."""

@@ -14,7 +14,7 @@ from ..ovsdb import operations as op
 from .after import After
 from .change import Change, Plan
 from .have import Have
-from .size import MANY
+from .size import is_many
 
 
 @dataclass(frozen=True, eq=False)
@@ -68,7 +68,7 @@ def _with_others(claimants: list[_Claimant], plan: Plan, have: Have, database) -
 
 def _rows(claimants: list[_Claimant], plan: Plan, have: Have, database) -> Iterator[tuple[_Claimant, list[dict]]]:
     """Each with the rows that claim the same, wherever they hang: a look for each, or one pass for many."""
-    if len(claimants) <= MANY:
+    if not is_many(len(claimants)):
         answers = database.read([_select(each.change.table, each.claim, have) for each in claimants])
         for each, rows in zip(claimants, answers):
             plan.guards.append(Guard(each.change.table, _where(each.claim), frozenset(row["_uuid"] for row in rows)))

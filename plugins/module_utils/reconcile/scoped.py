@@ -16,7 +16,7 @@ from ..model.table import Table
 from ..ovsdb import operations as op
 from .fetch import Rows
 from .have import Existing
-from .size import MANY, PASSES
+from .size import PASSES, is_many
 
 
 def scoped(rows: Rows, scopes: Iterable[Scope]) -> list[tuple[Table, Existing]]:
@@ -25,10 +25,10 @@ def scoped(rows: Rows, scopes: Iterable[Scope]) -> list[tuple[Table, Existing]]:
     for scope in scopes:
         if rows.schema.column(scope.table.name, "external_ids"):
             by_table.setdefault(scope.table, []).append(scope)
-    few = [scope for some in by_table.values() if len(some) <= MANY for scope in some]
+    few = [scope for some in by_table.values() if not is_many(len(some)) for scope in some]
     found = list(_by_passes(rows, few))
     for table, some in by_table.items():
-        if len(some) > MANY:
+        if is_many(len(some)):
             found += [(table, existing) for existing in _in_one_pass(rows, table.name, some)]
     return found
 

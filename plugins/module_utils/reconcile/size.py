@@ -43,6 +43,11 @@ class Size:
         return min(costs, key=costs.__getitem__)
 
 
+def is_many(count: int) -> bool:
+    """Whether so many rows are looked for together, and not each by itself. All that reads in two ways asks here."""
+    return count > MANY
+
+
 def is_small(database, table: str) -> bool:
     """Whether a pass over a table costs next to nothing."""
     count = _count(database, table)
@@ -76,7 +81,7 @@ def guess(places: dict[Link, Table], hanging: dict[Link, frozenset], count: Call
     for link, table in places.items():
         by_table.setdefault(table, []).append(link)
     held = {table: sum(len(hanging[link]) for link in links) for table, links in by_table.items()}
-    parents = {table: {link.parent.table.name for link in links} for table, links in by_table.items() if held[table] > MANY}
+    parents = {table: {link.parent.table.name for link in links} for table, links in by_table.items() if is_many(held[table])}
     sizes = count({name for names in parents.values() for name in names})
     return {table.name: _scaled([sizes[name] for name in names], held[table] / len(by_table[table]))
             for table, names in parents.items()}
