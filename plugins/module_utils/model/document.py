@@ -101,7 +101,8 @@ class Document:
             row = Row(ref, {}, link, state, path)
             self.want.rows.append(row)
             row.columns = self._columns(table, form, entry, path, ref) if state != "absent" else {}
-        self._children(table, form, entry, path, ref, state)
+        if self.exact or not form.children.keys().isdisjoint(entry):
+            self._children(table, form, entry, path, ref, state)
         return ref
 
     def _entries(self, table: Table, entries, path: str, link: Link | None, *, single=False, state="present") -> None:
@@ -144,10 +145,10 @@ class Document:
         if fixed is not None and not UUID.fullmatch(str(fixed)):
             self._fault(f"{path}.uuid", f"{fixed!r} is not a UUID.")
             return None
-        if fixed is None and None in key and not self._has_key(table, form, entry, path):
+        if fixed is None and None in key and not all(map(entry.get, form.required)) and not self._has_key(table, form, entry, path):
             return None
         if table.key_within_parent or fixed:
-            own = self._id(entry, path) if table.edited and not fixed else None
+            own = self._id(entry, path) if "id" in entry and table.edited and not fixed else None
             return Ref(table, key, parent if table.key_within_parent else None, fixed, own)
         return self._one_ref(table, key)
 
@@ -179,6 +180,8 @@ class Document:
             return None
         if option is None:
             return str(value)
+        if value.__class__ is option.plain and not option.check:
+            return value or None
         if not isinstance(value, str) and isinstance(value, (list, tuple, dict)):
             self._fault(f"{path}.{name}" if path else name, f"must be one value, not {kind(value)}.")
             return None
@@ -191,7 +194,7 @@ class Document:
             if option is None or value is None:
                 continue
             try:
-                columns[option.target] = self._wish(option, value, path)
+                columns[option.target] = value if value.__class__ is option.plain else self._wish(option, value, path)
             except ValueError as exc:
                 self._fault(f"{path}.{name}" if path else name, str(exc))
         if self.exact:
@@ -200,7 +203,7 @@ class Document:
             self._follow(columns, column, source, path)
         if ref.fixed and table.is_named_by_mark and entry.get("name"):
             columns["external_ids"] = _with(columns.get("external_ids"), table.key[0].partition(":")[2], str(entry["name"]))
-        if table.edited and (own := ref.id or self._id(entry, path)):
+        if "id" in entry and table.edited and (own := ref.id or self._id(entry, path)):
             columns["external_ids"] = _with(columns.get("external_ids"), ID_MARK, own)
         return columns
 
@@ -211,12 +214,15 @@ class Document:
 
     def _follow(self, columns: dict, column: str, source: str, path: str) -> None:
         """A column that OVN fills from another is left to it while that one is set, and goes with it."""
-        given, wish = columns.get(column, UNSET), columns.get(source)
+        wish = columns.get(source)
+        if wish is None:
+            return
+        given = columns.get(column, UNSET)
         if wish in (UNSET, ""):
             columns.setdefault(column, UNSET)
-        elif wish is not None and given is UNSET:
+        elif given is UNSET:
             columns.pop(column, None)
-        elif wish is not None and str(given) != str(wish):
+        elif str(given) != str(wish):
             self._fault(f"{path}.{column}" if path else column, f"{given} is not {wish}, the {source}, which OVN copies. Give one of the two.")
 
     def _wish(self, option: Option, value, path: str):

@@ -12,6 +12,9 @@ from .keys import canonical_items
 from .rows import UUID, Ref
 from .table import Option, Table
 
+# What nearly all lists and maps hold, and nothing else.
+_TEXTS = {str}
+
 
 def scalar(option: Option | None, value):
     """A value in the type of its option; what cannot be is left for the plan to name."""
@@ -39,6 +42,8 @@ def key_value(option: Option, value):
 
 def values_of(value, *, maps: bool = False) -> list:
     """A list of values; one value stands for a list of it, and nothing for an empty one."""
+    if isinstance(value, list) and _TEXTS.issuperset(map(type, value)):
+        return value.copy()
     values = list(value) if isinstance(value, (list, tuple, set, frozenset)) else [value] if value not in ("", {}) else []
     for index, each in enumerate(values):
         if isinstance(each, str):
@@ -52,6 +57,8 @@ def items_of(value, option: Option) -> dict:
     """A map of texts."""
     if not isinstance(value, dict):
         raise ValueError(f"must be a map of keys and values, not {kind(value)}.")
+    if option.entry is None and _TEXTS.issuperset(map(type, (*value, *value.values()))):
+        return dict(value)
     if option.several:
         value = {key: _as_one(option.several, key, item) if isinstance(item, (list, tuple)) else item for key, item in value.items()}
     for key, item in value.items():

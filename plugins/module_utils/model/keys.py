@@ -25,7 +25,7 @@ def key_of(table: Table, columns: dict) -> tuple:
 
 def has_key(table: Table, columns: dict, key: tuple) -> bool:
     """Whether this is the key of a row. Most rows hold it in its canonical form."""
-    return tuple([value or None for value in raw_key(table, columns)]) == key or key_of(table, columns) == key
+    return not table.is_named_by_mark and tuple([columns.get(name) or None for name in table.key]) == key or key_of(table, columns) == key
 
 
 def canonical(table: Table, column: str, value):

@@ -16,7 +16,7 @@ from __future__ import annotations
 import difflib
 import re
 from dataclasses import dataclass, field
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from typing import NamedTuple
 
 from .match_fields import FIELDS, Field
@@ -29,6 +29,8 @@ TEMPLATE = re.compile(r"\^[A-Za-z_]")
 NAMED = re.compile(r"([$@])([A-Za-z_.][A-Za-z0-9_.]*)")
 # What may stand around a &&, or hide one.
 ENTANGLED = re.compile(r"[(|]|//|/\*")
+# What each NIC with ACLs has two of.
+ONE_PORT = re.compile(r'(inport|outport) == ("[A-Za-z0-9_.-]+")')
 # So deep may brackets stand in brackets.
 DEEPEST = 100
 UNKNOWN = Field(0)
@@ -46,7 +48,7 @@ class Match:
     # What fields are compared with, as it is written.
     values: dict[str, set[str]] = field(default_factory=dict)
 
-    @cached_property
+    @property
     def unknown(self) -> list[str]:
         return sorted(self.fields - KNOWN)
 
@@ -64,12 +66,14 @@ class Constants(NamedTuple):
         return self.words[0].kind in TEXTS
 
 
-@lru_cache(65536)
+@lru_cache(16384)
 def read(match: str) -> Match:
     """Raises ValueError where OVN could not read it. What template variables (^NAME) will stand for is not known here.
 
     The rules of a cloud have much in common: what stands between two && is read once for all of them.
     """
+    if one := ONE_PORT.fullmatch(match):
+        return Match(ports=[one[2][1:-1]], fields={one[1]}, values={one[1]: {one[2]}})
     if "^" in match and TEMPLATE.search(match):
         named = NAMED.findall(match)
         return Match([name for sign, name in named if sign == "$"], [name for sign, name in named if sign == "@"])

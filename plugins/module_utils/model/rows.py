@@ -76,7 +76,7 @@ class Ref:
         self.who = (ID_MARK, id) if id else key
         self.scope = scope
         self.fixed = fixed
-        self._hash = hash((table.name, self.who, scope, fixed))
+        self._hash = hash((table.name, self.who, scope and scope._hash, fixed))
         self._name: str | None = None
         self._uuid = fixed
 
@@ -246,10 +246,7 @@ def _uuid5(name: str) -> str:
 
 def row(table: Table, key: tuple, columns: dict | None = None, *, parent: Ref | None = None, **rest) -> Row:
     """A wanted row, hung at its parent. In a key, what is not given, empty or zero is all the same: unset."""
-    key = tuple(value or None for value in key) + (None,) * (len(table.key) - len(key))
-    link = None
-    if parent is not None:
-        column = next(each.column for each in table.parents if each.table == parent.table.name)
-        link = Link(parent, column)
+    key = tuple([value or None for value in key]) + (None,) * (len(table.key) - len(key))
+    link = None if parent is None else Link(parent, table.hung_in[parent.table.name])
     ref = Ref(table, key, parent if table.key_within_parent else None)
     return Row(ref, columns or {}, link, **rest)

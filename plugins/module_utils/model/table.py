@@ -63,10 +63,14 @@ class Option:
     entry: tuple[Callable[[str], str], Callable[[str], str]] | None = None
     keys: Keys | None = None
     several: Callable[[str, list[str]], str] | None = None
+    # The column that it sets.
+    target: str = field(init=False)
+    # The type of those values that are one value of it as they are written.
+    plain: object = field(init=False)
 
-    @cached_property
-    def target(self) -> str:
-        return self.column or self.name
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "target", self.column or self.name)
+        object.__setattr__(self, "plain", None if self.refers else {"str": str, "int": int}.get(self.type))
 
 
 @dataclass(frozen=True)
@@ -151,6 +155,11 @@ class Table:
     @cached_property
     def by_column(self) -> dict[str, Option]:
         return {option.target: option for option in self.options}
+
+    @cached_property
+    def hung_in(self) -> dict[str, str]:
+        """The columns that hold its rows, by their tables."""
+        return {parent.table: parent.column for parent in reversed(self.parents)}
 
     @cached_property
     def key_parts(self) -> tuple[tuple[str, str], ...]:

@@ -12,6 +12,9 @@ from collections.abc import Callable, Iterator
 MAC = re.compile(r"[0-9a-f]{2}(:[0-9a-f]{2}){5}")
 BYTE = r"(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])"
 IPV4 = re.compile(rf"{BYTE}(\.{BYTE}){{3}}")
+# Most IPv6 addresses in their canonical form (RFC 5952): six groups at most around one ::, and zeros only alone between others.
+GROUPS = r"[1-9a-f][0-9a-f]{0,3}(?::(?:0:)?[1-9a-f][0-9a-f]{0,3})*"
+IPV6 = re.compile(rf"(?!(?:[0-9a-f]*:){{7}}){GROUPS}::(?:{GROUPS})?")
 # What nearly all switch ports have, in its canonical form already: the address of one interface, and one IPv4 address.
 USUAL = re.compile(rf"(?!00:00:00:00:00:00)[0-9a-f][02468ace](:[0-9a-f]{{2}}){{5}} {BYTE}(\.{BYTE}){{3}}")
 LEXABLE = re.compile(r"[a-zA-Z_.][a-zA-Z_.0-9]*")
@@ -50,7 +53,7 @@ def unicast_mac(value: str) -> str:
 
 def ip(value: str) -> str:
     """An IPv4 or IPv6 address without a prefix."""
-    return value if IPV4.fullmatch(value) else str(ip_address(value))
+    return value if IPV4.fullmatch(value) or IPV6.fullmatch(value) else str(ip_address(value))
 
 
 def ip_address(value: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address:
@@ -158,7 +161,7 @@ def trimmed(value: str) -> str:
 
 def expression(value: str) -> str:
     """A match, without the line ends that a YAML block leaves around it."""
-    return filled(value).strip()
+    return value.strip() or filled(value)
 
 
 def port_addresses(value: str) -> str:

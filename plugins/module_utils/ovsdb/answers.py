@@ -41,13 +41,19 @@ def rows_of(schema: Schema, operations: list[dict], results: list) -> list[list[
     if len(results) < len(operations):
         raise Garbled(results)
     try:
-        return [_rows(schema[operation["table"]], operation["columns"], result["rows"]) for operation, result in zip(operations, results)]
+        answers = [result["rows"] for result in results[:len(operations)]]
+        alike: dict[tuple[str, ...], list[dict]] = {}
+        for operation, rows in zip(operations, answers):
+            alike.setdefault((operation["table"], *operation["columns"]), []).extend(rows)
+        for (table, *columns), rows in alike.items():
+            _parse(schema[table], columns, rows)
+        return answers
     except MALFORMED as exc:
         raise Garbled(results) from exc
 
 
-def _rows(schema: TableSchema, columns: Iterable[str], rows: list[dict]) -> list[dict]:
-    """What travels as it is stays."""
+def _parse(schema: TableSchema, columns: Iterable[str], rows: list[dict]) -> None:
+    """In place, column by column; what travels as it is stays."""
     for name in dict.fromkeys(columns) if rows else ():
         column = schema[name]
         if not column.travels_plain:
@@ -55,7 +61,6 @@ def _rows(schema: TableSchema, columns: Iterable[str], rows: list[dict]) -> list
             for row in rows:
                 row[name] = parse(row[name])
         _check(column, [row[name] for row in rows])
-    return rows
 
 
 def _check(column: Column, values: list) -> None:

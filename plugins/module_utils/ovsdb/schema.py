@@ -59,7 +59,9 @@ class Atom:
 
     def coerce(self, value):
         """Turn what YAML gave (1, "1", true) into the column's type. Raises ValueError with the rule."""
-        if isinstance(value, str) and (self._is_free or value in self.enum):
+        if isinstance(value, str) and (self.is_free or value in self.enum):
+            return value
+        if value.__class__ is int and value in self._integers:
             return value
         if self.type == "string":
             value = ("true" if value else "false") if isinstance(value, bool) else value
@@ -101,7 +103,15 @@ class Atom:
         return f"{least if self.minimum is None else self.minimum} to {most if self.maximum is None else self.maximum}"
 
     @cached_property
-    def _is_free(self) -> bool:
+    def _integers(self) -> range:
+        """Those that will do as they are."""
+        least, most = LIMITS["integer"]
+        if self.type != "integer" or self.enum:
+            return range(0)
+        return range(int(least if self.minimum is None else self.minimum), int(most if self.maximum is None else self.maximum) + 1)
+
+    @cached_property
+    def is_free(self) -> bool:
         """Whether every text will do."""
         return self.type in ("string", "uuid") and not self.enum and self.max_length == UNLIMITED
 
@@ -238,6 +248,8 @@ def _uuid_wire(value: str) -> list:
 
 
 def _map_wire(key: Callable, item: Callable) -> Callable:
+    if key is item is _as_it_is:
+        return lambda value: ["map", list(map(list, sorted(value.items())))]
     return lambda value: ["map", [[key(each), item(other)] for each, other in sorted(value.items())]]
 
 
@@ -245,8 +257,7 @@ def _set_wire(member: Callable) -> Callable:
     """A set of one travels as its member, which is shorter and takes the server less time."""
 
     def wire(value):
-        members = [member(each) for each in sorted(value)]
-        return members[0] if len(members) == 1 else ["set", members]
+        return member(*value) if len(value) == 1 else ["set", list(map(member, sorted(value)))]
 
     return wire
 

@@ -180,7 +180,7 @@ def _pieces(method: str, params: Iterable, serial: int) -> Iterator[bytes]:
     yield (text + _text(some)[1:-1] + "]}").encode()
 
 
-_text = json.JSONEncoder(separators=(",", ":")).encode
+_text = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
 
 
 def _left(deadline: float) -> float:

@@ -29,7 +29,7 @@ class After:
         after, change = dict(before), self.changes.get(uuid)
         for name, each in change.columns.items() if change else ():
             after[name] = each.new
-        for column, (coming, going) in self.children.get(uuid, {}).items():
+        for column, (coming, going) in self.children[uuid].items() if uuid in self.children else ():
             if column in after:
                 after[column] = members(after[column]).union(coming).difference(going)
         return after

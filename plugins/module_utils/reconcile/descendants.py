@@ -40,6 +40,7 @@ class Descendants:
         users = self._users(rows)
         generation = rows
         while generation:
+            self.rows.complete(generation)
             born = self._below(generation)
             self.children |= born
             generation = [child for some in born.values() for child in some if child.uuid not in self.children]

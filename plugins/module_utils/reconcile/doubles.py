@@ -37,7 +37,9 @@ class _Owner:
 def note_doubles(want: Want, plan: Plan, after: After, have: Have, database, *, strict: bool) -> None:
     """What rows share with those that are there is a doubt of the plan. These are gone by where that costs little, and where the task is
     strict."""
-    changes = [] if want.closed else [change for change in plan.changes if change.row and have.holder_of(change.row)]
+    if want.closed:
+        return
+    changes = [change for change in plan.changes if change.row and change.row.ref.table.own and have.holder_of(change.row)]
     owners = list(_owners(changes, after))
     if owners and (strict or is_many(len(owners)) or all(is_small(database, table) for table in {each.change.table for each in owners})):
         plan.doubts += _with_others(owners, after, have, database)
@@ -45,12 +47,12 @@ def note_doubles(want: Want, plan: Plan, after: After, have: Have, database, *, 
 
 def doubles(plan: Plan, after: After) -> Iterator[Fault]:
     """What the rows of a plan share with each other."""
-    first: dict[tuple[Link, str], str] = {}
+    first: dict[tuple[Link, str], _Owner] = {}
     for each in _owners(plan.changes, after):
         for text in sorted(each.texts):
-            label = first.setdefault((each.link, text), each.change.label)
-            if label != each.change.label:
-                yield from each.doubts([text], label)
+            other = first.setdefault((each.link, text), each)
+            if other is not each:
+                yield from each.doubts([text], other.change.label)
 
 
 def _owners(changes: Iterable[Change], after: After) -> Iterator[_Owner]:

@@ -86,7 +86,7 @@ class Outcome:
 
     @cached_property
     def _warnings(self) -> list[str]:
-        return [str(doubt) for doubt in [*self.doubts(), *(self.plan.foreseen or ())]]
+        return [str(doubt) for doubt in dict.fromkeys([*self.doubts(), *(self.plan.foreseen or ())])]
 
     @cached_property
     def _shown(self) -> dict:

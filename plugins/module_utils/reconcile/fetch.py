@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from ..errors import Conflict
 from ..model.rows import OWNER_MARK, Ref, Want
 from ..model.table import DECLARED
 from ..ovsdb import operations as op
@@ -33,7 +34,7 @@ def readable(schema: Schema, table: str, wanted: Iterable[str]) -> list[str]:
 class Rows:
     """What was read of a database.
 
-    Of rows that stay, it reads the columns that a task names and those that say who a row is; of rows that may go, all.
+    Of rows that stay, it reads the columns that a task names and those that say who a row is; of rows that go, all.
     """
 
     def __init__(self, database, want: Want, refs: list[Ref], owner: str, joined: dict[str, set[str]]):
@@ -44,10 +45,10 @@ class Rows:
         # What is asked for member by member.
         self._joined = joined
         self._sizes: dict[str, Size] = {}
-        self._columns = {} if want.may_remove else self._needed(want, refs)
+        self._columns = self._needed(want, refs)
 
     def _needed(self, want: Want, refs: list[Ref]) -> dict[str, list[str]]:
-        tables = {ref.table for ref in refs}
+        tables = {ref.table for ref in refs} - {row.ref.table for row in want.rows if row.state == "absent"}
         needed = {table: {*MARKS, *(spec.partition(":")[0] for spec in table.key)} for table in tables}
         for row in want.rows:
             needed.get(row.ref.table, set()).update(row.columns)
@@ -63,6 +64,17 @@ class Rows:
         if table not in self._columns:
             self._columns[table] = self._readable(table, self.schema[table].columns)
         return self._columns[table]
+
+    def complete(self, rows: Iterable[Existing]) -> None:
+        """Read what was left out of rows that turn out to go. Raises Conflict where one has gone already."""
+        rows = list(rows)
+        columns = {table: self._readable(table, self.schema[table].columns)[1:] for table in {each.table for each in rows}}
+        partial = [(each, lacking) for each in rows if (lacking := [name for name in columns[each.table] if name not in each.columns])]
+        queries = [op.select(each.table, [op.by_uuid(each.uuid)], lacking) for each, lacking in partial]
+        for (each, _lacking), found in zip(partial, self.database.read_in_pieces(queries)):
+            if not found:
+                raise Conflict(f"{each.table} {each.uuid} went while it was read")
+            each.columns.update(found[0])
 
     def take_in(self, rows: dict[str, dict[str, Existing]], columns: dict[str, list[str]]) -> None:
         """Rows that were read before, by their tables, of which these columns are enough."""

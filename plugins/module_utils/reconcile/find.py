@@ -122,7 +122,7 @@ class Finder:
         """Rows that the server lets nobody make twice are looked for where they are wanted only."""
         places = [link for link in set(links.values()) if self.have.get(link.parent)]
         self.load(places)
-        there = [ref for ref, link in links.items() if ref.uuid in self.hanging.get(link, ())]
+        there = [ref for ref, link in links.items() if ref.uuid in self.hanging.get(link, ())] if places else []
         self._fetch_at(dict.fromkeys(places, table), {ref.uuid for ref in there})
         for ref in there:
             self.have.found[ref] += self._own(ref)
@@ -178,7 +178,7 @@ class Finder:
 
     def _by_uuid_for_name(self, refs: list[Ref]) -> None:
         """A UUID may stand for a name, for rows that have none."""
-        lost = [ref for ref in refs if not self.have.found[ref] and not ref.fixed and ref.is_uuid]
+        lost = [ref for ref in refs if ref.is_uuid and not ref.fixed and not self.have.found[ref]]
         for existing in self.rows.fetch((ref.table.name, ref.key[0]) for ref in lost):
             for ref in lost:
                 if ref.key[0] == existing.uuid and ref.table.name == existing.table:
@@ -186,11 +186,11 @@ class Finder:
 
     def _locate_children(self, refs: list[Ref]) -> None:
         """Rows whose keys say who they are at one parent only. Somebody may have hung them elsewhere, and removed that parent too."""
-        links = {row.ref: row.link for row in self.want.rows if row.link and row.ref.scope}
         placed = [ref for ref in refs if self.have.get(ref.scope)]
         refs = placed if self.bold else [ref for ref in refs if len(self.have.found.get(ref.scope, ())) < 2]
         self._by_identity(refs)
         self._let_go_of_renamed(refs)
+        links = {row.ref: row.link for row in self.want.rows if row.link and row.ref.scope} if placed else {}
         missing = [ref for ref in placed if not (self.have.found[ref] or ref.fixed) and ref in links]
         edited = [ref for ref in placed if ref.id and ref in links and self._is_renamed(ref)]
         keys = self._keys_at({links[ref]: ref.table for ref in missing + edited})
@@ -232,9 +232,8 @@ class Finder:
         for link in links:
             self.hanging.setdefault(link, frozenset())
 
-    def hang_in_place(self) -> set[str]:
-        """The UUIDs of wanted rows that hang where they are wanted."""
-        rows = [(row.link, hit.uuid) for row in self.want.rows if row.link and (hit := self.have.get(row.ref))]
+    def hang_in_place(self, rows: list[tuple[Link, str]]) -> set[str]:
+        """Of UUIDs, each with the place at which its row is wanted, those that hang there."""
         if is_many(len(rows)):
             self.load({link for link, _uuid in rows})
         asked = [(link, uuid) for link, uuid in rows if link not in self.hanging and self.have.get(link.parent)]

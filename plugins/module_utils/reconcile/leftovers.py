@@ -84,9 +84,9 @@ class Leftovers:
 
     def _holders(self) -> None:
         """Where rows hang that are not where the task wants them, or that go without the task saying where they hang."""
-        in_place = self.finder.hang_in_place()
-        lost = [(row.ref.table, hit.uuid) for row in self.want.rows
-                if row.ref.table.parents and (hit := self.have.get(row.ref)) and hit.uuid not in in_place]
+        there = [(row, hit.uuid) for row in self.want.rows if row.ref.table.parents and (hit := self.have.get(row.ref))]
+        in_place = self.finder.hang_in_place([(row.link, uuid) for row, uuid in there if row.link])
+        lost = [(row.ref.table, uuid) for row, uuid in there if uuid not in in_place]
         lost += [(table, each.uuid) for table, each in self._unwanted() if table.parents]
         if is_many(len(lost)):
             self._holders_in_one_pass(lost)
@@ -120,7 +120,9 @@ class Leftovers:
 
     def _descendants(self) -> None:
         doomed = [hit for row in self.want.rows if row.state == "absent" for hit in self.have.found.get(row.ref, ())]
-        Descendants(self.rows, self.have).find([*doomed, *(each for _table, each in self._unwanted())])
+        doomed += [each for _table, each in self._unwanted()]
+        if doomed:
+            Descendants(self.rows, self.have).find(doomed)
 
 
 def _bears(existing: Existing, scope: Scope) -> bool:

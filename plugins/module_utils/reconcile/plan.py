@@ -12,7 +12,7 @@ from ..model.keys import canonical, has_key, key_of
 from ..model.rows import ID_MARK, OWNER_MARK, UNSET, Guard, Link, Ref, Row, Want
 from ..model.table import Table
 from ..ovsdb.schema import TableSchema
-from .change import Change, ColumnChange, Plan
+from .change import Change, ColumnChange, Place, Plan
 from .have import Existing, Have
 from .owner import Owner
 from .proof import proofs
@@ -67,7 +67,7 @@ class _Planner:
         self.resolver = Resolver(want, have, self.faults, foresee=foresee)
         self.removal = Removal(want, have, owner, self.faults)
         self.whole = Whole(want, have, self.faults)
-        self.parents: dict[Ref, str | None] = Cache(self.resolver.uuid)
+        self.places: dict[Link, tuple[Place, Existing | None]] = Cache(self._place)
         self.resolved: dict[str, dict] = {}
         self.partial: set[str] = set()
 
@@ -115,14 +115,19 @@ class _Planner:
         if row.link is None:
             return True
         parent = row.link.parent
-        if self.parents[parent]:
+        if self.resolver.uuids[parent]:
             return True
         option = next(each.option for each in row.ref.table.parents if each.table == parent.table.name)
         self._fault(row, option or "", self.resolver.unknown(parent))
         return False
 
+    def _place(self, link: Link) -> tuple[Place, Existing | None]:
+        """Where rows come to hang, and the row that holds them if it is there."""
+        return (link.parent.table.name, self.resolver.uuids[link.parent] or "", link.column), self.have.get(link.parent)
+
     def _create(self, row: Row, columns: dict) -> list[Change]:
-        refusal = self.owner.refusal(row, None, self.have.holder_of(row), "make")
+        place, holder = self.places[row.link] if row.link else (None, None)
+        refusal = holder and self.owner.refusal(row, None, holder, "make")
         if refusal:
             self.faults.append(refusal)
             return []
@@ -136,12 +141,11 @@ class _Planner:
         changes = {}
         for name, value in columns.items():
             old = schema.defaults[name]
-            new = _applied(row.ref.table, name, value, old)
+            new = _applied(row.ref.table, name, value, old) if isinstance(value, (Edit, dict)) else value
             if new != old:
                 changes[name] = ColumnChange(old, new)
         self._check_complete(row, schema, changes)
-        holder = (row.link.parent.table.name, self.parents[row.link.parent], row.link.column) if row.link else None
-        return [Change("create", schema.name, row.ref.uuid, row.ref, changes, holder, note=row.note, row=row)]
+        return [Change("create", schema.name, row.ref.uuid, row.ref, changes, place, note=row.note, row=row)]
 
     def _derived(self, row: Row, schema: TableSchema) -> dict:
         parent, holder = row.link.parent, self.have.holder_of(row)
@@ -213,14 +217,9 @@ class _Planner:
 
     def _name_guards(self, changes: list[Change]) -> list[Guard]:
         """Names that no index of the server guards must still be free when the rows are made."""
-        fresh = {change.uuid for change in changes if change.action == "create"}
-        rows = [row.ref for row in self.want.rows if self._is_known_by_name_alone(row.ref) and row.ref.uuid in fresh]
-        names = [Guard(ref.table.name, (("name", "==", ref.key[0]),)) for ref in rows]
+        fresh = [change.row.ref for change in changes if change.row and change.row.ref.table.ambiguous and change.action == "create"]
+        names = [Guard(ref.table.name, (("name", "==", ref.key[0]),)) for ref in fresh if ref.scope is None and not ref.fixed]
         return names if len(names) <= MOST_NAME_GUARDS else []
-
-    @staticmethod
-    def _is_known_by_name_alone(ref: Ref) -> bool:
-        return ref.table.ambiguous and ref.scope is None and not ref.fixed
 
     def _server(self) -> str:
         return f"{self.have.schema.name} schema {self.have.schema.version}"

@@ -16,6 +16,9 @@ from ..model.table import Table
 from ..ovsdb.schema import Column
 from .have import Existing, Have
 
+# The types of most values.
+_PLAIN = {str, int, list, Ref}
+
 
 class Cache(dict):
     """What C(make) makes of a key, once."""
@@ -25,8 +28,8 @@ class Cache(dict):
         self.make = make
 
     def __missing__(self, key):
-        self[key] = self.make(key)
-        return self[key]
+        value = self[key] = self.make(key)
+        return value
 
 
 class Resolver:
@@ -38,6 +41,8 @@ class Resolver:
         # With C(foresee), what is said of rows that are not there and taken for made by earlier tasks.
         self.foreseen: list[Fault] | None = [] if foresee else None
         self._converters = Cache(lambda table: Cache(partial(self._converter, table)))
+        # What uuid() says, once it is known what goes.
+        self.uuids: dict[Ref, str | None] = Cache(self.uuid)
         # The tables of the rows that are there and referred to, by UUID.
         self.relied: dict[str, str] = {}
         self.coming = {row.ref: row.ref for row in want.rows if row.state == "present"}
@@ -51,11 +56,11 @@ class Resolver:
 
     def uuid(self, ref: Ref) -> str | None:
         """The UUID of a row that is there and stays, or that this plan makes."""
-        existing = self.have.get(ref)
-        if existing:
-            return existing.uuid if existing.uuid not in self.going else None
-        if ref in self.coming and not self.have.found.get(ref):
-            return self.coming[ref].uuid
+        hits = self.have.found.get(ref, ())
+        if len(hits) == 1:
+            return hits[0].uuid if hits[0].uuid not in self.going else None
+        if not hits and (coming := self.coming.get(ref)):
+            return coming.uuid
         return self._uuid_of_fixed(ref) or self._foreseen_uuid(ref)
 
     def _uuid_of_fixed(self, ref: Ref) -> str | None:
@@ -112,22 +117,19 @@ class Resolver:
         result = dict(columns)
         if row.ref.fixed:
             return result
-        schema = self.have.schema[row.ref.table.name].columns
+        schema, converters = self.have.schema[row.ref.table.name], self._converters[row.ref.table]
         for (name, mark), value in zip(row.ref.table.key_parts, row.ref.key):
             if mark:
                 result[name] = merged({mark: value}, result.get(name))
-            elif name in schema:
-                result[name] = self._key_value(row, name, schema[name].default if value is None else value)
+            elif name in schema.columns:
+                result[name] = schema.defaults[name] if value is None else value
+                try:
+                    result[name] = converters[name](result[name])
+                except ValueError as exc:
+                    self.faults.append(row.fault(name, str(exc)))
             elif value is not None:
                 self._lacks(row, name)
         return result
-
-    def _key_value(self, row: Row, name: str, value):
-        try:
-            return self._converters[row.ref.table][name](value)
-        except ValueError as exc:
-            self.faults.append(row.fault(name, str(exc)))
-            return value
 
     def _lacks(self, row: Row, name: str) -> None:
         """Note that the server in use has no such column."""
@@ -148,16 +150,17 @@ class Resolver:
         if column.key.ref_table:
             return self._reference
         if option and option.check and column.key.type == "string":
-            return lambda value: option.check(coerce(value))
+            check = option.check
+            return lambda value: check(value if column.key.is_free and value.__class__ is str else coerce(value))
         return coerce
 
     def _reference(self, value) -> str | None:
         if not isinstance(value, Ref):
             return value
-        uuid = self.uuid(value)
+        uuid = self.uuids[value]
         if not uuid:
             raise ValueError(self.unknown(value))
-        if self.have.get(value):
+        if self.have.found.get(value):
             self.relied[uuid] = value.table.name
         return uuid
 
@@ -193,7 +196,7 @@ def _editing(column: Column, plain: Callable, item: Callable) -> Callable:
     optional = column.is_optional
 
     def convert(value):
-        if value and isinstance(value, str):
+        if value and value.__class__ in _PLAIN:
             return plain(value)
         if isinstance(value, Edit):
             return value.map_values(item)
@@ -214,6 +217,8 @@ def _is_plainly(value, old) -> bool:
     """Whether a value is, as it was given, what the row holds already: most are, and need no check."""
     if isinstance(value, str):
         return value == old
+    if value is None or isinstance(value, bool):
+        return value is old
     if isinstance(value, list):
         return isinstance(old, frozenset) and frozenset(value) == old
     if isinstance(value, Merge):

@@ -27,7 +27,7 @@ def diff(plan: Plan, have: Have) -> list[dict]:
 
 def summed(plan: Plan) -> dict:
     """So many rows of each table, as many as the diff has entries."""
-    rows = [(VERBS[change.action], change.table, change.label) for change in plan.changes]
+    rows = [(VERBS[change.action], change.table, change.who) for change in plan.changes]
     return summary(rows + [("change", hole.table, hole.label) for hole in _unplanned(plan)])
 
 

@@ -31,16 +31,14 @@ class _Settler:
     def __init__(self, ahead: Ahead, have: Have):
         self.ahead = ahead
         self.have = have
-        # Who has come by: a row that is given twice is not settled.
-        self.seen: set[str] = set()
+        # Those that nobody has asked for yet: a row that is given twice is not settled.
+        self.rows = {uuid: existing for some in ahead.rows.values() for uuid, existing in some.items()}
 
     def settles(self, row: Row) -> bool:
         """Note a row that is as it is wanted."""
         uuid = row.ref.uuid
-        existing = self.ahead.rows.get(row.ref.table.name, {}).get(uuid)
-        is_first = uuid not in self.seen
-        self.seen.add(uuid)
-        if not (existing and is_first and self._is_plain(row, existing)):
+        existing = self.rows.pop(uuid, None)
+        if not (existing and self._is_plain(row, existing)):
             return False
         self.have.found[row.ref] = [existing]
         self.have.settled[uuid] = row.path
@@ -64,7 +62,7 @@ class _Settler:
         if isinstance(value, Ref):
             return self._uuid(value) == old
         if isinstance(value, list):
-            return frozenset([self._uuid(each) if isinstance(each, Ref) else each for each in value]) == old
+            return frozenset(map(self._uuid, value) if value and isinstance(value[0], Ref) else value) == old
         return isinstance(value, Merge) and value.items.items() <= old.items()
 
     def _uuid(self, ref: Ref) -> str:

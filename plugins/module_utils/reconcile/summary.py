@@ -13,8 +13,8 @@ MOST_NAMES = 20
 TOLD_NAMES = 5
 LONGEST_NAME = 80
 
-# A verb of VERBS, a kind (a table, a kind of entry) and a name that begins with the kind.
-Item = tuple[str, str, str]
+# A verb of VERBS, a kind (a table, a kind of entry) and what str() makes a name of that begins with the kind.
+Item = tuple[str, str, object]
 
 
 def summary(items: Iterable[Item]) -> dict:
@@ -27,7 +27,7 @@ def summary(items: Iterable[Item]) -> dict:
         of_kind = kinds.setdefault(kind, {})
         of_kind[verb] = of_kind.get(verb, 0) + 1
         if len(names[verb]) < MOST_NAMES:
-            names[verb].append(name)
+            names[verb].append(str(name))
     return _told({**counts, "kinds": dict(sorted(kinds.items())), "names": names})
 
 

@@ -47,7 +47,8 @@ class Whole:
             who = found.uuid if found else self._name(row.ref)
             if who in first:
                 self.faults.append(row.fault("", f"{row.ref} is given twice, first at {first[who] or 'the top'}. Keep one."))
-            first.setdefault(who, row.path)
+            else:
+                first[who] = row.path
 
     @staticmethod
     def _name(ref: Ref) -> Ref:

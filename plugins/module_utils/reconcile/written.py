@@ -34,12 +34,14 @@ class Written:
         return [fault for each in named for fault in self._judged(*each, found)]
 
     def _fresh(self, change: Change) -> list[tuple[Change, Mentions, Mention]]:
-        """What a row names that it has not named before."""
+        """What a row names that it has not named before, but for what plainly comes with it."""
         result = []
         for mentions in self._counted(change.row.ref.table):
             if not mentions.columns.isdisjoint(change.columns) and (written := self._named(change, mentions, "new")):
                 known = set(self._named(change, mentions, "old")) if change.action == "update" else ()
-                result += [(change, mentions, each) for each in dict.fromkeys(written) if each not in known]
+                for each in written:
+                    if each not in known and (mentions.vital or self.names.coming.keys().isdisjoint(each.rows)):
+                        result.append((change, mentions, each))
         return result
 
     def _counted(self, table: Table) -> list[Mentions]:

@@ -93,8 +93,8 @@ def _links_are_named(switch: dict) -> tuple[str, str] | None:
 
 
 def _has_what_its_type_needs(port: dict) -> tuple[str, str] | None:
-    held = port.get("options") or {}
-    missing = [key for key in NEEDED_OPTIONS.get(port.get("type") or "", ()) if not held.get(key)]
+    needed = NEEDED_OPTIONS.get(port.get("type") or "")
+    missing = needed and [key for key in needed if not (port.get("options") or {}).get(key)]
     if missing:
         return "options", f"a port of type {port['type']} needs {' and '.join(missing)} here, and does nothing without."
     return None
@@ -110,7 +110,7 @@ def _addresses_fit(port: dict) -> tuple[str, str] | None:
     addresses = port.get("addresses") or ()
     if "router" in addresses and port.get("type") != "router":
         return "addresses", "'router' is for ports of type router only. Set the type, or write the addresses."
-    if sum("dynamic" in each.split() for each in addresses) > 1:
+    if len(addresses) > 1 and sum("dynamic" in each.split() for each in addresses) > 1:
         return "addresses", "only one entry may be dynamic. Make the others fixed, or leave them out."
     return None
 

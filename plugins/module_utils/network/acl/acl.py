@@ -91,9 +91,18 @@ def check_acl(acl: Acl, world, reading: Reading) -> None:
     for where, subject in acl.subjects():
         if problem := _problem(subject, world):
             reading.fault(where, problem)
-    for network in world.users_of(acl.name):
+    for network in world.users_of(acl.name) if concerns_networks(acl, world) else ():
         for where, problem in _unfit(acl, network):
             reading.fault(where, problem)
+
+
+def concerns_networks(acl: Acl, world) -> bool:
+    """Whether it matters where an ACL is in force: it comes, goes or gets other groups, or has or had rules that depend on the network.
+    Else its groups there are without rules, and their networks' to make."""
+    former = world.former_of("network_acls", acl.identity)
+    if former is None or acl.name not in world.acls or (former.flavor, former.group) != (acl.flavor, acl.group):
+        return True
+    return any(subject.in_network or subject.kind == "peer" for each in (acl, former) for _where, subject in each.subjects())
 
 
 def check_acls(names: Iterable[str], option: str, network: str, world, reading: Reading) -> None:

@@ -15,7 +15,7 @@ from ..base.names import Names
 from ..base.reading import Reading
 from ..base.refs import ACL_MARK, ACL_NETWORK_MARK, nic_marks, refs_of
 from ..state.world import Network, World
-from .acl import Acl, read_acl
+from .acl import Acl, concerns_networks, read_acl
 from .rule_rows import acl_row, failsafe_row, rule_row
 
 TABLES = (nb.ACL, nb.PORT_GROUP)
@@ -31,7 +31,8 @@ def acl_rows(acl: Acl, world: World) -> list[Row]:
     groups = [row(nb.PORT_GROUP, (name,), {"external_ids": home if name == acl.everybody else marks}) for name in acl.groups]
     failsafes = [failsafe_row(name, acl.flavor, marks) for name in acl.groups]
     rules = _rule_rows(acl, world, marks, None)
-    pairs = [each for network in world.users_of(acl.name) for each in acl_network_rows(acl, network, world)]
+    networks = world.users_of(acl.name) if concerns_networks(acl, world) else []
+    pairs = [each for network in networks for each in acl_network_rows(acl, network, world)]
     return [*groups, *failsafes, *rules, *pairs, *_moved(acl, world)]
 
 
@@ -53,7 +54,8 @@ def _moved(acl: Acl, world: World) -> list[Row]:
 def acl_scopes(acl: Acl, world: World) -> list[Scope]:
     former = world.former_of("network_acls", acl.identity)
     groups = dict.fromkeys([acl.group, *([former.group] if former else [])])
-    return [Scope(table, ((ACL_MARK, group),)) for group in groups for table in TABLES]
+    tables = TABLES if concerns_networks(acl, world) else (nb.ACL,)
+    return [Scope(table, ((ACL_MARK, group),)) for group in groups for table in tables]
 
 
 def acl_absent(acl: Acl, world: World) -> list[Row]:

@@ -16,6 +16,7 @@ KIND_MARK = "overlay_kind"
 CONFIG_MARK = "overlay_config"
 # The types of Ansible's argument specifications.
 TYPES: dict[str, Any] = {"str": str, "bool": bool, "int": int, "float": (int, float), "dict": dict, "list": list}
+_encode = json.JSONEncoder(sort_keys=True, separators=(",", ":"), check_circular=False).encode
 
 
 @dataclass(frozen=True)
@@ -45,13 +46,13 @@ def remembered(kind: str, options: dict) -> dict[str, str]:
 
 def text(options: dict) -> str:
     """An entry's options as text, the same for the same options; what is not given is left out."""
-    return json.dumps(given(options), sort_keys=True, separators=(",", ":"))
+    return _encode(given(options))
 
 
 def given(value):
     """An entry without the options that were not given."""
     if isinstance(value, dict):
-        return {key: given(item) for key, item in value.items() if item is not None}
+        return {key: item if isinstance(item, str) else given(item) for key, item in value.items() if item is not None}
     return [given(item) for item in value] if isinstance(value, (list, tuple)) else value
 
 

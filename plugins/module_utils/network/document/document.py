@@ -293,7 +293,7 @@ class _Compiler:
 
     def _uplinks_but_for(self, leaving: list[Address]) -> set[Address]:
         """The uplinks of the networks that stay: a network may name one that its task does not."""
-        networks = [reading for address, reading in self.readings.items() if address[0] == "networks" and address not in leaving]
+        networks = [self.readings[address] for address in self.readings.keys() - leaving if address[0] == "networks"]
         return {("uplinks", (reading.get("network"),)) for reading in networks}
 
     def _is_ignored(self, address: Address) -> bool:
@@ -330,13 +330,12 @@ class _Compiler:
         faults = [*self.faults, *(fault for address in entries if address in self.readings for fault in self.readings[address].faults)]
         if faults:
             damaged = [Fault("", damage(each)) for each in self.live.unread]
-            raise InvalidInput(list(dict.fromkeys(map(self._named, [*faults, *damaged]))))
+            raise InvalidInput(list(dict.fromkeys(self._named([*faults, *damaged]))))
 
-    def _named(self, fault: Fault) -> Fault:
+    def _named(self, faults: list[Fault]) -> list[Fault]:
         """With the name of the entry that is at fault, where it is one of many."""
-        entry = fault.path.partition(".")[0]
-        about = next((_words(address) for address, path in self.given.items() if path and path == entry), "")
-        return replace(fault, about=about)
+        names = {path: _words(address) for address, path in self.given.items() if path}
+        return [replace(fault, about=names.get(fault.path.partition(".")[0], "")) for fault in faults]
 
     def _touched(self, world: World, former: World) -> list[Address]:
         """The entries whose rows may change: those that are given, and those that follow from what is given or removed."""
@@ -417,7 +416,8 @@ class _Compiler:
     def _all_networks(self, former: World, world: World) -> dict[str, Network]:
         """What goes may be in a network that goes, or that somebody took away by hand; it had the names then that follow from its own."""
         both = Entries("networks", self.looks, by_name=True)
-        both.update({name: _bare(name) for kind, identity in self.removed for name in KINDS[kind].networks(identity)})
+        names = {name for kind, identity in self.removed for name in KINDS[kind].networks(identity)}
+        both.update({name: _bare(name) for name in names - dict.keys(former.networks)})
         for side in (former, world):
             both.update(dict.items(side.networks))
         return both

@@ -112,14 +112,14 @@ def gateway_of(settings: Settings, version: int) -> Interface | None:
 
 def outer_guards(network: Network, world: World) -> list[Guard]:
     """Nobody takes meanwhile the addresses that a router did not have before, but for those that this task takes them from."""
-    kept, ports = present_addresses(network.settings, world.live), world.live.ports
+    kept = present_addresses(network.settings, world.live)
     new = [each for version, each in network.outer.items() if version not in kept or kept[version].ip != each.ip]
     if new:
         world.looks.at_addresses()
     return [
         Guard(nb.LOGICAL_ROUTER_PORT.name, (
             ("networks", "includes", ("set", (text,))),
-            *(("name", "!=", port) for port in sorted(port for port, texts in ports.items() if text in texts)),
+            *(("name", "!=", port) for port in world.live.ports_with.get(text, ())),
         ))
         for text in map(str, new)
     ]

@@ -16,6 +16,8 @@ from ..state.settings import ARP_PROXY, DNAT_AND_SNAT, Settings
 
 def publication_rows(here: Addressing, before: Addressing | None, refs: Refs) -> list[Row]:
     """The two ways of answering: one translation of each address to itself, or one list at the router's port for all NICs."""
+    if not (here.published or here.nic.egress or before and before.published):
+        return []
     return [*_translations(here, refs), *_proxied(here, before), *_source_translations(here, refs)]
 
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from ...model import northbound as nb
 from ...model import values
@@ -20,6 +20,8 @@ VERSIONS = (4, 6)
 
 def route_rows(here: Addressing, refs: Refs) -> list[Row]:
     """The router's ways: by the NIC's own address of the family. None yet while OVN has to assign it."""
+    if not here.prefixes:
+        return []
     nic = here.nic
     ways = {each.version: str(each) for each in here.known}
     return [
@@ -31,8 +33,10 @@ def route_rows(here: Addressing, refs: Refs) -> list[Row]:
     ]
 
 
-def source_rows(wanted: Iterable[Prefix], gone: Iterable[Prefix], refs: Refs) -> list[Row]:
+def source_rows(wanted: Collection[Prefix], gone: Collection[Prefix], refs: Refs) -> list[Row]:
     """The network's address sets, from which alone its router lets packets through."""
+    if not (wanted or gone):
+        return []
     edits = {version: Members(_texts(wanted, version), _texts(gone, version)) for version in VERSIONS}
     return [Row(refs.routes[version], {"addresses": edit}) for version, edit in edits.items() if edit.add or edit.remove]
 

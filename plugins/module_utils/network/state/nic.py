@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from ..base.addresses import Address, Prefix
 from ..base.names import Names
@@ -57,11 +58,11 @@ class Nic:
     uplink: str | None = None
     options: dict = field(default_factory=dict, compare=False)
 
-    @property
+    @cached_property
     def identity(self) -> tuple:
         return self.network, self.instance, self.device
 
-    @property
+    @cached_property
     def port(self) -> str:
         return self.names.nic(self.instance_id, self.device)
 
@@ -77,7 +78,7 @@ class Nic:
 
     @property
     def all_routes(self) -> list[Prefix]:
-        return [each for version in (4, 6) for each in (*self.routes[version], *self.external[version])]
+        return [*self.routes[4], *self.external[4], *self.routes[6], *self.external[6]]
 
     @property
     def published(self) -> tuple[Prefix, ...]:

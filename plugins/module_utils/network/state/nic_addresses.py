@@ -60,6 +60,8 @@ def pools(settings: Settings) -> list[Prefix]:
 def _requested(nic: Nic, settings: Settings) -> list[Address] | None:
     """What follows the MAC; None where OVN shall choose. OVN cannot assign one family and leave the other fixed, nor assign IPv6
     alone where there is IPv4; the address that SLAAC gives the NIC takes the place of an assigned one then."""
+    if len(nic.fixed) == 2:
+        return [nic.fixed[4], nic.fixed[6]]
     needed, denied = _needed(nic, settings), [version for version in nic.denied if settings.sides[version].subnet]
     if nic.fixed or denied:
         slaac = _slaac(nic, settings) if 6 in needed - {*nic.fixed, *denied} else []

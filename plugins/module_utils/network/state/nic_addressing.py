@@ -57,20 +57,20 @@ class Addressing:
 
 def addressing(nic: Nic, world: World) -> Addressing:
     """Where the NIC is now."""
-    return _known("addressing", nic, world.networks[nic.network].settings, world)
+    return _known(nic, world.networks[nic.network].settings, world)
 
 
 def former_addressing(nic: Nic, world: World) -> Addressing | None:
     """Where the NIC was when the task began; None when it is new."""
     former = world.former_of("network_nics", nic.identity)
     settings = world.former_of("networks", (nic.network,))
-    return _known("former addressing", former, settings, world) if former and settings else None
+    return _known(former, settings, world) if former and settings else None
 
 
-def _known(when: str, nic: Nic, settings: Settings, world: World) -> Addressing:
-    """The same each time, for it is asked often."""
-    key = when, nic.identity
+def _known(nic: Nic, settings: Settings, world: World) -> Addressing:
+    """The same each time, for it is asked often; and the same before and after, where nothing changes."""
+    key = "addressing", id(nic), id(settings)
     known = world.memo.get(key)
-    if known is None or known.nic is not nic or known.settings is not settings:
+    if known is None:
         known = world.memo[key] = Addressing(nic, settings, world.dynamic.get(nic.port))
     return known

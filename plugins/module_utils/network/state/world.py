@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
 from ...model import northbound as nb
@@ -84,6 +85,15 @@ class Live:
     adopted: dict[Ref, Ref] = field(default_factory=dict)
     # All rules, where ACLs of LXD or Incus may be taken over.
     rules: list[dict] = field(default_factory=list)
+
+    @cached_property
+    def ports_with(self) -> dict[str, list[str]]:
+        """The names of the router ports by each of their networks."""
+        found: dict[str, list[str]] = {}
+        for port, texts in sorted(self.ports.items()):
+            for text in texts:
+                found.setdefault(text, []).append(port)
+        return found
 
 
 @dataclass(frozen=True)
