@@ -92,7 +92,7 @@ compose:
 from ansible.errors import AnsibleParserError
 from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructable
 
-from ansible_collections.overlay.ovn.plugins.module_utils.connect import southbound_session
+from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.chassis import COLUMNS, hosts
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
@@ -145,10 +145,7 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
 
     def _read(self) -> dict[str, dict]:
         try:
-            session = southbound_session({option: self.get_option(option) for option in CONNECTION})
-            try:
+            with Connection.of({option: self.get_option(option) for option in CONNECTION}).southbound() as session:
                 return hosts(*session.read([op.select(table, [], columns) for table, columns in COLUMNS.items()]))
-            finally:
-                session.close()
         except OvnError as exc:
             raise AnsibleParserError(str(exc)) from exc

@@ -6,11 +6,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass
 
 from . import zipped  # noqa: F401, pylint: disable=unused-import
-from .connect import northbound_session, southbound_session
+from .connect import Connection
+from .errors import having_done
 from .model.document import entry_want
 from .model.entries import EntryChange
+from .model.northbound import TABLES
 from .model.rows import Want
 from .model.spoken import Spoken
 from .model.table import Table
@@ -25,6 +29,33 @@ from .run import Task, uncollected
 from .table_arguments import parent_rules, table_arguments
 
 NB_CFG = Counter("NB_Global", "nb_cfg")
+WRITTEN = "The rows are written."
+
+
+@dataclass(frozen=True)
+class Waiting:
+    """What a task waits for once its rows are written (none, sb or hv), and for how many seconds it waits for anything."""
+
+    until: str = "none"
+    timeout: float = 60
+
+
+@dataclass(frozen=True)
+class TaskOptions:
+    """What all tasks have in common that write to the northbound database."""
+
+    connection: Connection
+    waiting: Waiting
+    owner: str
+    strict: bool
+    check_mode: bool
+    shows_rows: bool
+
+    @classmethod
+    def of(cls, params: dict, check_mode: bool) -> TaskOptions:
+        """What the options of a module say."""
+        return cls(Connection.of(params), Waiting(params["wait"], params["wait_timeout"]), params["owner"], bool(params.get("strict")),
+                   check_mode, params.get("report_rows") != 0)
 
 
 def table_task(table: Table) -> Task:
@@ -32,15 +63,14 @@ def table_task(table: Table) -> Task:
 
     def work(params: dict, check_mode: bool) -> dict:
         want = entry_want(table, params)
-        return apply_northbound(params, check_mode, lambda _: want, foresee=True)
+        return apply_northbound(TaskOptions.of(params, check_mode), lambda _: want, foresee=True)
 
     return Task(table_arguments(table), work, parent_rules(table))
 
 
 @uncollected
 def apply_northbound(
-    params: dict,
-    check_mode: bool,
+    options: TaskOptions,
     program: Callable[[Session], Want],
     *,
     adopt: bool = False,
@@ -56,20 +86,24 @@ def apply_northbound(
     its plan and are no part of its result. C(landed) is told of a change that is written, whatever is still waited for, and can ask for its
     way back.
     """
-    session = northbound_session(params)
-    wait = _prepare_wait(session, params) if params["wait"] != "none" else None
-    try:
-        counter = NB_CFG if wait else None
-        outcome = reconcile(session, program, owner=params["owner"], adopt=adopt, strict=bool(params.get("strict")), check_mode=check_mode,
-                            foresee=foresee, counter=counter, beside=lambda plan: [*recompute(plan), *beside(plan)], spoken=spoken,
-                            keeps=landed is not None)
+    with options.connection.northbound() as session:
+        wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
+        outcome = reconcile(
+            session, TABLES, program, owner=options.owner, adopt=adopt, strict=options.strict, check_mode=options.check_mode, foresee=foresee,
+            counter=NB_CFG if wait else None, beside=lambda plan: [*recompute(plan), *beside(plan)], spoken=spoken, keeps=landed is not None,
+            shows_rows=options.shows_rows,
+        )
         if landed and outcome.changed:
             landed(outcome)
-        if wait and not check_mode:
-            wait(outcome.count or _count_now(session))
+        if wait and not options.check_mode:
+            with after_writing(outcome.changed):
+                wait(outcome.count or _count_now(session))
         return outcome.result()
-    finally:
-        session.close()
+
+
+def after_writing(changed: bool) -> AbstractContextManager:
+    """For what a task does after its transaction: no error may say that nothing was changed, if something was."""
+    return having_done(WRITTEN) if changed else nullcontext()
 
 
 def result_without_rows(entries: list[EntryChange]) -> dict:
@@ -78,11 +112,11 @@ def result_without_rows(entries: list[EntryChange]) -> dict:
     return {"changed": True, "plan": plan, "diff": [], "entries": [each.diff() for each in entries], "commands": []}
 
 
-def _prepare_wait(session: Session, params: dict) -> Callable[[int], None]:
+def _prepare_wait(session: Session, options: TaskOptions) -> Callable[[int], None]:
     """What waits once the rows are written; that it can is found out before."""
     require_library()
-    southbound = southbound_session(params) if params.get("sb_connection") else None
-    return lambda count: wait_for_northbound(session, southbound, params["wait"], count, params["wait_timeout"])
+    southbound = options.connection.southbound() if options.connection.sb else None
+    return lambda count: wait_for_northbound(session, southbound, options.waiting.until, count, options.waiting.timeout)
 
 
 def _count_now(session: Session) -> int:

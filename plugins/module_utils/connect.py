@@ -1,59 +1,62 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Sessions with the databases that a task names."""
+"""The databases that a task names, and sessions with them."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from contextvars import ContextVar
-from functools import wraps
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
 
 from .ovsdb.endpoint import Tls, parse_endpoints
 from .ovsdb.pool import open_session
 from .ovsdb.session import Session
-from .sendable import looked_through, refuse_unsendable
-
-# The sessions of a task that only reads.
-_readers: ContextVar[list[Session] | None] = ContextVar("readers", default=None)
 
 
-def read_only(work: Callable) -> Callable:
+@dataclass(frozen=True)
+class Connection:
+    """The endpoints of each database as they were given, none where it is not named; C(timeout) is for each request, in seconds."""
+
+    nb: tuple[str, ...] = ()
+    sb: tuple[str, ...] = ()
+    ovs: tuple[str, ...] = ()
+    tls: Tls = Tls()
+    timeout: float = 30
+    # Of a task that only reads, who is told of each session: these may be with a server that follows.
+    reader: Callable[[Session], None] | None = None
+
+    @classmethod
+    def of(cls, params: Mapping) -> Connection:
+        """What the options of a module say."""
+        nb, sb, ovs = (tuple(params.get(f"{name}_connection") or ()) for name in ("nb", "sb", "ovs"))
+        tls = Tls(params.get("ca_cert"), params.get("certificate"), params.get("private_key"), params.get("verify_host") is not False)
+        return cls(nb, sb, ovs, tls, params["timeout"])
+
+    def northbound(self) -> Session:
+        return self._session("OVN_Northbound", self.nb, "nb_connection", "OVN_NB_DB")
+
+    def southbound(self) -> Session:
+        return self._session("OVN_Southbound", self.sb, "sb_connection", "OVN_SB_DB")
+
+    def open_vswitch(self) -> Session:
+        return self._session("Open_vSwitch", self.ovs, "ovs_connection", "OVS_DB")
+
+    def _session(self, database: str, given: tuple[str, ...], option: str, variable: str) -> Session:
+        """It connects when it is first asked something. Raises InvalidInput for what is no endpoint."""
+        endpoints = parse_endpoints(list(given), option)
+        session = open_session(database, endpoints, f"{option} ({variable})", self.tls, self.timeout, self.reader is not None)
+        if self.reader:
+            self.reader(session)
+        return session
+
+
+def read_only(work: Callable[[dict, Connection], dict]) -> Callable[[dict, bool], dict]:
     """A task that only reads: where no server of a cluster leads, one that follows will do, and a warning says so."""
 
-    @wraps(work)
-    def reading(params: dict, check_mode: bool) -> dict:
+    def reading(params: dict, _check_mode: bool) -> dict:
         sessions: list[Session] = []
-        token = _readers.set(sessions)
-        try:
-            result = work(params, check_mode)
-        finally:
-            _readers.reset(token)
+        result = work(params, replace(Connection.of(params), reader=sessions.append))
         warnings = list(dict.fromkeys(text for session in sessions for text in session.warnings))
         return {**result, "warnings": [*result.get("warnings", ()), *warnings]} if warnings else result
 
     return reading
-
-
-def northbound_session(params: dict) -> Session:
-    return _session("OVN_Northbound", "nb_connection", "OVN_NB_DB", params)
-
-
-def southbound_session(params: dict) -> Session:
-    return _session("OVN_Southbound", "sb_connection", "OVN_SB_DB", params)
-
-
-def open_vswitch_session(params: dict) -> Session:
-    return _session("Open_vSwitch", "ovs_connection", "OVS_DB", params)
-
-
-def _session(database: str, option: str, variable: str, params: dict) -> Session:
-    if not looked_through.get():
-        refuse_unsendable(params)
-    tls = Tls(params.get("ca_cert"), params.get("certificate"), params.get("private_key"), params.get("verify_host", True) is not False)
-    endpoints = parse_endpoints(params[option], option)
-    readers = _readers.get()
-    session = open_session(database, endpoints, f"{option} ({variable})", tls, params["timeout"], readers is not None)
-    if readers is not None:
-        readers.append(session)
-    return session

@@ -8,23 +8,44 @@ Every message is complete: it names the thing, the value, the rule and the remed
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
+from typing import NoReturn, TypeVar
 
 # How many faults with one message are told each by itself, and how many lines of faults a message has.
 MOST_ALIKE = 3
 MOST_LINES = 30
+UNTOUCHED = "Nothing was changed."
+REST = "Correct the cause and run the task again: it does the rest."
+Value = TypeVar("Value")
 
 
 class OvnError(Exception):
-    """The base of all errors that end a task. str() is what the operator reads."""
+    """The base of all errors that end a task. str() is what the operator reads: the C(reason), then what is C(left) behind."""
+
+    left = ""
+
+    def __init__(self, reason: str, left: str | None = None):
+        super().__init__(reason)
+        self.reason = reason
+        self.left = self.left if left is None else left
+
+    def __str__(self) -> str:
+        between = "\n" if "\n" in self.reason else " "
+        return f"{self.reason.rstrip()}{between}{self.left}" if self.left else self.reason
 
 
 class Unreachable(OvnError):
     """No endpoint of a database answered as it must before the deadline."""
 
+    left = UNTOUCHED
+
 
 class Refused(OvnError):
     """The server refused a request for a reason that trying again does not cure."""
+
+    left = UNTOUCHED
 
 
 class Conflict(OvnError):
@@ -49,6 +70,8 @@ class HalfDone(OvnError):
 
 class MissingLibrary(OvnError):
     """A Python library that this task needs is not installed on the host that runs it."""
+
+    left = UNTOUCHED
 
 
 class Unforeseen(OvnError):
@@ -86,10 +109,32 @@ class InvalidInput(OvnError):
     def __init__(self, faults: list[Fault]):
         self.faults = faults
         text = str(faults[0]) if len(faults) == 1 else f"{len(faults)} faults:\n" + "\n".join(f"- {line}" for line in told(faults))
-        super().__init__(f"{text}{' ' if len(faults) == 1 else chr(10)}Nothing was changed.")
+        super().__init__(text, UNTOUCHED)
 
     def __reduce__(self) -> tuple:
         return type(self), (self.faults,)
+
+
+def never() -> NoReturn:
+    """Where a check that came before lets nobody come. If somebody does, that is a fault of this collection, and reported as one."""
+    raise TypeError("None where a value was sure to be")
+
+
+def sure(value: Value | None) -> Value:
+    """What cannot be None here. Of addresses, which are of two types, mypy follows "value or never()" only."""
+    return never() if value is None else value
+
+
+@contextmanager
+def having_done(done: str) -> Iterator[None]:
+    """An error while this lasts says that C(done), a sentence, is done, and not what it would leave behind by itself. What only waited in
+    vain says so itself."""
+    try:
+        yield
+    except (NotReached, HalfDone):
+        raise
+    except OvnError as exc:
+        raise HalfDone(exc.reason, f"{done} {REST}") from exc
 
 
 def told(faults: list[Fault]) -> list[str]:

@@ -5,15 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from contextvars import ContextVar
-
 from .errors import Fault, InvalidInput
 
 # What diff mode shows where the task does not say how much: rows.
 MOST = 100
-# Whether somebody will see the rows of the task under way: putting them into words takes a sixth of a large one.
-_are_told: ContextVar[bool] = ContextVar("are_told", default=True)
 
 
 def limit(asked: int | None, diff_mode: bool) -> int:
@@ -21,20 +16,6 @@ def limit(asked: int | None, diff_mode: bool) -> int:
     if asked is not None and asked < 0:
         raise InvalidInput([Fault("report_rows", f"{asked} is no number of rows. Give 0 for none, or how many to show at most.")])
     return asked if asked is not None else MOST if diff_mode else 0
-
-
-def reported(work: Callable[[], dict], most: int) -> dict:
-    """What a task returns, as it leaves the task."""
-    token = _are_told.set(most > 0)
-    try:
-        return report(work(), most)
-    finally:
-        _are_told.reset(token)
-
-
-def told(rows: Callable[[], list]) -> list:
-    """Rows in words, where somebody will see them."""
-    return rows() if _are_told.get() else []
 
 
 def report(result: dict, most: int) -> dict:

@@ -18,8 +18,8 @@ from ansible.module_utils.basic import AnsibleModule
 
 from . import zipped  # noqa: F401, pylint: disable=unused-import
 from .errors import OvnError, Unforeseen
-from .report import limit, reported
-from .sendable import looked_through, refuse_unsendable
+from .report import limit, report
+from .sendable import refuse_unsendable
 
 # Those of galaxy.yml.
 VERSION = "0.1.0"
@@ -67,19 +67,16 @@ def run_module(task: Task) -> None:
 
 def perform(task: Task, params: dict, check_mode: bool, diff_mode: bool = False) -> dict:
     """What a task does and says of it, and the last line of defence: whatever goes wrong is an OvnError, with what to report if none was foreseen."""
-    token = looked_through.set(True)
     try:
         refuse_unsendable(params)
         most = limit(params.get("report_rows"), diff_mode)
-        return reported(lambda: task.work(params, check_mode), most)
+        return report(task.work({**params, "report_rows": most}, check_mode), most)
     except OvnError:
         raise
     except Exception as exc:
         if os.environ.get(RAISE):
             raise
         raise Unforeseen(_report(exc)) from exc
-    finally:
-        looked_through.reset(token)
 
 
 def _report(exc: Exception) -> str:

@@ -6,14 +6,11 @@
 from __future__ import annotations
 
 import re
-from contextvars import ContextVar
 
 from .errors import Fault, InvalidInput
 
 # What JSON can say and a database server cannot read: NUL, and halves of characters beyond 16 bits.
 UNSENDABLE = re.compile("[\\0\\ud800-\\udfff]")
-# Whether the parameters of the task under way have been looked through.
-looked_through: ContextVar[bool] = ContextVar("looked_through", default=False)
 
 
 def refuse_unsendable(params: dict) -> None:

@@ -10,6 +10,7 @@ from collections.abc import Callable
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions
 from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound import TABLES
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document.change import run_change
@@ -61,12 +62,12 @@ def play(replay: Replay, commands: list[str], apply: Callable[[], object]) -> No
 def test_each_phase_ends_in_the_rows_that_the_daemon_writes(daemon, case, northbound, northd):
     replay = replay_of(daemon)
     for phase, recording in case.document["phases"].items():
-        play(replay, recording["commands"], lambda: run_change(parameters(northbound), False, replay.change()))
+        play(replay, recording["commands"], lambda: run_change(TaskOptions.of(parameters(northbound), False), replay.change()))
         for dummy in range(2):  # the second one knows the addresses that OVN assigned
-            _result, compiled = run_change(parameters(northbound), False, replay.change())
+            _result, compiled = run_change(TaskOptions.of(parameters(northbound), False), replay.change())
         theirs = case.northbound(phase)
         groups = {acl.name: acl.group for acl in compiled.world.all("network_acls")}
         found = lazy(unhushed(rows(northbound)), replay.acls_in_force(), replay.acls_spoken_of(), groups)
         ours = normalise(found, our_names(daemon, compiled.world, theirs, replay))
         assert lines(level(ours, daemon)) == lines(level(recorded(amended(theirs, daemon)), daemon)), phase
-        assert not run_change(parameters(northbound), True, replay.change())[0]["changed"], phase
+        assert not run_change(TaskOptions.of(parameters(northbound), True), replay.change())[0]["changed"], phase

@@ -11,6 +11,7 @@ from ipaddress import ip_network
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.addresses import eui64
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document.change import run_change
 
@@ -79,7 +80,7 @@ def test_devices_are_set_and_removed():
 def test_a_network_that_gets_another_name_keeps_its_rows(northbound):
     """As LXD and Incus do, whose rows are called by numbers."""
     def apply() -> dict:
-        run_change({**parameters(northbound), "wait": "none"}, False, replay.change())
+        run_change(TaskOptions.of({**parameters(northbound), "wait": "none"}, False), replay.change())
         return {table: {row["_uuid"] for row in some} for table, some in rows(northbound).items()}
 
     replay = replayed(NETWORK, "incus init tiny c1", "incus config device add c1 eth0 nic network=net1 ipv4.address=10.77.1.9", "incus start c1")
@@ -101,7 +102,7 @@ def test_a_network_keeps_its_number_when_another_goes():
 def test_two_nics_on_one_network_are_compared_whatever_numbers_they_were_recorded_under(labels, northbound, northd):
     replay = replayed(*TWO_NICS)
     for dummy in range(2):
-        _result, compiled = run_change(parameters(northbound), False, replay.change())
+        _result, compiled = run_change(TaskOptions.of(parameters(northbound), False), replay.change())
     theirs = _recording(northbound, compiled.world, labels)
     ours = normalise(rows(northbound), our_names("incus", compiled.world, theirs, replay))
     assert lines(level(ours, "incus")) == lines(level(recorded(theirs), "incus"))
@@ -136,7 +137,7 @@ def test_a_nic_without_dhcpv4_is_written_as_lxd_6_does(options, given, known, no
                     "lxc config device add c1 eth0 nic network=net1 hwaddr=00:16:3e:00:00:50", "lxc start c1"):
         replay.run(command)
     for dummy in range(2):
-        _result, compiled = run_change(parameters(northbound), False, replay.change())
+        _result, compiled = run_change(TaskOptions.of(parameters(northbound), False), replay.change())
     theirs = _as_lxd_5(normalise(rows(northbound), _names(northbound, compiled.world, ("INST1", "EUI1"), "lxd")))
     ours = normalise(rows(northbound), our_names("lxd", compiled.world, theirs, replay))
     port = next(row for row in ours["Logical_Switch_Port"] if row["name"].endswith("-INST1-eth0"))

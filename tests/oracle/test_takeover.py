@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document.change import run_change
 
 from ..support.recorded import insertions
@@ -67,11 +68,11 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
     before = rows(northbound)
     params = {**parameters(northbound), "wait": "none"}
     change = taken_over(replay, daemon, phases[phase]["northbound"]).change()
-    planned, _compiled = run_change(params, True, change, adopt=True)
-    done, _compiled = run_change(params, False, change, adopt=True)
+    planned, _compiled = run_change(TaskOptions.of(params, True), change, adopt=True)
+    done, _compiled = run_change(TaskOptions.of(params, False), change, adopt=True)
     assert planned["diff"] == done["diff"]
     assert "\n".join(_differences(before, unhushed(rows(northbound)))) == ""
-    assert not run_change(params, True, change, adopt=True)[0]["changed"]
+    assert not run_change(TaskOptions.of(params, True), change, adopt=True)[0]["changed"]
 
 
 def _differences(before: dict, after: dict) -> list[str]:

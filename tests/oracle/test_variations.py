@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document.change import run_change
 
@@ -59,9 +60,9 @@ def _wander(seed: int, daemon: str, server: Server) -> tuple[Replay, list[str]]:
 def _apply(server: Server, replay: Replay) -> None:
     """Check, do, check: the first two say the same, the last has nothing to do."""
     params, change = {**parameters(server), "wait": "none"}, replay.change()
-    planned, done = (run_change(params, check, change)[0] for check in (True, False))
+    planned, done = (run_change(TaskOptions.of(params, check), change)[0] for check in (True, False))
     assert planned["diff"] == done["diff"]
-    assert not run_change(params, True, replay.change())[0]["changed"]
+    assert not run_change(TaskOptions.of(params, True), replay.change())[0]["changed"]
 
 
 def _lines(server: Server) -> list[str]:

@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils import apply
+from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.model.document import entry_want
 from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import Row, Want
@@ -20,6 +21,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.table import Tab
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.engine import reconcile
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.have import members
+from ansible_collections.overlay.ovn.plugins.module_utils.sendable import refuse_unsendable
 from ansible_collections.overlay.ovn.plugins.module_utils.table_arguments import table_arguments
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import topology
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import ha_chassis_group
@@ -37,12 +39,12 @@ class Database:
     def apply(self, *rows: Row, check: bool = False, session=None, **rest) -> dict:
         """Hand rows to the engine and return the task's result."""
         want = Want(list(rows), rest.pop("scopes", []))
-        return reconcile(session or self.server.session(), lambda _: want, owner="tests", check_mode=check, **rest).result()
+        return reconcile(session or self.server.session(), nb.TABLES, lambda _: want, owner="tests", check_mode=check, **rest).result()
 
     def task(self, table: Table, check: bool = False, **options) -> dict:
         """Run the module of one table with these options."""
         params = self.params(table_arguments(table), options)
-        return apply.apply_northbound(params, check, lambda _: entry_want(table, params), foresee=True)
+        return apply.apply_northbound(TaskOptions.of(params, check), lambda _: entry_want(table, params), foresee=True)
 
     def group(self, check: bool = False, **options) -> dict:
         """Run the module ha_chassis_group."""
@@ -63,6 +65,7 @@ class Database:
         defaults = {name: spec.get("default") for name, spec in arguments.items()}
         unknown = set(options) - set(arguments)
         assert not unknown, f"the module has no {unknown}"
+        refuse_unsendable(options)  # as perform() does for every module
         return {**defaults, "nb_connection": [self.server.endpoint], "timeout": 10, "wait_timeout": 5, **options}
 
     def rows(self, table: str) -> list[dict]:

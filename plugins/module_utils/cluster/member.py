@@ -69,7 +69,7 @@ def _made(place: Places, params: dict, check_mode: bool) -> dict:
         return _result()
     if params["remotes"] and file.model == STANDALONE and has_rows(place.file, place.database):
         raise Refused(f"{place.file} has rows, which are in no cluster: to join would take them out of service. Found the cluster here, or "
-                      "move the file away. Nothing was changed.")
+                      "move the file away.")
     backup = None if file.model == ABSENT else Path(f"{place.file}.backup-{time.strftime('%Y%m%dT%H%M%S')}")
     new = Path(f"{place.file}.new")
     if params["remotes"]:
@@ -111,8 +111,8 @@ def _founding(place: Places, new: Path, params: dict, rows: Path | None) -> list
 def _run(command: list[str], place: Places) -> None:
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode:
-        raise Refused(f"{' '.join(command)}: {done.stderr.strip()}. The database {place.database} is as it was, and its server is stopped: "
-                      "it starts with the next run, or with systemctl.")
+        raise Refused(f"{' '.join(command)}: {done.stderr.strip()}.",
+                      f"The database {place.database} is as it was, and its server is stopped: it starts with the next run, or with systemctl.")
 
 
 def _absent(place: Places, params: dict, check_mode: bool) -> dict:
@@ -123,7 +123,7 @@ def _absent(place: Places, params: dict, check_mode: bool) -> dict:
         try:
             ask(place.control, "cluster/kick", place.database, name)
         except RpcError as exc:
-            raise Refused(f"The cluster of {place.database} does not let {name} go: {exc}. Nothing was changed.") from exc
+            raise Refused(f"The cluster of {place.database} does not let {name} go: {exc}.") from exc
         deadline = time.monotonic() + PATIENCE
         while _counted(_status(place), name):
             if time.monotonic() > deadline:
@@ -136,7 +136,7 @@ def _absent(place: Places, params: dict, check_mode: bool) -> dict:
 def _status(place: Places) -> Status:
     text = ask(place.control, "cluster/status", place.database)
     if text is None:
-        raise Refused(f"No server of {place.database} listens on {place.control}. Nothing was changed.")
+        raise Refused(f"No server of {place.database} listens on {place.control}.")
     return read_status(text)
 
 

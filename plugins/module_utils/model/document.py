@@ -54,7 +54,7 @@ class Document:
     are faults; otherwise an argument specification has seen to that.
     """
 
-    def __init__(self, *, replace=False, append=False, exact=False, absent=False, open_ended=False):
+    def __init__(self, *, replace: bool = False, append: bool = False, exact: bool = False, absent: bool = False, open_ended: bool = False):
         self.want = Want()
         self.faults: list[Fault] = []
         self.replace = replace or exact
@@ -105,7 +105,7 @@ class Document:
             self._children(table, form, entry, path, ref, state)
         return ref
 
-    def _entries(self, table: Table, entries, path: str, link: Link | None, *, single=False, state="present") -> None:
+    def _entries(self, table: Table, entries, path: str, link: Link | None, *, single: bool = False, state: str = "present") -> None:
         if single:
             self.entry(table, entries, path, link, state)
         elif not isinstance(entries, (list, tuple)):

@@ -5,11 +5,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from . import values
 from .nb.server import target
-from .rows import Link, Ref, Row, row
+from .rows import Link, Ref, Row, Want, row
 from .settings import keys, numbers
-from .table import Option, Parent, Table
+from .table import Option, Parent, Table, Tables
 
 DATABASE = "Open_vSwitch"
 EXTERNAL_IDS = Option("external_ids", "dict")
@@ -121,6 +123,7 @@ SSL = Table(
     ),
 )
 
+TABLES = Tables(OPEN_VSWITCH, BRIDGE, PORT, INTERFACE, MANAGER, SSL)
 ROOT = Ref(OPEN_VSWITCH)
 
 
@@ -158,3 +161,19 @@ def absent_bridge(name: str) -> Row:
 
 def absent_port(name: str) -> Row:
     return row(PORT, (name,), state="absent")
+
+
+def on_host(want: Want, host: str) -> Want:
+    """The same rows as those of one host: they have other UUIDs on each.
+
+    ovs-vswitchd makes a bridge's Ethernet address of its UUID, and two hosts with one address do not hear each other.
+    """
+
+    def here(ref: Ref) -> Ref:
+        return Ref(ref.table, ref.key, ref.scope and here(ref.scope), ref.fixed, ref.id, host)
+
+    def place(link: Link) -> Link:
+        return Link(here(link.parent), link.column)
+
+    rows = [replace(each, ref=here(each.ref), link=each.link and place(each.link)) for each in want.rows]
+    return replace(want, rows=rows, exact=[(place(link), table) for link, table in want.exact])

@@ -8,12 +8,10 @@ from __future__ import annotations
 import hashlib
 import re
 import uuid
-from contextlib import contextmanager
-from contextvars import ContextVar
 from dataclasses import dataclass, field
 from json.encoder import encode_basestring_ascii as quoted
 
-from ..errors import Fault
+from ..errors import Fault, sure
 from ..slotted import SLOTS
 from .entries import EntryChange
 from .table import Table
@@ -27,23 +25,6 @@ KEPT_KEYS = ("overlay_",)
 # The state of a row that is changed where it is there, wherever it hangs, and never made.
 EXISTING = "existing"
 UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
-
-
-# The host whose rows are spoken of.
-_host: ContextVar[str] = ContextVar("host", default="")
-
-
-@contextmanager
-def of_host(host: str):
-    """While this lasts, rows of hosts' databases are those of C(host): they have other UUIDs on every host.
-
-    ovs-vswitchd makes a bridge's Ethernet address of its UUID, and two hosts with one address do not hear each other.
-    """
-    token = _host.set(host)
-    try:
-        yield
-    finally:
-        _host.reset(token)
 
 
 # The text None in an identity: what is unset stands there as "None" since the first rows were made.
@@ -64,19 +45,21 @@ class Ref:
     """A row named by its table and its key; by C(scope), its parent, too where the key is only unique there.
 
     C(fixed) is the UUID of a row that is meant whatever its key: one that has none, or shares it with others. With an C(id), what the
-    user calls the row, it is the same one whatever its key comes to be; C(who) is what tells it from others.
+    user calls the row, it is the same one whatever its key comes to be; C(who) is what tells it from others. C(host) is
+    part of its UUID, where each host has such a database.
     """
 
-    __slots__ = ("_hash", "_name", "_uuid", "fixed", "id", "key", "scope", "table", "who")
+    __slots__ = ("_hash", "_name", "_uuid", "fixed", "host", "id", "key", "scope", "table", "who")
 
-    def __init__(self, table: Table, key: tuple = (), scope: Ref | None = None, fixed: str | None = None, id: str | None = None):
+    def __init__(self, table: Table, key: tuple = (), scope: Ref | None = None, fixed: str | None = None, id: str | None = None, host: str = ""):
         self.table = table
         self.key = key
         self.id = id
         self.who = (ID_MARK, id) if id else key
         self.scope = scope
         self.fixed = fixed
-        self._hash = hash((table.name, self.who, scope and scope._hash, fixed))
+        self.host = host
+        self._hash: int = hash((table.name, self.who, scope and scope._hash, fixed))
         self._name: str | None = None
         self._uuid = fixed
 
@@ -96,7 +79,7 @@ class Ref:
     def uuid(self) -> str:
         """The UUID that every run gives this row, so that two writers can never make it twice."""
         if self._uuid is None:
-            self._uuid = _uuid5(self._identity() + (_host.get() if self.table.is_of_host else ""))
+            self._uuid = _uuid5(self._identity() + self.host)
         return self._uuid
 
     @property
@@ -157,6 +140,11 @@ class Row:
     state: str = "present"
     path: str = ""
     note: dict = field(default_factory=dict)
+
+    @property
+    def place(self) -> Link:
+        """The link of a row that hangs somewhere."""
+        return sure(self.link)
 
     def fault(self, option: str, message: str) -> Fault:
         """What is wrong with one of its options, or with the row as such."""

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from . import values
 from .nb.server import LISTENER, TLS_FILES
-from .table import Option, Parent, Table
+from .table import Option, Parent, Table, Tables
 
 DATABASE = "OVN_Southbound"
 
@@ -46,3 +46,5 @@ SSL = Table(
     parents=(Parent("SB_Global", "ssl"),),
     options=TLS_FILES,
 )
+
+TABLES = Tables(CHASSIS, CHASSIS_PRIVATE, SB_GLOBAL, CONNECTION, SSL)

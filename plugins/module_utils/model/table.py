@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from functools import cache, cached_property
+from functools import cached_property
 
 from .mentions import Mentions
 from .relation import Relation
@@ -16,9 +16,6 @@ from .settings import Keys
 # The name of a row in a table that has no column for one.
 NAME_MARK = "external_ids:overlay_name"
 
-# Every table that is declared, by database and name: rows are also read of tables that a task does not name, when they hang
-# below one that it removes, or name it.
-DECLARED: dict[tuple[str, str], Table] = {}
 
 
 @dataclass(frozen=True)
@@ -146,9 +143,6 @@ class Table:
     # Columns that northd, ovn-controller or ovs-vswitchd write: never read, compared, planned or shown.
     volatile: frozenset[str] = field(default_factory=frozenset)
 
-    def __post_init__(self) -> None:
-        DECLARED[self.database, self.name] = self
-
     def option(self, column: str) -> Option | None:
         return self.by_column.get(column)
 
@@ -177,11 +171,6 @@ class Table:
         return self.key == (NAME_MARK,)
 
     @cached_property
-    def is_of_host(self) -> bool:
-        """Whether every host has such a table of its own."""
-        return self.database == "Open_vSwitch"
-
-    @cached_property
     def is_judged(self) -> bool:
         """Whether there is something to say about a row as a whole."""
         return bool(self.rules or self.doubts or self.keyed or self.alone)
@@ -200,16 +189,20 @@ class Table:
         return self.name
 
 
-@cache
-def mentions_of(database: str, table: str) -> tuple[tuple[Table, Mentions], ...]:
-    """Where rows of a table are named by a text."""
-    tables = [each for (held_by, _name), each in DECLARED.items() if held_by == database]
-    return tuple((each, mentions) for each in tables for mentions in each.mentions if table in mentions.tables)
+class Tables(dict[str, Table]):
+    """All tables that are declared of one database, by their names. Rows are also read of those that a task does not name, when they hang
+    below one that it removes, or name it."""
 
+    def __init__(self, *tables: Table):
+        super().__init__({table.name: table for table in tables})
+        # Where rows of a table are named by a text.
+        self.mentions: dict[str, list[tuple[Table, Mentions]]] = {}
+        for table in tables:
+            for mentions in table.mentions:
+                for name in mentions.tables:
+                    self.mentions.setdefault(name, []).append((table, mentions))
+        self._relations = [(table, relation) for table in tables for relation in table.relations]
 
-@cache
-def relations_to(database: str, table: str) -> tuple[tuple[Table, Relation], ...]:
-    """How rows of a table, and what hangs at them, go together with others that name them or hang at them."""
-    tables = [each for (held_by, _name), each in DECLARED.items() if held_by == database]
-    at = {table} | {each.name for each in tables if any(parent.table == table for parent in each.parents)}
-    return tuple((each, relation) for each in tables for relation in each.relations if relation.table in at)
+    def relations_to(self, name: str) -> list[tuple[Table, Relation]]:
+        """How rows of a table, and what hangs at them, go together with others that name them or hang at them."""
+        return [(table, relation) for table, relation in self._relations if name == relation.table or name in self[relation.table].hung_in]

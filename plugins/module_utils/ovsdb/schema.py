@@ -37,7 +37,7 @@ class Atom:
     minimum: float | None = None
     maximum: float | None = None
     max_length: float = UNLIMITED
-    ref_table: str | None = None
+    ref_table: str = ""
     strong: bool = False
 
     @classmethod
@@ -53,7 +53,7 @@ class Atom:
             minimum=spec.get("minInteger", spec.get("minReal")),
             maximum=spec.get("maxInteger", spec.get("maxReal")),
             max_length=spec.get("maxLength", UNLIMITED),
-            ref_table=spec.get("refTable"),
+            ref_table=spec.get("refTable", ""),
             strong=spec.get("refType", "strong") == "strong" and "refTable" in spec,
         )
 
@@ -320,7 +320,7 @@ class TableSchema:
             return columns
         except (TypeError, ValueError, KeyError, IndexError, AttributeError) as exc:
             raise Unreachable(f"the schema that the database server sent cannot be read: table {self.name} ({exc!r:.80}). Check that it is "
-                              "OVN's database. Nothing was changed.") from exc
+                              "OVN's database.") from exc
 
     @cached_property
     def is_root(self) -> bool:
@@ -334,7 +334,7 @@ class TableSchema:
         if column == "_uuid":
             return UUID_COLUMN
         if column not in self.columns:
-            raise Refused(f"this server has no column {column} in {self.name}. Nothing was changed.")
+            raise Refused(f"this server has no column {column} in {self.name}.")
         return self.columns[column]
 
     @cached_property
@@ -370,7 +370,7 @@ class Schema:
 
     def __getitem__(self, table: str) -> TableSchema:
         if table not in self.tables:
-            raise Refused(f"this server has no table {table} ({self.name} schema {self.version}). Nothing was changed.")
+            raise Refused(f"this server has no table {table} ({self.name} schema {self.version}).")
         return self.tables[table]
 
     def column(self, table: str, name: str) -> Column | None:

@@ -205,9 +205,15 @@ class Session:
             self._drop()
             raise OutcomeUnknown(f"{self._option}: {self._endpoint} was lost while it wrote ({_reason(exc)})") from exc
         except RpcError as exc:
-            raise Refused(f"{self._endpoint} refused the transaction: {exc}. Nothing was changed.") from exc
+            raise Refused(f"{self._endpoint} refused the transaction: {exc}.") from exc
         self._raise_for(reply, wrote=True)
         return reply
+
+    def __enter__(self) -> Session:
+        return self
+
+    def __exit__(self, *_error: object) -> None:
+        self.close()
 
     def close(self) -> None:
         self._drop()
@@ -242,7 +248,7 @@ class Session:
                     raise self._unreachable([Failure(self._endpoint, exc)]) from exc
                 time.sleep(RETRY_PAUSE)
             except RpcError as exc:
-                raise Refused(f"{self._endpoint} refused {method} of {self.database}: {exc}") from exc
+                raise Refused(f"{self._endpoint} refused {method} of {self.database}: {exc}.") from exc
 
     def _connected(self, deadline: float) -> Transport:
         started = time.monotonic()
@@ -327,7 +333,7 @@ class Session:
     def _unreachable(self, failures: list[Failure]) -> Unreachable:
         advice = "" if all(each.remedy for each in failures) else f" Check that the server listens there, or set {self._option}."
         return Unreachable(
-            f"{self._option}: cannot reach the {self.database} database: {'; '.join(map(str, failures))}.{advice} Nothing was changed."
+            f"{self._option}: cannot reach the {self.database} database: {'; '.join(map(str, failures))}.{advice}"
         )
 
     def _raise_for(self, results: list[dict | None], *, wrote: bool = False) -> None:
@@ -346,7 +352,7 @@ class Session:
                 raise BrokenRule(text)
             if error in CONFLICTS:
                 raise Conflict(text)
-            raise Refused(f"{self._endpoint} refused the transaction: {text.rstrip('.')}. Nothing was changed.")
+            raise Refused(f"{self._endpoint} refused the transaction: {text.rstrip('.')}.")
 
     def _pass_on(self) -> None:
         """The server in use is only for reading: the next attempt goes to another. Raises Conflict, or Refused when there is none."""
@@ -355,7 +361,7 @@ class Session:
         text = f"{self._option}: {self._endpoint} only lets itself be read: it is another server's standby, or that remote is for reading only"
         if self._read_only.issuperset(self.endpoints):
             self._read_only.clear()
-            raise Refused(f"{text}. Name the server that is active. Nothing was changed.")
+            raise Refused(f"{text}. Name the server that is active.")
         raise Conflict(text)
 
 

@@ -91,5 +91,5 @@ def _sign(authority: Path, request: dict, days: int) -> str:
                          "-set_serial", f"0x{secrets.token_hex(16)}", "-extfile", told.name, given=request["pem"])
     asked = read_certificate(signed).common_name
     if asked != request["common_name"]:
-        raise Refused(f"requests: the one of {request['common_name']} asks for a certificate of {asked!r}. None is returned.")
+        raise Refused(f"requests: the one of {request['common_name']} asks for a certificate of {asked!r}.", "None is returned.")
     return signed

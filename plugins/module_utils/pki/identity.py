@@ -96,7 +96,7 @@ def _request(folder: Path, name: str) -> str:
 def _require_pair(files: dict[str, str]) -> None:
     if openssl("x509", "-noout", "-pubkey", given=files[CERTIFICATE]) != openssl("pkey", "-pubout", given=files[KEY]):
         raise Refused("certificate: it is not for the key that this host has made last. Run the task without it, and have the request "
-                      "signed that it returns. The certificate that was there stays.")
+                      "signed that it returns.", "The certificate that was there stays.")
 
 
 def _put(folder: Path, files: dict[str, str]) -> None:

@@ -36,9 +36,9 @@ def openssl(*arguments: str, given: str = "") -> str:
     try:
         done = subprocess.run(["openssl", *arguments], input=given, capture_output=True, text=True, check=False)
     except FileNotFoundError:
-        raise Refused("there is no command openssl on this host. Install the package openssl. Nothing was changed.") from None
+        raise Refused("there is no command openssl on this host. Install the package openssl.") from None
     if done.returncode:
-        raise Refused(f"openssl {arguments[0]} failed: {' '.join(done.stderr.split())[:300]}. Nothing was changed.")
+        raise Refused(f"openssl {arguments[0]} failed: {' '.join(done.stderr.split())[:300]}.")
     return done.stdout
 
 
@@ -49,7 +49,7 @@ def own_files() -> Iterator[None]:
         yield
     except OSError as exc:
         remedy = "Run the task with become: true" if isinstance(exc, PermissionError) else "Make it possible, and run the task again"
-        raise Refused(f"{exc.filename}: {exc.strerror}. {remedy}.") from exc
+        raise Refused(f"{exc.filename}: {exc.strerror}. {remedy}.", left="") from exc
 
 
 def read_certificate(pem: str) -> Certificate:

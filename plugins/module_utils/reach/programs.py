@@ -22,8 +22,7 @@ def program(name: str) -> str:
     # That of a service may not be where users look.
     found = shutil.which(name) or shutil.which(name, path="/usr/sbin:/sbin")
     if not found:
-        raise Refused(f"there is no command {name} on this host. Run the task on a central host, or install the package {PACKAGES[name]}. "
-                      "Nothing was changed.")
+        raise Refused(f"there is no command {name} on this host. Run the task on a central host, or install the package {PACKAGES[name]}.")
     return found
 
 
@@ -33,7 +32,7 @@ def run(command: list[str], output: Path | None = None) -> str:
         done = subprocess.run(command, stdout=file if output else subprocess.PIPE, stderr=subprocess.PIPE, timeout=PATIENCE, check=False)
     if done.returncode:
         said = " ".join(done.stderr.decode(errors="replace").split())
-        raise Refused(f"{Path(command[0]).name} failed: {said[:300]}. Nothing was changed.")
+        raise Refused(f"{Path(command[0]).name} failed: {said[:300]}.")
     return (done.stdout or b"").decode(errors="replace")
 
 

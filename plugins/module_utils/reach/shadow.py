@@ -75,5 +75,5 @@ class Shadow:
                 return
             except OSError:
                 if self._processes[0].poll() is not None or time.monotonic() > deadline:
-                    raise Refused("the copy of the databases that the change was to be tried on does not start. Nothing was changed.") from None
+                    raise Refused("the copy of the databases that the change was to be tried on does not start.") from None
             time.sleep(LOOK)

@@ -47,7 +47,7 @@ class Tracer:
         try:
             return read_trace(text)
         except ValueError as exc:
-            raise Refused(f"{PROGRAM} does not follow the packet {packet}: {exc}. Nothing was changed.") from None
+            raise Refused(f"{PROGRAM} does not follow the packet {packet}: {exc}.") from None
 
     def _ask(self, packet: str) -> str:
         text = self._running().call("trace", [*FORMS, packet], time.monotonic() + PATIENCE)

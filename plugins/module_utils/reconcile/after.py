@@ -21,8 +21,8 @@ class After:
                        if change.row and change.matters and change.row.ref.table.is_judged and change.uuid not in plan.partial]
 
     def of(self, change: Change) -> dict:
-        """A new row, or one of which all columns are known (C(Have.whole))."""
-        return self.apply(change.uuid, self.have.whole[change.uuid] if change.action == "update" else self.have.schema[change.table].defaults)
+        """A new row, or one of which all columns are known (C(Have.full_rows))."""
+        return self.apply(change.uuid, self.have.full_rows[change.uuid] if change.action == "update" else self.have.schema[change.table].defaults)
 
     def apply(self, uuid: str, before: dict) -> dict:
         """A row, or some columns of it, given as they are before."""

@@ -12,8 +12,9 @@ from collections.abc import Iterable, Iterator
 
 from ..model.rows import Link
 from ..model.spoken import Spoken
-from ..model.table import Table
+from ..model.table import Table, Tables
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from .fetch import MARKS, marked_by, readable
 from .have import Existing, members
 from .size import MANY, Size, guess, is_many, sizes_of
@@ -23,9 +24,10 @@ class Ahead:
     """Asks for the rows of the tables of which an outline has many entries, or for those of C(owner) in them; and where
     there are such, for the few that it names in other tables."""
 
-    def __init__(self, database, spoken: dict[Table, Spoken], owner: str):
+    def __init__(self, database: Database, tables: Tables, spoken: dict[Table, Spoken], owner: str):
         self._database = database
-        self._schema = database.schema if spoken else None
+        self._schema = database.schema
+        self._tables = tables
         self._spoken = spoken
         self._marked = marked_by(owner)
         self._requests: list[list[dict]] = []
@@ -64,7 +66,7 @@ class Ahead:
                 for table in few for columns in [self._readable(table)] for ref in self._spoken[table].refs]
 
     def _readable(self, table: Table) -> list[str]:
-        return readable(self._schema, table.name, {*MARKS, *self._spoken[table].columns(table)})
+        return readable(self._schema, self._tables, table.name, {*MARKS, *self._spoken[table].columns(table)})
 
     def _keep(self, query: dict, rows: list[dict]) -> None:
         table = query["table"]

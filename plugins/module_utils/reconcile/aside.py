@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from ..model.table import DECLARED
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from .change import Change, ColumnChange, Plan
 from .have import Existing, Have, members
 from .holes import referring, weak_columns
@@ -16,12 +16,12 @@ from .owner import foreign_sign
 from .size import PASSES
 
 
-def aside(plan: Plan, have: Have, database) -> list[Change]:
+def aside(plan: Plan, have: Have, database: Database) -> list[Change]:
     """References to rows that go leave those that stay, and rows that live by references alone go with the last one."""
     return [*_let_go(plan, have, database), *_described(plan.changes, have, database)]
 
 
-def _let_go(plan: Plan, have: Have, database) -> Iterator[Change]:
+def _let_go(plan: Plan, have: Have, database: Database) -> Iterator[Change]:
     """Rows that refer to others which go. Those of other systems are for these to mend."""
     going = {change.uuid: change for change in plan.changes if change.action == "delete"}
     weak = {name: weak_columns(have.schema, name) for name in have.schema.tables}
@@ -44,9 +44,9 @@ def _without(held, going: Iterable[str]) -> ColumnChange:
     return ColumnChange(held, held.difference(going) if isinstance(held, frozenset) else None)
 
 
-def _described(changes: Iterable[Change], have: Have, database) -> Iterator[Change]:
+def _described(changes: Iterable[Change], have: Have, database: Database) -> Iterator[Change]:
     """What rows describe of others now, and will not: whether anybody else does, only the server knows."""
-    places = {each.old: option.refers for change in changes for option in DECLARED[have.schema.name, change.table].options
+    places = {each.old: option.refers for change in changes for option in have.tables[change.table].options
               if option.inline and (each := change.columns.get(option.target)) and each.old}
     queries = [op.select(table, [op.by_uuid(uuid)], [*have.schema[table].columns]) for uuid, table in places.items()]
     for (uuid, table), rows in zip(places.items(), database.read_in_pieces(queries)):

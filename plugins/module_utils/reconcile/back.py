@@ -8,7 +8,7 @@ from __future__ import annotations
 from ..model.form import form_of
 from ..model.keys import canonical
 from ..model.rows import OWNER_MARK
-from ..model.table import DECLARED, Option, Table
+from ..model.table import Option, Table
 from .change import Change, ColumnChange, Plan
 from .have import Have
 
@@ -48,7 +48,7 @@ class _Back:
         return dict(sorted(self.result.items()))
 
     def _table(self, change: Change) -> Table:
-        return DECLARED[self.have.schema.name, change.table]
+        return self.have.tables[change.table]
 
     def _entry(self, table: str, uuid: str) -> dict:
         """The entry of a row that is there."""
@@ -124,10 +124,10 @@ class _Back:
         if was_filled:
             values.pop(column, None)
         elif change.action == "update":
-            held = self.have.whole[change.uuid][column]
+            held = self.have.full_rows[change.uuid][column]
             values[column] = "" if held is None else held
 
 
 def _is_meant(change: Change, option: Option) -> bool:
     """Any plan takes out references that lead nowhere. Those do not come back."""
-    return change.action != "update" or change.implied or not option.refers or bool(change.row) and option.target in change.row.columns
+    return change.action != "update" or change.implied or not option.refers or change.row is not None and option.target in change.row.columns

@@ -9,7 +9,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import Any
 
-from ..errors import Fault
+from ..errors import Fault, sure
 from ..model.edits import Members
 from ..model.rows import Guard, Ref, Row
 from ..slotted import SLOTS
@@ -46,6 +46,11 @@ class Change:
     note: dict = field(default_factory=dict)
 
     @property
+    def wanted(self) -> Row:
+        """The row of a change that the task asks for: all that come are such."""
+        return sure(self.row)
+
+    @property
     def label(self) -> str:
         """What an operator knows it by."""
         return str(self.who)
@@ -79,6 +84,8 @@ class Plan:
     doubts: list[Fault] = field(default_factory=list)
     # What a check run takes for made by earlier tasks, as these have changed nothing; None in a real one.
     foreseen: list[Fault] | None = None
+    # What those are called, by UUID.
+    labels: dict[str, str] = field(default_factory=dict)
     # Rows of that kind of which a part is known only: no rule can judge them.
     partial: set[str] = field(default_factory=set)
     # What has to be emptied before the rows are made that would fill it.
@@ -110,4 +117,4 @@ class Plan:
     def to_judge(self) -> list[tuple[str, str]]:
         """Table and UUID of the rows that change and whose tables have rules or doubts."""
         changed = [each for each in self.changes if each.action == "update" and each.matters]
-        return [(each.table, each.uuid) for each in changed if each.row.ref.table.is_judged]
+        return [(each.table, each.uuid) for each in changed if each.wanted.ref.table.is_judged]

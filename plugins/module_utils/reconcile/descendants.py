@@ -9,6 +9,7 @@ They are looked for generation by generation: a thousand rows take as many reque
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from ..ovsdb import operations as op
 from ..ovsdb.schema import Column, Schema
@@ -21,13 +22,13 @@ Place = tuple[str, Column]
 
 
 class Descendants:
-    """Fills in what is below rows that go, and who needs them."""
+    """Finds what is below rows that go, and who needs them."""
 
-    def __init__(self, rows: Rows, have: Have):
+    def __init__(self, rows: Rows):
         self.rows = rows
         self.database = rows.database
         self.schema: Schema = rows.schema
-        self.have = have
+        self.held: dict[str, dict[str, frozenset]] = {}
         # What lives only at a row, by its UUID: its children, not theirs.
         self.children: dict[str, list[Existing]] = {}
         self._hanging = {name: child_columns(self.schema, table) for name, table in self.schema.tables.items()}
@@ -35,7 +36,7 @@ class Descendants:
                 if column.is_set and column.key.strong}
         self._described = {name: self._describing(name, held) for name in self.schema.tables}
 
-    def find(self, doomed: Iterable[Existing]) -> None:
+    def find(self, doomed: Iterable[Existing], have: Have) -> Have:
         rows = list({each.uuid: each for each in doomed}.values())
         users = self._users(rows)
         generation = rows
@@ -44,9 +45,7 @@ class Descendants:
             born = self._below(generation)
             self.children |= born
             generation = [child for some in born.values() for child in some if child.uuid not in self.children]
-        for each in rows:
-            self.have.users[each.uuid] = users.get(each.uuid, [])
-            self.have.descendants[each.uuid] = list(self._all_below(each))
+        return replace(have, users=users, held=self.held, descendants={each.uuid: list(self._all_below(each)) for each in rows})
 
     def _all_below(self, existing: Existing) -> Iterator[Existing]:
         for child in self.children[existing.uuid]:
@@ -73,7 +72,7 @@ class Descendants:
         for each, rows in zip(asked, self.database.read_in_pieces(queries)):
             for row in rows:
                 whole[each.uuid] = row
-                self.have.held[each.uuid] = {name: row[name] for name in self._hanging[each.table]}
+                self.held[each.uuid] = {name: row[name] for name in self._hanging[each.table]}
         return whole
 
     def _places(self, row: dict, table: str, columns: dict[str, list[str]]) -> list[tuple[str, str]]:
@@ -111,10 +110,10 @@ class Descendants:
                 yield from ((uuid, self.rows.existing(table, row)) for row in found)
             return
         filled = [] if column.least else [[column.name, "!=", column.wire(column.default)]]
-        found = {row["_uuid"]: uuids.keys() & members(row[column.name])
+        held = {row["_uuid"]: uuids.keys() & members(row[column.name])
                  for row in self.database.read([op.select(table, filled, ["_uuid", column.name])])[0]}
-        for user in self.rows.fetch([(table, uuid) for uuid, referred in found.items() if referred]):
-            yield from ((uuid, user) for uuid in sorted(found[user.uuid]))
+        for user in self.rows.fetch([(table, uuid) for uuid, referred in held.items() if referred]):
+            yield from ((uuid, user) for uuid in sorted(held[user.uuid]))
 
     @staticmethod
     def _reference(column: Column, uuid: str):

@@ -8,9 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from ..errors import Fault
+from ..errors import Fault, sure
 from ..model.rows import Link, Want
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from .after import After
 from .change import Change, Plan
 from .have import Have, members
@@ -26,15 +27,15 @@ class _Owner:
 
     @property
     def link(self) -> Link:
-        return self.change.row.link
+        return self.change.wanted.place
 
     def doubts(self, texts: Iterable[str], label: str) -> Iterator[Fault]:
-        own, shared = self.change.row.ref.table.own, sorted(self.texts.intersection(texts))
+        own, shared = sure(self.change.wanted.ref.table.own), sorted(self.texts.intersection(texts))
         if shared:
-            yield self.change.row.fault(own.option, own.message.format(text=" and ".join(shared), row=label))
+            yield self.change.wanted.fault(own.option, own.message.format(text=" and ".join(shared), row=label))
 
 
-def note_doubles(want: Want, plan: Plan, after: After, have: Have, database, *, strict: bool) -> None:
+def note_doubles(want: Want, plan: Plan, after: After, have: Have, database: Database, *, strict: bool) -> None:
     """What rows share with those that are there is a doubt of the plan. These are gone by where that costs little, and where the task is
     strict."""
     if want.closed:
@@ -62,25 +63,25 @@ def _owners(changes: Iterable[Change], after: After) -> Iterator[_Owner]:
             yield _Owner(change, texts)
 
 
-def _with_others(owners: list[_Owner], after: After, have: Have, database) -> Iterator[Fault]:
+def _with_others(owners: list[_Owner], after: After, have: Have, database: Database) -> Iterator[Fault]:
     """Rows that are there already, and stay as they are."""
     planned = {uuid for uuid, change in after.changes.items() if change.action == "delete"} | {each.change.uuid for each in owners}
     places: dict[Link, list[_Owner]] = {}
     for each in owners:
         places.setdefault(each.link, []).append(each)
     holders = database.read_in_pieces(
-        [op.select(link.parent.table.name, [op.by_uuid(have.get(link.parent).uuid)], [link.column]) for link in places])
+        [op.select(link.parent.table.name, [op.by_uuid(have.uuid_of(link.parent))], [link.column]) for link in places])
     beside = {uuid: some for some, rows in zip(places.values(), holders) for row in rows for uuid in members(row[some[0].link.column]) - planned}
     for other in _rows({uuid: some[0].change for uuid, some in beside.items()}, have, database):
         some = beside[other["_uuid"]]
-        texts = some[0].change.row.ref.table.own.read(other)
+        texts = sure(some[0].change.wanted.ref.table.own).read(other)
         yield from (doubt for each in some for doubt in each.doubts(texts, f"{each.change.table} {other['name']}"))
 
 
-def _rows(uuids: dict[str, Change], have: Have, database) -> list[dict]:
+def _rows(uuids: dict[str, Change], have: Have, database: Database) -> list[dict]:
     """The rows with these UUIDs, each of the table of a change: a look for each, or one pass for many."""
-    tables = {change.table: change.row.ref.table for change in uuids.values()}
-    columns = {name: ["_uuid", "name", *sorted(have.schema[name].columns.keys() & table.own.columns)] for name, table in tables.items()}
+    tables = {change.table: change.wanted.ref.table for change in uuids.values()}
+    columns = {name: ["_uuid", "name", *sorted(have.schema[name].columns.keys() & sure(table.own).columns)] for name, table in tables.items()}
     looks = [op.select(change.table, [op.by_uuid(uuid)], columns[change.table]) for uuid, change in sorted(uuids.items())]
     queries = [op.select(name, [], some) for name, some in columns.items()] if is_many(len(looks)) else looks
     return [row for rows in database.read(queries) for row in rows if row["_uuid"] in uuids]

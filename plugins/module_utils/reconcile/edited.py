@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from ..errors import Fault
+from ..errors import Fault, sure
 from ..model.keys import key_of
 from ..model.rows import ID_MARK, KEPT_KEYS, OWNER_MARK, Link, Ref, Want
 from ..model.table import Table
@@ -22,7 +22,7 @@ def check_edited(plan: Plan, want: Want, have: Have, owner: str) -> list[Fault]:
     places: dict[Link, list[Change]] = {}
     for change in () if want.closed else plan.changes:
         if _is_new_somehow(change):
-            places.setdefault(change.row.link, []).append(change)
+            places.setdefault(change.wanted.place, []).append(change)
     if not places:
         return []
     gone = {change.uuid for change in plan.changes if change.action == "delete"}
@@ -47,26 +47,26 @@ def _is_new_somehow(change: Change) -> bool:
 
 def _twins(changes: list[Change], others: Iterable[Existing]) -> Iterator[Fault]:
     """Two ids do not stand for one and the same row."""
-    if not any(change.row.ref.id for change in changes):
+    if not any(change.wanted.ref.id for change in changes):
         return
-    table = changes[0].row.ref.table
+    table = changes[0].wanted.ref.table
     ids = {key_of(table, each.columns): each.columns["external_ids"].get(ID_MARK) for each in others}
     for change in changes:
-        ref = change.row.ref
+        ref = change.wanted.ref
         if ref.key in ids:
             other = f"the id {ids[ref.key]!r}" if ids[ref.key] else "no id"
-            yield change.row.fault("id", f"there is {ref} already, with {other}. Give it one id, or remove the other in the same task.")
+            yield change.wanted.fault("id", f"there is {ref} already, with {other}. Give it one id, or remove the other in the same task.")
         ids[ref.key] = ref.id
 
 
 def _left_behind(changes: list[Change], others: list[Existing]) -> Iterator[Fault]:
     for change in changes:
-        ref = change.row.ref
+        ref = change.wanted.ref
         new = _by_column(ref.table, ref.key)
         for each in others:
             key = key_of(ref.table, each.columns)
-            if ref.table.edited(new, _by_column(ref.table, key)):
-                yield change.row.fault("", f"{Ref(ref.table, key)} stays beside {ref}, and looks like the same before it was edited. "
+            if sure(ref.table.edited)(new, _by_column(ref.table, key)):
+                yield change.wanted.fault("", f"{Ref(ref.table, key)} stays beside {ref}, and looks like the same before it was edited. "
                                            "If so, remove it. With an id, a row stays the same one whatever is edited.")
 
 

@@ -9,36 +9,29 @@ import random
 import time
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from functools import cached_property, partial
+from functools import cached_property
 from itertools import chain
 
 from ..errors import BrokenRule, Conflict, Fault, InvalidInput, OutcomeUnknown, Refused, Unreachable
 from ..model.entries import EntryChange
 from ..model.rows import Want
 from ..model.spoken import Spoken
-from ..model.table import Table
+from ..model.table import Table, Tables
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from ..ovsdb.session import Session
-from ..report import told
-from .after import After
 from .ahead import Ahead
 from .apply import emptying, operations
 from .aside import aside
 from .back import way_back
 from .change import Change, Plan
-from .doubles import note_doubles
-from .edited import check_edited
+from .check import check_plan
 from .have import Have
 from .holes import mend
-from .judge import doubts, judge
-from .names import Names
-from .naming import check_names
 from .plan import make_plan
 from .proof import MOST_PROVEN
-from .read import Reader
-from .relations import check_relations
+from .read import read, with_full_rows
 from .result import commands, diff, summed
-from .rivals import check_rivals
 from .summary import with_entries
 
 ATTEMPTS = 50
@@ -67,6 +60,8 @@ class Outcome:
     entries: tuple[EntryChange, ...] | None = None
     # What the server does beside the plan, where the way back is asked for.
     aside: list[Change] = field(default_factory=list)
+    # Whether somebody will see the rows: putting them into words takes a sixth of a large task.
+    shows_rows: bool = True
 
     @property
     def changed(self) -> bool:
@@ -90,16 +85,19 @@ class Outcome:
 
     @cached_property
     def _shown(self) -> dict:
-        shown: dict = {"plan": summed(self.plan), "diff": told(self.diff), "commands": told(lambda: commands(self.plan, self.have))}
+        shown: dict = {"plan": summed(self.plan), "diff": [], "commands": []}
+        if self.shows_rows:
+            shown |= {"diff": self.diff(), "commands": commands(self.plan, self.have)}
         if self.entries is None:
             return shown
         entries = self.entries if self.changed else ()
         plan = with_entries(shown["plan"], [each.item() for each in entries])
-        return {**shown, "plan": plan, "entries": told(lambda: [each.diff() for each in entries])}
+        return {**shown, "plan": plan, "entries": [each.diff() for each in entries if self.shows_rows]}
 
 
 def reconcile(
     database: Session,
+    tables: Tables,
     program: Callable[[Session], Want],
     *,
     owner: str,
@@ -111,8 +109,9 @@ def reconcile(
     beside: Callable[[Plan], Iterable[dict]] = lambda plan: (),
     spoken: dict[Table, Spoken] | None = None,
     keeps: bool = False,
+    shows_rows: bool = True,
 ) -> Outcome:
-    """Make the database hold what C(program) wants of it.
+    """Make a database with these C(tables) hold what C(program) wants of it.
 
     C(program) gets the database to read from and returns a Want; it is called again for each attempt. C(beside) says which
     operations go into a plan's transaction beside its rows, and are no part of the result. C(spoken) is what the program
@@ -121,7 +120,7 @@ def reconcile(
     warnings: earlier tasks may make them, which have only been checked. With C(keeps) the outcome will be asked for its way back. Raises
     InvalidInput before anything is written, Conflict when other writers were first in every attempt.
     """
-    run = _Run(database, program, owner, adopt, strict, check_mode, foresee and check_mode, counter, beside, spoken or {}, keeps)
+    run = _Run(database, tables, program, owner, adopt, strict, check_mode, foresee and check_mode, counter, beside, spoken, keeps, shows_rows)
     for attempt in range(ATTEMPTS):
         if isinstance(run.trouble, (Conflict, OutcomeUnknown)):
             time.sleep(random.uniform(0, PAUSE * attempt))
@@ -131,26 +130,27 @@ def reconcile(
     raise run.failure()
 
 
+@dataclass
 class _Run:
     """The attempts of one task, and what they have learnt."""
 
-    def __init__(self, database, program, owner: str, adopt: bool, strict: bool, check_mode: bool, foresee: bool, counter: Counter | None,
-                 beside: Callable, spoken: dict, keeps: bool):
-        self.database = database
-        self.program = program
-        self.owner = owner
-        self.adopt = adopt
-        self.strict = strict
-        self.check_mode = check_mode
-        self.foresee = foresee
-        self.counter = counter
-        self.beside = beside
-        self.spoken = spoken
-        self.keeps = keeps
-        self.trouble: Exception | None = None
-        # A transaction whose answer was lost: what it would have done, and how it was lost.
-        self.uncertain: Outcome | None = None
-        self.lost: OutcomeUnknown | None = None
+    database: Session
+    tables: Tables
+    program: Callable[[Session], Want]
+    owner: str
+    adopt: bool
+    strict: bool
+    check_mode: bool
+    foresee: bool
+    counter: Counter | None
+    beside: Callable[[Plan], Iterable[dict]]
+    spoken: dict[Table, Spoken] | None
+    keeps: bool
+    shows_rows: bool
+    trouble: Exception | None = None
+    # A transaction whose answer was lost: what it would have done, and how it was lost.
+    uncertain: Outcome | None = None
+    lost: OutcomeUnknown | None = None
 
     def attempt(self) -> Outcome | None:
         """Read, plan and write once; None when it is to be tried again."""
@@ -174,26 +174,21 @@ class _Run:
         """Whether a plan without changes is to be proven too: that nothing was to do was read in several steps."""
         return 0 < len(plan.guards) <= MOST_PROVEN
 
+    def _plan(self) -> Outcome:
+        database, first = self.database, self.trouble is None
+        ahead = Ahead(database, self.tables, self.spoken, self.owner) if first and self.spoken else None
+        want = self.program(database)
+        left, have = read(database, self.tables, want, owner=self.owner, adopt=self.adopt, bold=first and not self.check_mode, ahead=ahead)
+        plan = make_plan(left, have, owner=self.owner, adopt=self.adopt, foresee=self.foresee)
+        have = with_full_rows(have, plan.to_judge(), database)
+        doubts = check_plan(plan, want, left, have, database, owner=self.owner, strict=self.strict)
+        mend(plan, want, have, database)
+        lost = aside(plan, have, database) if self.keeps else []
+        return Outcome(plan, have, doubts, entries=want.entries, aside=lost, shows_rows=self.shows_rows)
+
     def _planned(self) -> Outcome | None:
         try:
-            first = self.trouble is None
-            ahead = Ahead(self.database, self.spoken, self.owner) if first else None
-            want = self.program(self.database)
-            bold = first and not self.check_mode
-            reader = Reader(self.database, want, owner=self.owner, adopt=self.adopt, bold=bold, ahead=ahead)
-            have = reader.read()
-            plan = make_plan(reader.want, have, owner=self.owner, adopt=self.adopt, foresee=self.foresee)
-            reader.complete(plan.to_judge())
-            names, after = Names(plan, have, self.database), After(plan, have)
-            faults = check_names(reader.want, names) + check_relations(reader.want, names, after)
-            faults += check_edited(plan, want, have, self.owner)
-            note_doubles(reader.want, plan, after, have, self.database, strict=self.strict)
-            faults += check_rivals(plan, after, have, self.database)
-            wondering = partial(doubts, reader.want, plan, after)
-            judge(after, faults + (wondering() if self.strict else []))
-            mend(plan, want, have, self.database)
-            lost = aside(plan, have, self.database) if self.keeps else []
-            return Outcome(plan, have, wondering, entries=want.entries, aside=lost)
+            return self._plan()
         except InvalidInput as exc:
             # A fault may come of reading in several steps while another writer writes: it must show twice.
             if isinstance(self.trouble, InvalidInput) and self.trouble.faults == exc.faults:
@@ -213,7 +208,7 @@ class _Run:
             return outcome
         except Conflict as exc:
             if isinstance(exc, BrokenRule) and str(exc) == str(self.trouble):
-                raise Refused(f"{self.database.database}: the server refuses this plan: {exc}. Nothing was changed.") from exc
+                raise Refused(f"{self.database.database}: the server refuses this plan: {exc}.") from exc
             self.trouble = exc
         except OutcomeUnknown as exc:
             self.trouble, self.lost, self.uncertain = exc, exc, outcome
@@ -228,12 +223,12 @@ class _Run:
         if isinstance(self.trouble, InvalidInput):
             return self.trouble
         return Conflict(
-            f"{self.database.database}: other writers were first in each of {ATTEMPTS} attempts (the last: {self.trouble}). "
+            f"{self.database.database}: other writers were first in each of {ATTEMPTS} attempts (the last: {self.trouble}).",
             "This task changed nothing; run it again when they are done."
         )
 
 
-def _commit(database, outcome: Outcome, beside: Iterable[dict], counter: Counter | None) -> int | None:
+def _commit(database: Database, outcome: Outcome, beside: Iterable[dict], counter: Counter | None) -> int | None:
     """Write what is planned; what the task will say of it is made up while the server works."""
     if outcome.plan.holes:
         database.commit(emptying(outcome.plan))

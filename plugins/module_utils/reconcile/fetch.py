@@ -5,12 +5,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from ..errors import Conflict
 from ..model.rows import OWNER_MARK, Ref, Want
-from ..model.table import DECLARED
+from ..model.table import Tables
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from ..ovsdb.schema import Schema
 from .have import Existing, child_columns
 from .size import Size, is_many, sizes_of
@@ -24,9 +25,9 @@ def marked_by(owner: str) -> list:
     return [["external_ids", "includes", ["map", [[OWNER_MARK, owner]]]]]
 
 
-def readable(schema: Schema, table: str, wanted: Iterable[str]) -> list[str]:
+def readable(schema: Schema, tables: Tables, table: str, wanted: Iterable[str]) -> list[str]:
     """What to ask for of a table: not what others write there, nor what is planned from the side of what hangs there."""
-    declared = DECLARED.get((schema.name, table))
+    declared = tables.get(table)
     hidden = (declared.volatile if declared else frozenset()).union(child_columns(schema, schema[table]))
     return ["_uuid", *sorted(name for name in schema[table].columns.keys() & wanted if name not in hidden)]
 
@@ -37,8 +38,9 @@ class Rows:
     Of rows that stay, it reads the columns that a task names and those that say who a row is; of rows that go, all.
     """
 
-    def __init__(self, database, want: Want, refs: list[Ref], owner: str, joined: dict[str, set[str]]):
+    def __init__(self, database: Database, tables: Tables, want: Want, refs: list[Ref], owner: str, joined: Mapping[str, set[str]]):
         self.database = database
+        self.tables = tables
         self.marked = marked_by(owner)
         self.schema: Schema = database.schema
         self.known: dict[str, Existing] = {}
@@ -58,7 +60,7 @@ class Rows:
         return {table.name: self._readable(table.name, columns) for table, columns in needed.items()}
 
     def _readable(self, table: str, columns: Iterable[str]) -> list[str]:
-        return readable(self.schema, table, set(columns) - self._joined.get(table, set()))
+        return readable(self.schema, self.tables, table, set(columns) - self._joined.get(table, set()))
 
     def columns(self, table: str) -> list[str]:
         if table not in self._columns:

@@ -10,6 +10,7 @@ Where a task names many rows of a table, one pass over the table takes the place
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from ..model.keys import has_key, key_of
 from ..model.rows import ID_MARK, Link, Ref, Want
@@ -17,12 +18,12 @@ from ..model.table import Table
 from ..ovsdb import operations as op
 from ..ovsdb.schema import Schema
 from .fetch import Rows
-from .have import Existing, Have, is_singleton, members
-from .size import PASSES, Size, guess, is_many
+from .have import Existing, Have, members
+from .size import PASSES, Lookup, Size, guess, is_many, lookup
 
 
 class Finder:
-    """Fills in what is found of the rows that are wanted, and what hangs where they are wanted.
+    """Finds the rows that are wanted, and what hangs where they are wanted.
 
     A C(bold) finder takes a row that is not found under its own UUID for new where the server guards its name: looking
     for the name is a pass over the table, and if the row is there after all, the server refuses to make it twice. Where
@@ -34,7 +35,10 @@ class Finder:
         self.database = rows.database
         self.schema: Schema = rows.schema
         self.want = want
-        self.have = have
+        self.found = dict(have.found)
+        self.renamed: dict[Ref, Existing] = {}
+        self.siblings: dict[Link, list[Existing]] = {}
+        self.have = replace(have, found=self.found, renamed=self.renamed)
         self.bold = bold
         # What hangs at places, as far as it was read.
         self.hanging: dict[Link, frozenset] = {}
@@ -47,14 +51,14 @@ class Finder:
         # What is to be put right, or refused, should it bear another name by now than the one it was made under.
         self.kept = {row.ref for row in present}
 
-    def find(self, refs: list[Ref]) -> None:
-        self.have.found.update({ref: [] for ref in refs})
+    def find(self, refs: list[Ref]) -> Have:
+        self.found.update({ref: [] for ref in refs})
         tables = _by_table(ref for ref in refs if ref.scope is None)
-        single = {table for table in tables if is_singleton(table)}
-        many = {table for table, some in tables.items() if is_many(len(some))} - single
+        ways = {table: lookup(table, len(some)) for table, some in tables.items()}
+        single, few, many = ([table for table in tables if ways[table] is way] for way in Lookup)
         for table in single:
             self._locate_single(table, tables[table])
-        self._locate_few([ref for table in tables.keys() - single - many for ref in tables[table]])
+        self._locate_few([ref for table in few for ref in tables[table]])
         if is_many(len(self.want.rows)):
             self.load([link for link in self.links if self.have.get(link.parent)])
             self._fetch_in_place({ref.uuid for ref in refs})
@@ -63,7 +67,7 @@ class Finder:
         self._by_key(self._let_go_of_renamed([ref for refs in tables.values() for ref in refs]))
         self._by_uuid_for_name(refs)
         self._locate_children([ref for ref in refs if ref.scope is not None])
-        self.beside(self.links)
+        return self.have
 
     def _is_guarded(self, table: Table) -> bool:
         """Whether the server lets no two rows have the same key."""
@@ -72,7 +76,7 @@ class Finder:
     def _locate_single(self, table: Table, refs: list[Ref]) -> None:
         rows = self.database.read([op.select(table.name, [], self.rows.columns(table.name))])[0]
         for ref in refs:
-            self.have.found[ref] += [self.rows.existing(table.name, row) for row in rows]
+            self.found[ref] += [self.rows.existing(table.name, row) for row in rows]
 
     def _locate_many(self, table: Table, refs: list[Ref]) -> None:
         links = {ref: self.guarded.get(ref) for ref in refs}
@@ -82,30 +86,30 @@ class Finder:
     def _locate_few(self, refs: list[Ref]) -> None:
         """Rows of tables of which few are spoken of."""
         self._by_identity(refs)
-        lost = [ref for ref in refs if not ref.fixed and (ref.table.ambiguous or not self.have.found[ref])]
+        lost = [ref for ref in refs if not ref.fixed and (ref.table.ambiguous or not self.found[ref])]
         self._by_key([ref for ref in lost if ref not in self.guarded])
 
     def _by_identity(self, refs: list[Ref]) -> None:
         self.rows.fetch((ref.table.name, ref.uuid) for ref in refs)
         for ref in refs:
-            self.have.found[ref] += self._own(ref)
+            self.found[ref] += self._own(ref)
 
     def _let_go_of_renamed(self, refs: list[Ref]) -> list[Ref]:
         """A row that was made under this key and has another by now is not the one that is meant. Returns whose rows these were."""
         renamed = [ref for ref in refs if not (ref in self.kept or ref.fixed or ref.id or ref.is_uuid) and self._is_renamed(ref)]
-        self.have.renamed.update({ref: each for ref in renamed for each in self.have.found[ref] if each.uuid == ref.uuid})
-        self.have.found.update({ref: [each for each in self.have.found[ref] if each.uuid != ref.uuid] for ref in renamed})
+        self.renamed.update({ref: each for ref in renamed for each in self.found[ref] if each.uuid == ref.uuid})
+        self.found.update({ref: [each for each in self.found[ref] if each.uuid != ref.uuid] for ref in renamed})
         return renamed
 
     def _is_renamed(self, ref: Ref) -> bool:
-        return any(each.uuid == ref.uuid and not has_key(ref.table, each.columns, ref.key) for each in self.have.found[ref])
+        return any(each.uuid == ref.uuid and not has_key(ref.table, each.columns, ref.key) for each in self.found[ref])
 
     def _by_key(self, refs: list[Ref]) -> None:
         refs = [ref for ref in refs if self._can_be(ref)]
         queries = [op.select(ref.table.name, self._key_is(ref.table, ref.key), ["_uuid"]) for ref in refs]
         for ref, rows in zip(refs, self.database.read_in_pieces(queries, PASSES)):
-            known = {existing.uuid for existing in self.have.found[ref]}
-            self.have.found[ref] += self.rows.fetch((ref.table.name, row["_uuid"]) for row in rows if row["_uuid"] not in known)
+            known = {existing.uuid for existing in self.found[ref]}
+            self.found[ref] += self.rows.fetch((ref.table.name, row["_uuid"]) for row in rows if row["_uuid"] not in known)
 
     def _can_be(self, ref: Ref) -> bool:
         """Whether the server can hold such a key; of one that it cannot, the plan says why."""
@@ -125,7 +129,7 @@ class Finder:
         there = [ref for ref, link in links.items() if ref.uuid in self.hanging.get(link, ())] if places else []
         self._fetch_at(dict.fromkeys(places, table), {ref.uuid for ref in there})
         for ref in there:
-            self.have.found[ref] += self._own(ref)
+            self.found[ref] += self._own(ref)
 
     def _fetch_in_place(self, uuids: set[str]) -> None:
         """Of all tables at once what hangs where it is wanted."""
@@ -161,7 +165,7 @@ class Finder:
         size = Size(len(rows), len(rows))
         self.rows.fetch(((table.name, uuid) for uuids in places.values() for uuid in uuids), {table.name: size})
         for ref, uuids in places.items():
-            self.have.found[ref] += [self.rows.known[uuid] for uuid in uuids if uuid in self.rows.known]
+            self.found[ref] += [self.rows.known[uuid] for uuid in uuids if uuid in self.rows.known]
 
     def _key_is(self, table: Table, key: tuple) -> list:
         where = []
@@ -178,24 +182,24 @@ class Finder:
 
     def _by_uuid_for_name(self, refs: list[Ref]) -> None:
         """A UUID may stand for a name, for rows that have none."""
-        lost = [ref for ref in refs if ref.is_uuid and not ref.fixed and not self.have.found[ref]]
+        lost = [ref for ref in refs if ref.is_uuid and not ref.fixed and not self.found[ref]]
         for existing in self.rows.fetch((ref.table.name, ref.key[0]) for ref in lost):
             for ref in lost:
                 if ref.key[0] == existing.uuid and ref.table.name == existing.table:
-                    self.have.found[ref].append(existing)
+                    self.found[ref].append(existing)
 
     def _locate_children(self, refs: list[Ref]) -> None:
         """Rows whose keys say who they are at one parent only. Somebody may have hung them elsewhere, and removed that parent too."""
-        placed = [ref for ref in refs if self.have.get(ref.scope)]
-        refs = placed if self.bold else [ref for ref in refs if len(self.have.found.get(ref.scope, ())) < 2]
+        placed = [ref for ref in refs if ref.scope and self.have.get(ref.scope)]
+        refs = placed if self.bold else [ref for ref in refs if not self.have.is_ambiguous(ref.scope)]
         self._by_identity(refs)
         self._let_go_of_renamed(refs)
         links = {row.ref: row.link for row in self.want.rows if row.link and row.ref.scope} if placed else {}
-        missing = [ref for ref in placed if not (self.have.found[ref] or ref.fixed) and ref in links]
+        missing = [ref for ref in placed if not (self.found[ref] or ref.fixed) and ref in links]
         edited = [ref for ref in placed if ref.id and ref in links and self._is_renamed(ref)]
         keys = self._keys_at({links[ref]: ref.table for ref in missing + edited})
         for ref in missing:
-            self.have.found[ref] += _named(ref, keys[links[ref]])
+            self.found[ref] += _named(ref, keys[links[ref]])
 
     def _own(self, ref: Ref) -> list[Existing]:
         """A row by its identity, if it was read."""
@@ -208,24 +212,25 @@ class Finder:
         self._fetch_at(links, frozenset().union(*(self.hanging[link] for link in links)))
         keys: dict[Link, dict[tuple, list[Existing]]] = {link: {} for link in links}
         for link, table in links.items():
-            self.have.beside[link] = self.rows.read(self.hanging[link])
-            for existing in self.have.beside[link]:
+            self.siblings[link] = self.rows.read(self.hanging[link])
+            for existing in self.siblings[link]:
                 keys[link].setdefault(key_of(table, existing.columns), []).append(existing)
                 if table.edited and (own := existing.columns["external_ids"].get(ID_MARK)):
                     keys[link].setdefault((ID_MARK, own), []).append(existing)
         return keys
 
-    def beside(self, links: dict[Link, Table]) -> None:
-        """The whole of what hangs beside rows that must differ from it."""
-        links = {link: table for link, table in links.items() if table.apart}
+    def beside(self, want: Want, have: Have) -> Have:
+        """With the whole of what hangs beside rows that must differ from it, or were looked for by their keys."""
+        self.have = have
+        links = {row.link: row.ref.table for row in want.rows if row.link and row.ref.table.apart}
         self.load(links)
-        for link, table in links.items():
-            self.have.beside[link] = self.rows.fetch((table.name, uuid) for uuid in sorted(self.hanging[link]))
+        apart = {link: self.rows.fetch((table.name, uuid) for uuid in sorted(self.hanging[link])) for link, table in links.items()}
+        return replace(have, beside={**self.siblings, **apart})
 
     def load(self, links: Iterable[Link]) -> None:
         """Find out what hangs at these places."""
         missing = [link for link in links if link not in self.hanging and self.have.get(link.parent)]
-        queries = [op.select(link.parent.table.name, [op.by_uuid(self.have.get(link.parent).uuid)], [link.column])
+        queries = [op.select(link.parent.table.name, [op.by_uuid(self.have.uuid_of(link.parent))], [link.column])
                    for link in missing]
         for link, rows in zip(missing, self.database.read_in_pieces(queries)):
             self.hanging[link] = members(rows[0][link.column]) if rows else frozenset()
@@ -237,7 +242,7 @@ class Finder:
         if is_many(len(rows)):
             self.load({link for link, _uuid in rows})
         asked = [(link, uuid) for link, uuid in rows if link not in self.hanging and self.have.get(link.parent)]
-        queries = [self.who_holds(link.parent.table.name, link.column, uuid, [op.by_uuid(self.have.get(link.parent).uuid)])
+        queries = [self.who_holds(link.parent.table.name, link.column, uuid, [op.by_uuid(self.have.uuid_of(link.parent))])
                    for link, uuid in asked]
         there = {uuid for (_link, uuid), found in zip(asked, self.database.read_in_pieces(queries)) if found}
         return there | {uuid for link, uuid in rows if uuid in self.hanging.get(link, ())}

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ..errors import Refused
-from ..model.table import DECLARED, Option, Table
+from ..model.table import Option, Table, Tables
 from ..ovsdb.answers import MALFORMED
 from ..ovsdb.schema import Schema
 
@@ -15,18 +15,18 @@ OLDEST = {"OVN_Northbound": (7, 0, 0), "OVN_Southbound": (20, 27, 0), "Open_vSwi
 ATOMS = {"str": "string", "path": "string", "int": "integer", "bool": "boolean"}
 
 
-def require_genuine(schema: Schema) -> None:
+def require_genuine(schema: Schema, tables: Tables) -> None:
     """Every option is a column of its own form, in all releases. Raises Refused.
 
     It looks at the schema as it came: to read all tables of it would cost more than most tasks do.
     """
     whole = _version(schema) >= OLDEST.get(schema.name, ())
-    for (database, name), table in DECLARED.items():
-        if database == schema.name and name in schema.tables:
+    for name, table in tables.items():
+        if name in schema.tables:
             wrong = _first_wrong(schema, table, whole)
             if wrong:
                 raise Refused(f"{schema.name}: by the server's schema, {wrong} of {name} is not what it is in every release of OVN. "
-                              "See which server listens there. Nothing was changed.")
+                              "See which server listens there.")
 
 
 def _version(schema: Schema) -> tuple[int, ...]:

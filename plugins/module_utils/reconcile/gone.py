@@ -10,11 +10,10 @@ from dataclasses import replace
 from ..model.edits import Members
 from ..model.keys import key_of
 from ..model.rows import EXISTING, Link, Ref, Row, Want
-from ..model.table import DECLARED
-from .have import Have
+from .have import Existing, Have
 
 
-def without_gone(want: Want, have: Have) -> Want:
+def without_gone(want: Want, have: Have) -> tuple[Want, Have]:
     """What is left to plan: no rows that have gone, nor what would hang there, or name them as members."""
     gone: set[Ref] = set()
     for row in want.rows:
@@ -23,9 +22,14 @@ def without_gone(want: Want, have: Have) -> Want:
     rows = [row for row in want.rows if row.ref not in gone]
     known = {row.ref.fixed: row for row in rows if row.ref.fixed}
     coming = {uuid for uuid, row in known.items() if row.state == "present"}
-    left = [replace(_placed(row, have, known), columns={name: _left(value, have, coming) for name, value in row.columns.items()})
-            for row in rows]
-    return replace(want, rows=left, exact=[(link, table) for link, table in want.exact if link.parent not in gone])
+    placed = {row.ref.uuid: have.holders[row.ref.uuid] for row in rows if row.state == EXISTING and row.ref.uuid in have.holders}
+    links = {uuid: Link(_parent(holder, have, known), column) for uuid, (holder, column) in placed.items()}
+    left = [replace(_placed(row, links), columns={name: _left(value, have, coming) for name, value in row.columns.items()}) for row in rows]
+    parents = {links[uuid].parent: [holder] for uuid, (holder, _column) in placed.items()}
+    return (
+        replace(want, rows=left, exact=[(link, table) for link, table in want.exact if link.parent not in gone]),
+        replace(have, found={**parents, **have.found}, holders={uuid: at for uuid, at in have.holders.items() if uuid not in placed}),
+    )
 
 
 def _is_gone(row: Row, have: Have) -> bool:
@@ -42,14 +46,11 @@ def _left(value, have: Have, coming: set[str]):
         each for each in value.add if not (isinstance(each, Ref) and each.is_uuid) or have.found.get(each) or each.key[0] in coming))
 
 
-def _placed(row: Row, have: Have, known: dict[str, Row]) -> Row:
+def _placed(row: Row, links: dict[str, Link]) -> Row:
     """A row that is there as one that is wanted where it hangs."""
-    if row.state != EXISTING:
-        return row
-    holder, column = have.holders.pop(row.ref.fixed, (None, ""))
-    if holder is None:
-        return replace(row, state="present")
-    table = DECLARED[have.schema.name, holder.table]
-    parent = known[holder.uuid].ref if holder.uuid in known else Ref(table, key_of(table, holder.columns), None, holder.uuid)
-    have.found.setdefault(parent, [holder])
-    return replace(row, state="present", link=Link(parent, column))
+    return replace(row, state="present", link=links.get(row.ref.uuid, row.link)) if row.state == EXISTING else row
+
+
+def _parent(holder: Existing, have: Have, known: dict[str, Row]) -> Ref:
+    table = have.tables[holder.table]
+    return known[holder.uuid].ref if holder.uuid in known else Ref(table, key_of(table, holder.columns), None, holder.uuid)

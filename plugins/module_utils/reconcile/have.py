@@ -5,12 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..model.edits import Members, Merge, Replace
 from ..model.rows import Link, Ref, Row, Scope, Want
-from ..model.table import Table
+from ..model.table import Table, Tables
 from ..ovsdb.schema import Schema, TableSchema
 from ..slotted import SLOTS
 
@@ -37,39 +37,44 @@ class Existing:
         return self.label if ref.fixed and not any(ref.key) else ref
 
 
-@dataclass
+@dataclass(frozen=True)
 class Have:
-    """The rows a task speaks of, where they hang, and what would go or suffer with them."""
+    """The rows a task speaks of, where they hang, and what would go or suffer with them. Each step of reading returns one
+    that knows more."""
 
     schema: Schema
+    tables: Tables
     # The rows that each Ref finds: none, one, or several where a name is ambiguous.
-    found: dict[Ref, list[Existing]] = field(default_factory=dict)
+    found: Mapping[Ref, list[Existing]] = field(default_factory=dict)
     # Rows that were made as one that shall go, and are another by now.
-    renamed: dict[Ref, Existing] = field(default_factory=dict)
+    renamed: Mapping[Ref, Existing] = field(default_factory=dict)
     # Where the rows stand in the input that are as they are wanted, and what else the columns of these name; by UUID.
-    settled: dict[str, str] = field(default_factory=dict)
-    named: dict[str, Ref] = field(default_factory=dict)
+    settled: Mapping[str, str] = field(default_factory=dict)
+    named: Mapping[str, Ref] = field(default_factory=dict)
     # Rows that hang elsewhere than the task wants them, or that go without the task saying where they hang.
-    holders: dict[str, tuple[Existing, str]] = field(default_factory=dict)
+    holders: Mapping[str, tuple[Existing, str]] = field(default_factory=dict)
     # The sets, by table, of which only those members were read that the task speaks of (joined.py).
-    joined: dict[str, set[str]] = field(default_factory=dict)
+    joined: Mapping[str, set[str]] = field(default_factory=dict)
     # All that hangs at a place, where it was read: where rows must differ from each other, or were looked for by their keys.
-    beside: dict[Link, list[Existing]] = field(default_factory=dict)
+    beside: Mapping[Link, list[Existing]] = field(default_factory=dict)
     # What the scopes of an owner hold, whatever is spared of it: UUIDs.
-    pools: dict[Scope, frozenset] = field(default_factory=dict)
+    pools: Mapping[Scope, frozenset] = field(default_factory=dict)
     # What the task's scopes and exact places hold, wanted or not.
-    scoped: list[Existing] = field(default_factory=list)
+    scoped: Sequence[Existing] = ()
     # The rows that vanish with a row that goes, and the rows that need it with the column they name it in.
-    descendants: dict[str, list[Existing]] = field(default_factory=dict)
-    users: dict[str, list[tuple[Existing, str]]] = field(default_factory=dict)
+    descendants: Mapping[str, list[Existing]] = field(default_factory=dict)
+    users: Mapping[str, list[tuple[Existing, str]]] = field(default_factory=dict)
     # What hung at the rows that go, by column.
-    held: dict[str, dict[str, frozenset]] = field(default_factory=dict)
+    held: Mapping[str, dict[str, frozenset]] = field(default_factory=dict)
     # All columns of the rows that change and whose tables have rules.
-    whole: dict[str, dict] = field(default_factory=dict)
+    full_rows: Mapping[str, dict] = field(default_factory=dict)
 
     def get(self, ref: Ref) -> Existing | None:
         rows = self.found.get(ref, ())
         return rows[0] if len(rows) == 1 else None
+
+    def is_ambiguous(self, ref: Ref | None) -> bool:
+        return ref is not None and len(self.found.get(ref, ())) > 1
 
     def uuid_of(self, ref: Ref) -> str:
         """The UUID of a row that is there, or that it will have."""
@@ -102,10 +107,6 @@ def child_columns(schema: Schema, table: TableSchema) -> list[str]:
 def members(value) -> frozenset:
     """The UUIDs in a reference column, whether it is a set, an optional or a scalar."""
     return value if isinstance(value, frozenset) else frozenset([value] if value else [])
-
-
-def is_singleton(table: Table) -> bool:
-    return not table.key
 
 
 def mentioned(want: Want, schema: Schema) -> list[Ref]:

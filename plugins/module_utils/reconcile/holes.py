@@ -17,6 +17,7 @@ from functools import cached_property
 from ..model.edits import Members
 from ..model.rows import Want
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from ..ovsdb.schema import Column, Schema
 from .change import Change, ColumnChange, Hole, Plan
 from .have import LABEL_COLUMNS, Existing, Have, members, refs_in
@@ -25,7 +26,7 @@ from .have import LABEL_COLUMNS, Existing, Have, members, refs_in
 MOST = 200
 
 
-def mend(plan: Plan, want: Want, have: Have, database) -> None:
+def mend(plan: Plan, want: Want, have: Have, database: Database) -> None:
     """Have a plan take out the references that lead nowhere, or will: those of the rows that it touches, and all to rows it makes."""
     if plan:
         mender = _Mender(plan, want, have, database)
@@ -50,7 +51,7 @@ def referring(schema: Schema, rows: Mapping[str, Change], columns: Callable[[str
 
 
 class _Mender:
-    def __init__(self, plan: Plan, want: Want, have: Have, database):
+    def __init__(self, plan: Plan, want: Want, have: Have, database: Database):
         self.plan = plan
         self.want = want
         self.have = have
@@ -116,11 +117,13 @@ class _Mender:
     @cached_property
     def _meant(self) -> dict[tuple[str, str, str], set[str]]:
         """The rows that the task wants to be named at a place, be they there already or not."""
-        named = {(change.row.ref.table, change.row.ref.key): uuid for uuid, change in self.made.items()}
+        named = {(change.wanted.ref.table, change.wanted.ref.key): uuid for uuid, change in self.made.items()}
         meant: dict[tuple[str, str, str], set[str]] = {}
         for row in self.want.rows:
             existing = self.have.get(row.ref)
-            for name, value in row.columns.items() if existing else ():
+            if existing is None:
+                continue
+            for name, value in row.columns.items():
                 refs = refs_in(value.add if isinstance(value, Members) else value)
                 meant[existing.table, existing.uuid, name] = {
                     named.get((ref.table, ref.key)) or (ref.key[0] if ref.is_uuid else ref.uuid) for ref in refs}

@@ -9,6 +9,7 @@ from __future__ import annotations
 from ..model.edits import Members
 from ..model.rows import Ref, Want
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from ..ovsdb.schema import Schema
 from .have import Have
 from .size import MANY
@@ -39,12 +40,14 @@ def _refers(schema: Schema, table: str, name: str) -> bool:
     return column is not None and bool(column.key.ref_table)
 
 
-def read_joined(want: Want, have: Have, database) -> None:
+def read_joined(want: Want, have: Have, database: Database) -> None:
     """Which of the members that are spoken of are there."""
     asked = []
     for row in want.rows if have.joined else ():
         existing = have.get(row.ref)
-        for name in have.joined.get(row.ref.table.name, set()) & row.columns.keys() if existing else ():
+        if existing is None:
+            continue
+        for name in have.joined.get(row.ref.table.name, set()) & row.columns.keys():
             existing.columns[name] = frozenset()
             edit = row.columns[name]
             asked += [(existing, name, have.uuid_of(each) if isinstance(each, Ref) else each) for each in edit.add | edit.remove]

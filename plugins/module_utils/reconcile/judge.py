@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from operator import attrgetter
 
-from ..errors import Fault, InvalidInput
+from ..errors import Fault, InvalidInput, sure
 from ..model.rows import Want
 from ..model.settings import Keys
 from ..model.table import Table
@@ -33,12 +33,12 @@ def doubts(want: Want, plan: Plan, after: After) -> list[Fault]:
 def _said(after: After, rules: Callable[[Table], Iterable[Callable]], keys: Callable[[Keys, dict, dict], Iterable[str]]) -> Iterator[Fault]:
     """What C(rules) of tables say of the rows that are judged, and C(keys) of maps that come or change of which OVN reads certain keys."""
     for change in after.judged:
-        row, table = after.of(change), change.row.ref.table
+        row, table = after.of(change), change.wanted.ref.table
         for rule in rules(table):
             wrong = rule(row)
             if wrong:
-                yield change.row.fault(*wrong)
+                yield change.wanted.fault(*wrong)
         for name, option in table.keyed.items():
             if name in change.columns:
-                for message in keys(option.keys.of(row), change.columns[name].new, change.columns[name].old):
-                    yield change.row.fault(option.name, message)
+                for message in keys(sure(option.keys).of(row), change.columns[name].new, change.columns[name].old):
+                    yield change.wanted.fault(option.name, message)

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from ..errors import Conflict
 from ..model.keys import key_of
 from ..model.rows import Scope, Want
@@ -20,7 +22,7 @@ from .size import PASSES, is_many
 
 
 class Leftovers:
-    """Fills in what a task's scopes and exact places hold, and all that depends on what is not wanted there."""
+    """Finds what a task's scopes and exact places hold, and all that depends on what is not wanted there."""
 
     def __init__(self, rows: Rows, finder: Finder, want: Want, have: Have):
         self.rows = rows
@@ -30,29 +32,30 @@ class Leftovers:
         self.want = want
         self.have = have
         self.scoped: list[tuple[Table, Existing]] = []
+        self.pools: dict[Scope, frozenset] = {}
+        self.holders: dict[str, tuple[Existing, str]] = {}
 
-    def find(self) -> None:
+    def find(self) -> Have:
         self._scopes()
         self._refuse_torn()
         self._holders()
         self._spare()
         self._refuse_torn_places()
-        self._descendants()
+        have = replace(self.have, scoped=list({each.uuid: each for _table, each in self.scoped}.values()), pools=self.pools, holders=self.holders)
+        doomed = [hit for row in self.want.rows if row.state == "absent" for hit in have.found.get(row.ref, ())]
+        doomed += [each for _table, each in self._unwanted()]
+        return Descendants(self.rows).find(doomed, have) if doomed else have
 
     def _scopes(self) -> None:
         self.scoped += scoped(self.rows, self.want.scopes)
-        self.have.pools = {scope: frozenset(each.uuid for table, each in self.scoped if table is scope.table and _bears(each, scope))
+        self.pools = {scope: frozenset(each.uuid for table, each in self.scoped if table is scope.table and _bears(each, scope))
                            for scope in self.want.scopes if scope.is_owners and self.schema.column(scope.table.name, "external_ids")}
         exact = {link: table for link, table in self.want.exact if self.schema.column(link.parent.table.name, link.column)}
         self.finder.load(exact)
         self.rows.fetch((table.name, uuid) for link, table in exact.items() for uuid in self.finder.hanging[link])
         for link, table in exact.items():
             self.scoped += [(table, each) for each in self.rows.read(self.finder.hanging[link])]
-        self._keep([(table, each) for table, each in self.scoped if not self._is_spared(each)])
-
-    def _keep(self, scoped: list[tuple[Table, Existing]]) -> None:
-        self.scoped = scoped
-        self.have.scoped = list({each.uuid: each for _table, each in scoped}.values())
+        self.scoped = [(table, each) for table, each in self.scoped if not self._is_spared(each)]
 
     def _is_spared(self, existing: Existing | None) -> bool:
         return existing is not None and not self.want.spared.marks.isdisjoint(existing.columns.get("external_ids", ()))
@@ -60,8 +63,8 @@ class Leftovers:
     def _spare(self) -> None:
         """What is spared for the row at which it hangs."""
         if self.want.spared.tables:
-            self._keep([(table, each) for table, each in self.scoped if table not in self.want.spared.tables
-                        or not self._is_spared(self.have.holders.get(each.uuid, (None, ""))[0])])
+            self.scoped = [(table, each) for table, each in self.scoped if table not in self.want.spared.tables
+                        or not self._is_spared(self.holders.get(each.uuid, (None, ""))[0])]
 
     def _unwanted(self) -> list[tuple[Table, Existing]]:
         """What the task's scopes hold and its rows do not name."""
@@ -75,7 +78,7 @@ class Leftovers:
         if not self.scoped:
             return
         missing = [row.ref for row in self.want.rows if row.state == "present" and not self.have.found.get(row.ref)
-                   and len(self.have.found.get(row.ref.scope, ())) < 2]
+                   and not self.have.is_ambiguous(row.ref.scope)]
         uuids = {ref.uuid for ref in missing}
         keys = {(ref.table, ref.key) for ref in missing if ref.scope is None and ref.table.key and not ref.fixed}
         for table, existing in self.scoped:
@@ -96,7 +99,7 @@ class Leftovers:
                    for uuid, parent in places]
         for (uuid, parent), rows in zip(places, self.database.read_in_pieces(queries, PASSES)):
             if rows:
-                self.have.holders[uuid] = (self.rows.existing(parent.table, rows[0]), parent.column)
+                self.holders[uuid] = (self.rows.existing(parent.table, rows[0]), parent.column)
 
     def _holders_in_one_pass(self, lost: list[tuple[Table, str]]) -> None:
         wanted = {uuid for _table, uuid in lost}
@@ -105,24 +108,18 @@ class Leftovers:
         found = {uuid: (table, row["_uuid"], column) for (table, column), (rows,) in zip(places, replies)
                  for row in rows for uuid in members(row[column]) & wanted}
         holders = {each.uuid: each for each in self.rows.fetch({place[:2] for place in found.values()})}
-        self.have.holders.update({uuid: (holders[at], column) for uuid, (_table, at, column) in found.items() if at in holders})
+        self.holders.update({uuid: (holders[at], column) for uuid, (_table, at, column) in found.items() if at in holders})
 
     def _refuse_torn_places(self) -> None:
         """A row that hangs where it is wanted after all came there while it was read."""
-        for row in self.want.rows if self.have.holders else ():
+        for row in self.want.rows if self.holders else ():
             hit = self.have.get(row.ref) if row.link else None
-            holder, column = self.have.holders.get(hit.uuid, (None, None)) if hit else (None, None)
-            if holder is None or column != row.link.column or holder.table != row.link.parent.table.name:
+            holder, column = self.holders.get(hit.uuid, (None, None)) if hit else (None, None)
+            if holder is None or column != row.place.column or holder.table != row.place.parent.table.name:
                 continue
-            parents = self.have.found.get(row.link.parent, ())
-            if len(parents) < 2 and holder.uuid == (parents[0].uuid if parents else row.link.parent.uuid):
+            parents = self.have.found.get(row.place.parent, ())
+            if len(parents) < 2 and holder.uuid == (parents[0].uuid if parents else row.place.parent.uuid):
                 raise Conflict(f"{row.ref} came while it was read")
-
-    def _descendants(self) -> None:
-        doomed = [hit for row in self.want.rows if row.state == "absent" for hit in self.have.found.get(row.ref, ())]
-        doomed += [each for _table, each in self._unwanted()]
-        if doomed:
-            Descendants(self.rows, self.have).find(doomed)
 
 
 def _bears(existing: Existing, scope: Scope) -> bool:

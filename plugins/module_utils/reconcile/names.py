@@ -7,10 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from ..errors import sure
 from ..model.mentions import Mentions
 from ..model.rows import Ref
-from ..model.table import DECLARED, Table, mentions_of
+from ..model.table import Table
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from .change import Change, Plan
 from .have import Have
 from .size import PASSES, is_many
@@ -22,7 +24,7 @@ Name = tuple[str, str]
 class Names:
     """Which names come and go with a plan, with the change that brings or takes each."""
 
-    def __init__(self, plan: Plan, have: Have, database):
+    def __init__(self, plan: Plan, have: Have, database: Database):
         self.plan = plan
         self.have = have
         self.database = database
@@ -31,7 +33,7 @@ class Names:
         self.going: dict[Name, Change] = {}
         for change in plan.changes:
             name = change.columns.get("name")
-            if name and mentions_of(self.schema.name, change.table):
+            if name and change.table in have.tables.mentions:
                 self._note(change, name.old, name.new)
         self.going = {name: change for name, change in self.going.items() if name not in self.coming}
 
@@ -42,7 +44,7 @@ class Names:
             self.coming[change.table, new] = change
 
     def table(self, name: str) -> Table:
-        return DECLARED[self.schema.name, name]
+        return self.have.tables[name]
 
     def can_name(self, table: str, mentions: Mentions) -> bool:
         """Whether this server knows the columns, and what the other one must hold for the names to count."""
@@ -50,7 +52,7 @@ class Names:
         if not mentions.columns <= columns.keys():
             return False
         known = mentions.only and columns[mentions.only[0]].key.enum
-        return not known or mentions.only[1] in known
+        return not known or sure(mentions.only)[1] in known
 
     def find(self, names: Iterable[Name]) -> dict[Name, str]:
         """The UUIDs of rows in the database with these names: under those that follow from the names first, an index."""

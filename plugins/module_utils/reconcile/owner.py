@@ -63,7 +63,7 @@ def foreign_sign(existing: Existing) -> str | None:
 def place_sign(holder: Existing | None) -> str | None:
     """The same of what hangs at a row."""
     sign = foreign_sign(holder) if holder else None
-    return sign and f"it hangs at {holder.label}, {sign}"
+    return f"it hangs at {holder.label}, {sign}" if holder and sign else None
 
 
 def _marks(existing: Existing) -> dict:

@@ -6,10 +6,10 @@ the list of what to write."""
 
 from __future__ import annotations
 
-from ..errors import Fault, InvalidInput
+from ..errors import Fault, InvalidInput, sure
 from ..model.edits import Edit, Members
 from ..model.keys import canonical, has_key, key_of
-from ..model.rows import ID_MARK, OWNER_MARK, UNSET, Guard, Link, Ref, Row, Want
+from ..model.rows import ID_MARK, OWNER_MARK, UNSET, Guard, Link, Row, Want
 from ..model.table import Table
 from ..ovsdb.schema import TableSchema
 from .change import Change, ColumnChange, Place, Plan
@@ -80,7 +80,7 @@ class _Planner:
         self.whole.check(changes)
         if self.faults:
             raise InvalidInput(list(dict.fromkeys(self.faults)))
-        return Plan(changes, self._guards(changes), foreseen=self.resolver.foreseen, partial=self.partial)
+        return Plan(changes, self._guards(changes), foreseen=self.resolver.foreseen, partial=self.partial, labels=self.resolver.labels)
 
     def _guards(self, changes: list[Change]) -> list[Guard]:
         if not changes:
@@ -148,8 +148,8 @@ class _Planner:
         return [Change("create", schema.name, row.ref.uuid, row.ref, changes, place, note=row.note, row=row)]
 
     def _derived(self, row: Row, schema: TableSchema) -> dict:
-        parent, holder = row.link.parent, self.have.holder_of(row)
-        derived = row.ref.table.derived(key_of(parent.table, holder.columns) if holder else parent.key, row.ref.key)
+        parent, holder = row.place.parent, self.have.holder_of(row)
+        derived = sure(row.ref.table.derived)(key_of(parent.table, holder.columns) if holder else parent.key, row.ref.key)
         return {name: schema[name].coerce(value) for name, value in derived.items()}
 
     def _check_complete(self, row: Row, schema: TableSchema, changes: dict) -> None:
@@ -208,7 +208,7 @@ class _Planner:
         if self._is_elsewhere(row, existing):
             parent = self.have.holders[existing.uuid][0]
             self._fault(row, "name", f"{row.ref} exists already, in {parent.table} {parent.columns.get('name', parent.uuid)}, "
-                                     f"and not in {row.link.parent}. Remove it there first.")
+                                     f"and not in {row.place.parent}. Remove it there first.")
             return False
         return True
 

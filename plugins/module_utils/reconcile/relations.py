@@ -8,13 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from ..errors import Fault
+from ..errors import Fault, sure
 from ..model.relation import Placed, Relation
 from ..model.rows import Guard, Row, Want
-from ..model.table import Parent, Table, relations_to
+from ..model.table import Parent, Table
 from ..ovsdb import operations as op
 from .after import After
-from .change import Change
 from .have import members
 from .names import Names
 
@@ -30,7 +29,7 @@ class _Subject:
 
     def fault(self, option: str, message: str) -> Fault:
         if not self.label:
-            return self.cause.fault(option, message)
+            return sure(self.cause).fault(option, message)
         message = f"{self.label}, {option}: {message}"
         return self.cause.fault("", message) if self.cause else Fault("", message)
 
@@ -64,14 +63,14 @@ class _Relations:
             for relation in change.row.ref.table.relations if change.row and change.action != "delete" else ():
                 named = {relation.column} if relation.column else set()
                 if (change.action == "create" or (relation.mine | named) & change.columns.keys()) and self._is_known(change.table, relation):
-                    link = change.row.link
+                    link = change.wanted.link
                     subject = _Subject(change.uuid, self.names.have.uuid_of(link.parent) if link else None, change.row)
-                    self._note(change.row.ref.table, relation, subject)
+                    self._note(change.wanted.ref.table, relation, subject)
 
     def _note_touched(self) -> None:
         """Rows that name others which change, or hang at them."""
         for name, uuid, columns, cause in list(self._touched()):
-            for table, relation in relations_to(self.schema.name, name):
+            for table, relation in self.names.have.tables.relations_to(name):
                 if columns & relation.theirs and self._is_known(table.name, relation):
                     self._note_naming(table, relation, [uuid], cause)
                 if columns & relation.above and self._is_known(table.name, relation):
@@ -103,7 +102,7 @@ class _Relations:
         """What hangs at a row that is there."""
         parent = self._parent(table, holder)
         rows = self._select(holder, [op.by_uuid(uuid)], [parent.column]) if parent else []
-        return sorted(uuid for row in rows for uuid in members(row[parent.column]))
+        return sorted(uuid for row in rows for uuid in members(row[parent.column])) if parent else []
 
     def _note(self, table: Table, relation: Relation, subject: _Subject) -> None:
         if not self._is_going(subject.uuid):
@@ -120,7 +119,7 @@ class _Relations:
         others = self._others(table, relation, [(each, mine[each.uuid]) for each in subjects if each.uuid in mine])
         for subject in subjects:
             for other in others.get(subject.uuid, ()):
-                yield from self._said(table, relation, subject, Placed(mine[subject.uuid], at.get(subject.at, {})), other)
+                yield from self._said(table, relation, subject, Placed(mine[subject.uuid], at.get(subject.at or "", {})), other)
 
     def _said(self, table: Table, relation: Relation, subject: _Subject, mine: Placed, other: Placed) -> Iterator[Fault]:
         if subject.label:
@@ -162,7 +161,7 @@ class _Relations:
 
     def _surrounded(self, relation: Relation, at: dict[str, dict]) -> dict[str, dict]:
         """Rows that others hang at, with all that hangs there beside these."""
-        column, table, columns = relation.beside
+        column, table, columns = sure(relation.beside)
         rows = self._rows(table, {uuid for row in at.values() for uuid in members(row[column])}, columns)
         return {uuid: {**row, column: [rows[each] for each in sorted(members(row[column])) if each in rows]} for uuid, row in at.items()}
 
@@ -188,8 +187,8 @@ class _Relations:
     def _select(self, table: str, where: list, columns: list[str]) -> list[dict]:
         return self.names.database.read([op.select(table, where, columns)])[0]
 
-    def _is_going(self, uuid: str | None) -> bool:
-        change: Change | None = self.after.changes.get(uuid)
+    def _is_going(self, uuid: str) -> bool:
+        change = self.after.changes.get(uuid)
         return change is not None and change.action == "delete"
 
     def _is_known(self, table: str, relation: Relation) -> bool:

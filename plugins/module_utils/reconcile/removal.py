@@ -61,9 +61,8 @@ class Removal:
         if existing.uuid in self.have.holders:
             parent, column = self.have.holders[existing.uuid]
             return parent.table, parent.uuid, column
-        link = row.link if row else None
-        parent = self.have.get(link.parent) if link else None
-        return (parent.table, parent.uuid, link.column) if parent else None
+        holder = self.have.holder_of(row) if row else None
+        return (holder.table, holder.uuid, row.place.column) if row and holder else None
 
     def leftovers(self) -> list[Change]:
         """Rows inside the task's scopes and exact places that it does not want, and that are the task's to remove."""

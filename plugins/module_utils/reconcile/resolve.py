@@ -40,6 +40,7 @@ class Resolver:
         self.faults = faults
         # With C(foresee), what is said of rows that are not there and taken for made by earlier tasks.
         self.foreseen: list[Fault] | None = [] if foresee else None
+        self.labels: dict[str, str] = {}
         self._converters = Cache(lambda table: Cache(partial(self._converter, table)))
         # What uuid() says, once it is known what goes.
         self.uuids: dict[Ref, str | None] = Cache(self.uuid)
@@ -82,8 +83,8 @@ class Resolver:
 
     def foresee(self, ref: Ref) -> None:
         """Take a row for made by an earlier task."""
-        if ref.uuid not in self.have.named:
-            self.have.named[ref.uuid] = ref
+        if self.foreseen is not None and ref.uuid not in self.labels:
+            self.labels[ref.uuid] = str(ref)
             self.foreseen.append(Fault("", f"there is no {ref} yet. This check run takes it for made by an earlier task. If none makes it, the "
                                            "real run fails."))
 
@@ -142,7 +143,7 @@ class Resolver:
         """What turns a wish for a column into a value of the server's types, or into an edit with such values."""
         column, option = self.have.schema[table.name].columns.get(name), table.option(name)
         fits = column is not None and (option is None or (option.type == "dict" and not option.refers) == column.is_map)
-        return _converter(column, self._atom(table, column)) if fits else None
+        return _converter(column, self._atom(table, column)) if column and fits else None
 
     def _atom(self, table: Table, column: Column) -> Callable:
         """What converts one value: of a scalar, or a member of a set."""
@@ -233,7 +234,7 @@ def _is_so(column: Column, value, existing: Existing | None) -> bool:
     old = existing.columns[column.name]
     try:
         if isinstance(value, (Merge, Replace)):
-            return value.map_values(lambda _key, item: column.value.coerce(item)).apply(old) == old
+            return value.map_values(lambda _key, item: (column.value or column.key).coerce(item)).apply(old) == old
         return column.coerce(value) == old
     except (ValueError, TypeError, AttributeError):
         return False

@@ -21,7 +21,7 @@ def diff(plan: Plan, have: Have) -> list[dict]:
     """One entry for each row, only what changes of it; predicted from the plan, so the same in check mode and after."""
     if not plan:
         return []
-    labels = {**have.labels(), **{change.uuid: change.label for change in plan.changes}}
+    labels = {**plan.labels, **have.labels(), **{change.uuid: change.label for change in plan.changes}}
     return [_entry(change, labels) for change in plan.changes] + [_emptied(hole) for hole in _unplanned(plan)]
 
 
@@ -47,8 +47,8 @@ def _entry(change: Change, labels: dict[str, str]) -> dict:
     after = {} if change.action == "delete" else {name: _plain(change.columns[name].new, labels) for name in names}
     if change.action != "delete":
         after.update(change.note)
-        if change.action == "create" and change.row.link:
-            after["parent"] = str(change.row.link.parent)
+        if change.action == "create" and change.wanted.link:
+            after["parent"] = str(change.wanted.link.parent)
     return {
         "before_header": change.label,
         "after_header": change.label,
@@ -87,7 +87,7 @@ def _steps(change: Change, have: Have, hung: dict[str, dict[str, list[str]]], go
         leave = [_line("remove", *change.holder, change.uuid)] if change.holder and change.holder[1] not in going else []
         return [*leave, _end(change, have, going)]
     held = [f"{name}=[{','.join(sorted(uuids))}]" for name, uuids in hung[change.uuid].items()]
-    if change.row.ref.table.is_only_row:
+    if change.wanted.ref.table.is_only_row:
         # The tools make it themselves where it is missing.
         return _update_steps(replace(change, uuid="."), schema) + ([_line("set", change.table, ".", *held)] if held else [])
     return _create_steps(change, have, held, is_hung=change.holder is not None and change.holder[1] in hung)

@@ -8,9 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from ..errors import Fault
+from ..errors import Fault, sure
 from ..model.rows import Guard
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from .after import After
 from .change import Change, Plan
 from .have import Have
@@ -27,10 +28,10 @@ class _Claimant:
 
     @property
     def place(self) -> tuple:
-        return self.change.row.link, self.claim
+        return self.change.wanted.link, self.claim
 
 
-def check_rivals(plan: Plan, after: After, have: Have, database) -> list[Fault]:
+def check_rivals(plan: Plan, after: After, have: Have, database: Database) -> list[Fault]:
     """What is wrong; what was found is a guard of the plan."""
     claimants = list(_claimants(plan, after))
     if not claimants:
@@ -55,10 +56,10 @@ def _among_each_other(claimants: list[_Claimant]) -> Iterator[Fault]:
         beside.append(each)
 
 
-def _with_others(claimants: list[_Claimant], plan: Plan, have: Have, database) -> Iterator[Fault]:
+def _with_others(claimants: list[_Claimant], plan: Plan, have: Have, database: Database) -> Iterator[Fault]:
     """Rows that are there already, and stay as they are."""
     planned = {change.uuid for change in plan.changes if change.action == "delete"} | {each.change.uuid for each in claimants}
-    claimants = [each for each in claimants if have.get(each.change.row.link.parent)]
+    claimants = [each for each in claimants if have.get(each.change.wanted.place.parent)]
     found = [(each, row) for each, rows in _rows(claimants, plan, have, database) for row in rows if row["_uuid"] not in planned]
     holds = database.read_in_pieces([_holds(each, row, have) for each, row in found])
     for (each, row), beside in zip(found, holds):
@@ -66,7 +67,7 @@ def _with_others(claimants: list[_Claimant], plan: Plan, have: Have, database) -
             yield from _clash(each, row, f"{each.change.table} {row['_uuid']}")
 
 
-def _rows(claimants: list[_Claimant], plan: Plan, have: Have, database) -> Iterator[tuple[_Claimant, list[dict]]]:
+def _rows(claimants: list[_Claimant], plan: Plan, have: Have, database: Database) -> Iterator[tuple[_Claimant, list[dict]]]:
     """Each with the rows that claim the same, wherever they hang: a look for each, or one pass for many."""
     if not is_many(len(claimants)):
         answers = database.read([_select(each.change.table, each.claim, have) for each in claimants])
@@ -74,7 +75,7 @@ def _rows(claimants: list[_Claimant], plan: Plan, have: Have, database) -> Itera
             plan.guards.append(Guard(each.change.table, _where(each.claim), frozenset(row["_uuid"] for row in rows)))
         yield from zip(claimants, answers)
         return
-    rules = {each.change.table: each.change.row.ref.table.alone for each in claimants}
+    rules = {each.change.table: sure(each.change.wanted.ref.table.alone) for each in claimants}
     tables = sorted(rules)
     whole = dict(zip(tables, database.read([_select(table, (), have) for table in tables])))
     claims: dict[tuple, list[dict]] = {}
@@ -94,11 +95,11 @@ def _where(claim: tuple) -> tuple:
 
 def _holds(each: _Claimant, row: dict, have: Have) -> dict:
     """Whether a row hangs where the other does."""
-    link = each.change.row.link
-    where = [op.by_uuid(have.get(link.parent).uuid), [link.column, "includes", ["set", [["uuid", row["_uuid"]]]]]]
+    link = each.change.wanted.place
+    where = [op.by_uuid(have.uuid_of(link.parent)), [link.column, "includes", ["set", [["uuid", row["_uuid"]]]]]]
     return op.select(link.parent.table.name, where, ["_uuid"])
 
 
 def _clash(each: _Claimant, other: dict, label: str) -> list[Fault]:
-    wrong = each.change.row.ref.table.alone.clash(each.after, other)
-    return [each.change.row.fault(wrong[0], wrong[1].format(row=label))] if wrong else []
+    wrong = sure(each.change.wanted.ref.table.alone).clash(each.after, other)
+    return [each.change.wanted.fault(wrong[0], wrong[1].format(row=label))] if wrong else []

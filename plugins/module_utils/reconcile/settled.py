@@ -3,9 +3,9 @@
 
 """The rows of a task that are plainly as it wants them: when it runs again, nearly all.
 
-A row is settled that is there under the UUID that follows from its identity, hangs where it is wanted, has its key and
+A row is unchanged that is there under the UUID that follows from its identity, hangs where it is wanted, has its key and
 holds what is wanted in every column. Nothing is left to find, to check or to plan of it. What takes more than a look is
-for those who do that: a row may be passed over here, but none may be settled that they would change or refuse.
+for those who do that: a row may be passed over here, but none may be unchanged that they would change or refuse.
 """
 
 from __future__ import annotations
@@ -19,29 +19,32 @@ from .ahead import Ahead
 from .have import Existing, Have
 
 
-def settle(want: Want, ahead: Ahead, have: Have) -> Want:
-    """Note in C(have) which rows are settled, by what was read ahead. Returns what is left of C(want)."""
+def settle(want: Want, ahead: Ahead, have: Have) -> tuple[Want, Have]:
+    """What is left of C(want) without the rows that are unchanged, and C(have) with them."""
     if want.may_remove or not ahead.rows:
-        return want
-    settler = _Settler(ahead, have)
-    return replace(want, rows=[row for row in want.rows if not settler.settles(row)])
+        return want, have
+    sieve = _Sieve(ahead)
+    left = [row for row in want.rows if not sieve.passes(row)]
+    return replace(want, rows=left), replace(have, found=sieve.found, settled=sieve.settled, named=sieve.named)
 
 
-class _Settler:
-    def __init__(self, ahead: Ahead, have: Have):
+class _Sieve:
+    def __init__(self, ahead: Ahead):
         self.ahead = ahead
-        self.have = have
-        # Those that nobody has asked for yet: a row that is given twice is not settled.
+        self.found: dict[Ref, list[Existing]] = {}
+        self.settled: dict[str, str] = {}
+        self.named: dict[str, Ref] = {}
+        # Those that nobody has asked for yet: a row that is given twice is not unchanged.
         self.rows = {uuid: existing for some in ahead.rows.values() for uuid, existing in some.items()}
 
-    def settles(self, row: Row) -> bool:
+    def passes(self, row: Row) -> bool:
         """Note a row that is as it is wanted."""
         uuid = row.ref.uuid
         existing = self.rows.pop(uuid, None)
         if not (existing and self._is_plain(row, existing)):
             return False
-        self.have.found[row.ref] = [existing]
-        self.have.settled[uuid] = row.path
+        self.found[row.ref] = [existing]
+        self.settled[uuid] = row.path
         return True
 
     def _is_plain(self, row: Row, existing: Existing) -> bool:
@@ -70,5 +73,5 @@ class _Settler:
         if ref.table.ambiguous:
             return ""
         uuid = ref.uuid
-        self.have.named[uuid] = ref
+        self.named[uuid] = ref
         return uuid

@@ -5,8 +5,9 @@
 
 from __future__ import annotations
 
+from ..errors import sure
 from ..model.rows import Guard
-from ..model.table import DECLARED, Parent, Table, mentions_of
+from ..model.table import Parent, Table
 from ..ovsdb import operations as op
 from .change import Change
 from .have import members
@@ -20,7 +21,7 @@ class Sight:
         self.names = names
         self.database = names.database
         self.changes = {change.uuid: change for change in names.plan.changes}
-        self.declared = [table for (database, _name), table in DECLARED.items() if database == names.schema.name]
+        self.tables = names.have.tables
 
     def is_hidden(self, name: Name, uuid: str | None) -> bool:
         """Whether OVN passes over a row, once the plan is written: C(uuid) is the one it has in the database, if it is there."""
@@ -30,7 +31,7 @@ class Sight:
         """What must hold when the plan is written, so that a row in the database is still there and seen."""
         guards = [Guard(name[0], (op.by_uuid(uuid), ["name", "==", name[1]]), frozenset([uuid]))]
         for parent in self._parents(name[0]):
-            column, value = self.names.table(parent.table).unseen
+            column, value = sure(self.names.table(parent.table).unseen)
             off = {holder["_uuid"] for holder in self._holders(name, uuid, parent) if holder[column] == value}
             guards.append(Guard(parent.table, (_holds(parent, uuid), [column, "==", value]), frozenset(off)))
         return guards
@@ -40,16 +41,16 @@ class Sight:
 
     def _holders(self, name: Name, uuid: str | None, parent: Parent) -> list[dict]:
         """The row that one hangs at, or will, as it is in the database."""
-        column, coming = self.names.table(parent.table).unseen[0], self.names.coming.get(name)
-        if uuid is None and coming.action == "create":
-            at = coming.holder[1]
+        column, coming = sure(self.names.table(parent.table).unseen)[0], self.names.coming.get(name)
+        if uuid is None and sure(coming).action == "create":
+            at = sure(self.names.coming[name].holder)[1]
             rows = self.database.read([op.select(parent.table, [op.by_uuid(at)], ["_uuid", column])])[0]
             return rows or [{"_uuid": at, column: None}]
-        return self.database.read([op.select(parent.table, [_holds(parent, uuid or coming.uuid)], ["_uuid", column])])[0]
+        return self.database.read([op.select(parent.table, [_holds(parent, uuid or sure(coming).uuid)], ["_uuid", column])])[0]
 
     def _is_off(self, holder: dict, parent: Parent) -> bool:
         """Whether a row will be switched off."""
-        column, value = self.names.table(parent.table).unseen
+        column, value = sure(self.names.table(parent.table).unseen)
         change = self.changes.get(holder["_uuid"])
         planned = change.columns.get(column) if change else None
         return (planned.new if planned else holder[column]) == value
@@ -57,16 +58,16 @@ class Sight:
     def vanishing(self) -> dict[Name, Change]:
         """The rows that a plan takes out of sight, by what it switches off."""
         return {(child.name, row["name"]): change for change in self.names.plan.changes if self._switches_off(change)
-                for child, parent in self._children(change.row.ref.table) for row in self._hanging(change, child, parent)}
+                for child, parent in self._children(change.wanted.ref.table) for row in self._hanging(change, child, parent)}
 
     @staticmethod
     def _switches_off(change: Change) -> bool:
         unseen = change.row.ref.table.unseen if change.row and change.action == "update" else None
-        return bool(unseen) and unseen[0] in change.columns and change.columns[unseen[0]].new == unseen[1]
+        return unseen is not None and unseen[0] in change.columns and change.columns[unseen[0]].new == unseen[1]
 
     def _children(self, table: Table) -> list[tuple[Table, Parent]]:
-        return [(child, parent) for child in self.declared for parent in child.parents if parent.table == table.name
-                and any(mentions.vital for _by, mentions in mentions_of(table.database, child.name))]
+        return [(child, parent) for child in self.tables.values() for parent in child.parents if parent.table == table.name
+                and any(mentions.vital for _by, mentions in self.tables.mentions.get(child.name, ()))]
 
     def _hanging(self, change: Change, child: Table, parent: Parent) -> list[dict]:
         rows = self.database.read([op.select(change.table, [op.by_uuid(change.uuid)], [parent.column])])[0]

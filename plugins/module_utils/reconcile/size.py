@@ -1,16 +1,18 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""How large tables are, about: the cheapest way to read some of their rows depends on it."""
+"""Which way rows are looked for and read is chosen here, by how many they are and how large their tables are: docs/decisions/reading.md."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+from enum import Enum
 
 from ..model.rows import Link
 from ..model.table import Table
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 
 # From this many on, one pass over a table costs the server less than a question for each row.
 MANY = 50
@@ -48,25 +50,40 @@ def is_many(count: int) -> bool:
     return count > MANY
 
 
-def is_small(database, table: str) -> bool:
+class Lookup(Enum):
+    """How it is found out which rows of a table a task means."""
+
+    ONLY_ROW = "all of the table, which has one row at most"
+    ONE_BY_ONE = "by the UUID that follows from its identity, else by its key"
+    TOGETHER = "among what hangs where they are wanted, or in one pass over the keys"
+
+
+def lookup(table: Table, count: int) -> Lookup:
+    """For so many rows of a table."""
+    if not table.key:
+        return Lookup.ONLY_ROW
+    return Lookup.TOGETHER if is_many(count) else Lookup.ONE_BY_ONE
+
+
+def is_small(database: Database, table: str) -> bool:
     """Whether a pass over a table costs next to nothing."""
     count = _count(database, table)
     return count is not None and count <= SMALL
 
 
-def sizes_of(database, tables: Iterable[str], marked: list) -> dict[str, Size]:
+def sizes_of(database: Database, tables: Iterable[str], marked: list) -> dict[str, Size]:
     """Counted, with the rows that meet the condition C(marked) where a table's rows can."""
     return {table: Size(_counted(database, table, []), _counted(database, table, marks)) for table in tables
             for marks in [marked if database.schema.column(table, "external_ids") else []]}
 
 
-def _counted(database, table: str, where: list) -> int:
+def _counted(database: Database, table: str, where: list) -> int:
     """A server that only lets itself be read knows no shorter answer than the rows."""
     count = _count(database, table, where)
     return len(database.read([op.select(table, where, ["_uuid"])])[0]) if count is None else count
 
 
-def _count(database, table: str, where: Iterable = ()) -> int | None:
+def _count(database: Database, table: str, where: Iterable = ()) -> int | None:
     """How many rows there are. The servers of OVN 24.09 and newer know that of a whole table without going by its rows."""
     knows = not where and tuple(int(part) for part in database.schema.version.split(".") if part.isdecimal()) >= COUNTED
     return database.count(op.mutate(table, [], []) if knows else op.update(table, list(where), {}))

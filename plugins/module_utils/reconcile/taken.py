@@ -11,7 +11,7 @@ from ..errors import Fault
 from ..model.keys import key_of
 from ..model.mentions import Mentions
 from ..model.rows import Guard, Ref, Want
-from ..model.table import Table, mentions_of
+from ..model.table import Table
 from ..ovsdb import operations as op
 from .change import Change
 from .have import members
@@ -63,7 +63,7 @@ class Taken:
         """The columns that can name what goes, and which of it."""
         places: dict[tuple[Table, Mentions], list[Name]] = {}
         for name in lost:
-            for table, mentions in mentions_of(self.names.schema.name, name[0]):
+            for table, mentions in self.names.have.tables.mentions.get(name[0], ()):
                 # Of what is taken back others may speak by now.
                 closed = self.want.closed and not self.want.may_have_gone
                 counts = mentions.vital or name in self.names.going and not (mentions.loose or closed)

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ..errors import Fault
+from ..errors import Fault, sure
 from ..model.rows import Link, Ref, Row, Want
 from .change import Change
 from .have import Have
@@ -71,12 +71,12 @@ class Whole:
         gone = self.have.wanted(self.want) | going
         rows: dict[Link, list[dict]] = {}
         for row, columns, changed in sorted(self.after, key=lambda each: each[2]):
-            if row.link not in rows:
-                rows[row.link] = [each.columns for each in self.have.beside.get(row.link, ()) if each.uuid not in gone]
-            wrong = next(filter(None, (row.ref.table.apart(columns, other) for other in rows[row.link] if changed)), None)
+            if row.place not in rows:
+                rows[row.place] = [each.columns for each in self.have.beside.get(row.place, ()) if each.uuid not in gone]
+            wrong = next(filter(None, (sure(row.ref.table.apart)(columns, other) for other in rows[row.place] if changed)), None)
             if wrong:
                 self.faults.append(row.fault(*wrong))
-            rows[row.link].append(columns)
+            rows[row.place].append(columns)
 
     def _check_references(self, changes: list[Change]) -> None:
         """A new row that lives by a reference has one, or it would vanish as soon as it is written."""
@@ -86,7 +86,7 @@ class Whole:
             named = {uuid for change in changes for each in change.columns.values() for uuid in _uuids(each.new)}
             for change in loose:
                 if change.uuid not in named:
-                    self.faults.append(change.row.fault("", f"no row refers to {change.label}, so it would vanish at once. "
+                    self.faults.append(change.wanted.fault("", f"no row refers to {change.label}, so it would vanish at once. "
                                                             "Name it where it is used."))
 
     def _check_unused(self, changes: list[Change]) -> None:

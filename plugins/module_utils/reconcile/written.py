@@ -36,7 +36,7 @@ class Written:
     def _fresh(self, change: Change) -> list[tuple[Change, Mentions, Mention]]:
         """What a row names that it has not named before, but for what plainly comes with it."""
         result = []
-        for mentions in self._counted(change.row.ref.table):
+        for mentions in self._counted(change.wanted.ref.table):
             if not mentions.columns.isdisjoint(change.columns) and (written := self._named(change, mentions, "new")):
                 known = set(self._named(change, mentions, "old")) if change.action == "update" else ()
                 for each in written:
@@ -60,7 +60,7 @@ class Written:
     def _value(self, change: Change, name: str, when: str):
         if name in change.columns:
             return getattr(change.columns[name], when)
-        held = self.names.have.whole.get(change.uuid, {})
+        held = self.names.have.full_rows.get(change.uuid, {})
         return held[name] if name in held else self.names.have.schema[change.table].defaults[name]
 
     def _judged(self, change: Change, mentions: Mentions, mention: Mention, found: dict[Name, str]) -> list[Fault]:
@@ -92,10 +92,10 @@ class Written:
 
     @staticmethod
     def _fault(change: Change, mentions: Mentions, mention: Mention, message: str) -> Fault:
-        option = change.row.ref.table.option(mentions.column)
+        option = change.wanted.ref.table.option(mentions.column)
         where = f"key {mentions.key!r}: " if mentions.key else ""
         text = f"{mention.text}: " if mention.text not in {name for _table, name in mention.rows} else ""
-        return change.row.fault(option.name if option else mentions.column, f"{where}{text}{message}")
+        return change.wanted.fault(option.name if option else mentions.column, f"{where}{text}{message}")
 
 
 def _nowhere(mentions: Mentions, mention: Mention) -> str:

@@ -33,7 +33,7 @@ def require_folder(params: dict) -> None:
     try:
         Path(params["backup_dir"]).mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as exc:
-        raise Refused(f"backup_dir: {params['backup_dir']} cannot be made: {exc.strerror}. Nothing was changed.") from None
+        raise Refused(f"backup_dir: {params['backup_dir']} cannot be made: {exc.strerror}.") from None
 
 
 def keep(params: dict, back: dict[str, list[dict]], kind: str = "") -> str:
@@ -46,7 +46,7 @@ def keep(params: dict, back: dict[str, list[dict]], kind: str = "") -> str:
         for old in _files(folder, kind)[MOST:]:
             old.unlink()
     except OSError as exc:
-        raise Refused(f"{path} cannot be written: {exc.strerror}. The change is made, and the way back is not kept.") from None
+        raise Refused(f"{path} cannot be written: {exc.strerror}.", "The change is made, and the way back is not kept.") from None
     return str(path)
 
 
@@ -72,7 +72,7 @@ def _read(path: Path) -> dict:
     try:
         return json.loads(path.read_text(encoding="utf-8"))
     except (OSError, ValueError) as exc:
-        raise Refused(f"{path} cannot be read: {exc}. Nothing was changed.") from None
+        raise Refused(f"{path} cannot be read: {exc}.") from None
 
 
 def _summary(path: Path) -> str:

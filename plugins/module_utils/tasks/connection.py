@@ -9,8 +9,8 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 
-from ..apply import apply_northbound
-from ..connect import northbound_session, southbound_session
+from ..apply import TaskOptions, after_writing, apply_northbound
+from ..connect import Connection
 from ..model.document import entry_want
 from ..model.nb.server import target as spelt
 from ..model.northbound import CONNECTION
@@ -31,28 +31,27 @@ HEARD = "bound_port"
 
 def run_nb_connection(params: dict, check_mode: bool) -> dict:
     want = entry_want(CONNECTION, params)
-    return _heard(apply_northbound(params, check_mode, lambda _: want), northbound_session, params, check_mode)
+    result = apply_northbound(TaskOptions.of(params, check_mode), lambda _: want)
+    return _heard(result, Connection.of(params).northbound, params, check_mode)
 
 
 def run_sb_connection(params: dict, check_mode: bool) -> dict:
-    return _heard(southbound_work(SB_CONNECTION)(params, check_mode), southbound_session, params, check_mode)
+    return _heard(southbound_work(SB_CONNECTION)(params, check_mode), Connection.of(params).southbound, params, check_mode)
 
 
-def _heard(result: dict, connect: Callable[[dict], Session], params: dict, check_mode: bool) -> dict:
+def _heard(result: dict, connect: Callable[[], Session], params: dict, check_mode: bool) -> dict:
     """The result, with a warning where the server does not listen as the row says."""
     target = spelt(params["target"])
     if check_mode or params["state"] != "present" or not target.startswith(LISTENING):
         return result
-    told = _unheard(connect(params), target, ENOUGH if result["changed"] else 0)
+    with connect() as session, after_writing(result["changed"]):
+        told = _unheard(session, target, ENOUGH if result["changed"] else 0)
     return {**result, "warnings": [*result.get("warnings", ()), told]} if told else result
 
 
 def _unheard(session: Session, target: str, enough: float) -> str | None:
     """What to say where the server could not listen."""
-    try:
-        status = _status(session, target, enough)
-    finally:
-        session.close()
+    status = _status(session, target, enough)
     if not status or HEARD in status:
         return None
     return (

@@ -8,7 +8,7 @@ from __future__ import annotations
 import time
 
 from ..arguments import CONNECTION, STATE, merge
-from ..connect import northbound_session
+from ..connect import Connection
 from ..errors import InvalidInput
 from ..host.links.files import read_text, replace_text
 from ..network.base.reading import Reading
@@ -64,11 +64,8 @@ def _text(params: dict, before: str) -> str:
     given = Reading(params)
     zone = read_zone(given)
     _raise(given)
-    session = northbound_session(params)
-    try:
+    with Connection.of(params).northbound() as session:
         world = compiled(session, Change(), whole=True).world
-    finally:
-        session.close()
     records = zone_records(zone, world)
     check_zone(zone, records, given)
     _raise(given)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from functools import partial
 
+from ..apply import TaskOptions
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
 from ..network.document.document import Change, Compiled, Entry
@@ -48,8 +49,9 @@ def run_networks(params: dict, check_mode: bool) -> dict:
             kept["backup_file"] = keep(params, compiled.back())
 
     run = partial(run_change, change=_change(params), adopt=params["adopt"])
-    foreseen = rehearsed(params, lambda there: run(there, False)) if params["expectations"] else {}
-    result, compiled = run(params, check_mode, landed=landed)
+    options = TaskOptions.of(params, check_mode)
+    foreseen = rehearsed(options, params["expectations"], run, must_be_met=params["unmet"] == FAIL) if params["expectations"] else {}
+    result, compiled = run(options, landed=landed)
     warnings = [*result.get("warnings", ()), *foreseen.get("warnings", ())]
     return {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),
             "networks": _networks(params, compiled), nic.KIND: _nics(params, compiled)}

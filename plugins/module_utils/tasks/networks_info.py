@@ -8,16 +8,20 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from ..arguments import CONNECTION, endpoints, merge
-from ..connect import northbound_session, read_only, southbound_session
+from ..connect import Connection, read_only
 from ..errors import Fault, InvalidInput
+from ..model.northbound import TABLES
 from ..model.rows import Want
 from ..network.base.memory import Remembered
+from ..network.base.uses import Address
 from ..network.document.damage import damage
 from ..network.document.document import survey
-from ..network.document.kinds import KINDS, Address
+from ..network.document.kinds import KINDS
+from ..network.state.nic import Nic
 from ..network.state.nic_addressing import addressing
 from ..network.state.world import Network, World
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from ..ovsdb.session import Session
 from ..reconcile.engine import reconcile
 from ..run import uncollected
@@ -39,20 +43,20 @@ ARGUMENTS = merge(
 
 @uncollected
 @read_only
-def run_networks_info(params: dict, _check_mode: bool) -> dict:
+def run_networks_info(params: dict, connection: Connection) -> dict:
     """The result of the module."""
     seen: dict = {}
 
-    def program(database) -> Want:
+    def program(database: Database) -> Want:
         read = read_whole(database)
         memory, live = read.remembered(), read.live()
         seen["chosen"] = [each for each in memory if _is_chosen(each, params)]
         seen["compiled"] = survey(dict.fromkeys(map(_address, seen["chosen"])), memory, live)
         return seen["compiled"].want
 
-    drift, faults, others = _drift(params, program)
+    drift, faults, others = _drift(params, connection, program)
     world = seen["compiled"].world
-    south = _southbound(params)
+    south = _southbound(connection)
     return {
         "changed": False,
         "document": _document(seen["chosen"]),
@@ -67,19 +71,17 @@ def run_networks_info(params: dict, _check_mode: bool) -> dict:
     }
 
 
-def _drift(params: dict, program: Callable[[Session], Want]) -> tuple[list[dict], list[Fault], list[dict]]:
+def _drift(params: dict, connection: Connection, program: Callable[[Session], Want]) -> tuple[list[dict], list[Fault], list[dict]]:
     """What applying the document would change, or why it cannot be applied: rows that somebody renamed, say. And what others have hung into
     the networks, where that is asked."""
-    session = northbound_session(params)
-    try:
+    with connection.northbound() as session:
         others = strangers(session) if params["strangers"] else []
-        outcome = reconcile(session, program, owner=params["owner"] or "", check_mode=True)
-        makers = origins(outcome)
-        return [{**each, "whose": makers.get(each["after_header"], "")} for each in outcome.diff()], [], others
-    except InvalidInput as exc:
-        return [], exc.faults, others
-    finally:
-        session.close()
+        try:
+            outcome = reconcile(session, TABLES, program, owner=params["owner"] or "", check_mode=True)
+        except InvalidInput as exc:
+            return [], exc.faults, others
+    makers = origins(outcome)
+    return [{**each, "whose": makers.get(each["after_header"], "")} for each in outcome.diff()], [], others
 
 
 def _is_chosen(each: Remembered, params: dict) -> bool:
@@ -88,7 +90,7 @@ def _is_chosen(each: Remembered, params: dict) -> bool:
     if each.kind == "network_nics":
         return _of_instance(each.options["instance"], each.options["network"], params)
     kind = KINDS[each.kind]
-    inside = (kind.networks and kind.networks(kind.identity(each.options))) or ((each.options["name"],) if each.kind == "networks" else ())
+    inside = kind.networks(kind.identity(each.options)) or ((each.options["name"],) if each.kind == "networks" else ())
     return not inside or any(_named(name, params) for name in inside)
 
 
@@ -128,7 +130,7 @@ def _network(network: Network, south: dict) -> dict:
     }
 
 
-def _nic(nic, world: World, south: dict) -> dict:
+def _nic(nic: Nic, world: World, south: dict) -> dict:
     bound = south["bound"].get(nic.port, {})
     return {
         "network": nic.network,
@@ -146,20 +148,17 @@ def _text(value) -> str | None:
     return str(value) if value else None
 
 
-def _southbound(params: dict) -> dict:
+def _southbound(connection: Connection) -> dict:
     """Which chassis each port is bound to, and how the health checks go; empty without a connection."""
-    if not params["sb_connection"]:
+    if not connection.sb:
         return {"bound": {}, "health": [], "chassis": []}
-    session = southbound_session(params)
-    try:
+    with connection.southbound() as session:
         ports, chassis, tunnels, monitors = session.read([
             op.select("Port_Binding", [], ["logical_port", "chassis", "up"]),
             op.select("Chassis", [], ["_uuid", "name", "hostname", "other_config"]),
             op.select("Encap", [], ["chassis_name", "type", "ip"]),
             op.select("Service_Monitor", [], ["logical_port", "ip", "port", "protocol", "status"]),
         ])
-    finally:
-        session.close()
     names = {row["_uuid"]: row["name"] for row in chassis}
     return {
         "bound": {row["logical_port"]: {"chassis": names.get(row["chassis"]), "up": row["up"]} for row in ports},

@@ -32,7 +32,7 @@ def identity(options: dict) -> tuple:
 
 
 def _removed(options: dict, compiled: Compiled) -> Nic:
-    return compiled.world.former_of(KIND, identity(options)) or read_nic(Reading(options), compiled.world.things)
+    return compiled.world.former_nic(identity(options)) or read_nic(Reading(options), compiled.world.things)
 
 
 def facts(nic: Nic, compiled: Compiled) -> dict:

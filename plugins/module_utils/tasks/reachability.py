@@ -5,12 +5,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import partial
 
 from ..arguments import CONNECTION, endpoints, merge
-from ..connect import northbound_session, read_only
+from ..connect import Connection, read_only
 from ..ovsdb import operations as op
-from ..ovsdb.endpoint import Tls, parse_endpoints
+from ..ovsdb.endpoint import parse_endpoints
 from ..ovsdb.session import Session
 from ..reach.expectations import Finding, finding, in_words, read_expectations
 from ..reach.judge import Judge, Verdict
@@ -44,27 +45,27 @@ MOST_TOLD = 20
 
 
 @read_only
-def run_reachability(params: dict, _check_mode: bool) -> dict:
+def run_reachability(params: dict, connection: Connection) -> dict:
     """The result of the module."""
-    session = northbound_session(params)
-    try:
-        results = told(judged(params, session))
-    finally:
-        session.close()
+    results = told(judged(connection, params["expectations"], ignore_down=params["ignore_down"]))
     unmet = [f"- {each['expectation']}: {'; '.join(each['broken'])}." for each in results if not each["met"]]
     failed = {"failed": True, "msg": f"{len(unmet)} of {len(results)} expectations are not met:\n" + "\n".join(unmet)} if unmet else {}
     return {"changed": False, "expectations": results, **failed}
 
 
-def judged(params: dict, session: Session) -> list[Finding]:
-    """What became of each expectation in the database of a session, and in the southbound one that belongs to it."""
+def judged(connection: Connection, given: list[dict], *, ignore_down: bool) -> list[Finding]:
+    """What becomes of each expectation in both databases."""
+    tracer = partial(Tracer, parse_endpoints(list(connection.sb), "sb_connection"), connection.tls)
+    with connection.northbound() as session:
+        return _judged(session, tracer, given, ignore_down)
+
+
+def _judged(session: Session, tracer: Callable[..., Tracer], given: list[dict], ignore_down: bool) -> list[Finding]:
     there = session.schema.tables
     wires = wiring(dict(zip(COLUMNS, session.read([op.select(table, [], columns) for table, columns in COLUMNS.items() if table in there]))))
-    expectations = read_expectations(params["expectations"], Places(wires))
+    expectations = read_expectations(given, Places(wires))
     reasons = Reasons(wires, lambda: session.read([op.select("ACL", [], ACL_COLUMNS)])[0])
-    judge = Judge(wires, reasons, ignore_down=params["ignore_down"])
-    tls = Tls(params["ca_cert"], params["certificate"], params["private_key"], params["verify_host"])
-    tracer = partial(Tracer, parse_endpoints(params["sb_connection"], "sb_connection"), tls)
+    judge = Judge(wires, reasons, ignore_down=ignore_down)
     pairs = list(dict.fromkeys(pair for each in expectations for pair in each.pairs))
     verdicts = judge.judge(pairs, partial(tracer, FIRST), partial(tracer, ANSWER))
     by_pair = {verdict.pair: verdict for verdict in verdicts}

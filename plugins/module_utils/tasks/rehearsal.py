@@ -6,15 +6,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 
-from ..connect import northbound_session
-from ..errors import Fault, InvalidInput, NotReached, Refused
-from ..ovsdb.endpoint import Tls, parse_endpoints
+from ..apply import TaskOptions, Waiting
+from ..connect import Connection
+from ..errors import Fault, HalfDone, InvalidInput, NotReached, Refused
+from ..ovsdb.endpoint import parse_endpoints
 from ..reach.shadow import Shadow
 from .reachability import judged, told
 
-# How a change is made to the copies, whatever the task says: they are nobody else's, and there are no hosts to wait for.
-ALONE = {"wait": "sb", "ca_cert": None, "certificate": None, "private_key": None, "verify_host": True}
 FAIL, WARN = "fail", "warn"
 # Of how many that are not met it is said whether the change is why: each costs a look at the database.
 MOST_COMPARED = 10
@@ -22,44 +22,37 @@ MOST_COMPARED = 10
 SOUTHBOUND = "unix:/var/run/ovn/ovnsb_db.sock"
 
 
-def rehearsed(params: dict, make: Callable[[dict], object]) -> dict:
-    """What a task adds to its result that has expectations; C(make) makes its change with other parameters.
-
-    Raises InvalidInput when one is not met and the task says that this is to fail.
-    """
-    tls = Tls(params["ca_cert"], params["certificate"], params["private_key"], params["verify_host"])
-    northbound = parse_endpoints(params["nb_connection"], "nb_connection")
-    southbound = parse_endpoints(params["sb_connection"] or [SOUTHBOUND], "sb_connection")
-    with Shadow(northbound, southbound, tls) as shadow:
-        there = {**params, **ALONE, "nb_connection": [shadow.endpoint], "sb_connection": [shadow.endpoint]}
-        try:
-            make(there)
-        except NotReached:
-            raise Refused(f"expectations: on copies of the databases, ovn-northd did not follow the change within {params['wait_timeout']} seconds. "
-                          "Raise wait_timeout, or leave expectations out. Nothing was changed.") from None
-        results = told(_judged(there, params["expectations"]))
-    here = {**params, "sb_connection": params["sb_connection"] or [SOUTHBOUND]}
+def rehearsed(options: TaskOptions, expectations: list[dict], make: Callable[[TaskOptions], object], *, must_be_met: bool) -> dict:
+    """What a task adds to its result that has expectations; C(make) makes its change with other options. Raises InvalidInput."""
+    here = replace(options.connection, sb=options.connection.sb or (SOUTHBOUND,))
+    with Shadow(parse_endpoints(list(here.nb), "nb_connection"), parse_endpoints(list(here.sb), "sb_connection"), here.tls) as shadow:
+        there = Connection(nb=(shadow.endpoint,), sb=(shadow.endpoint,), timeout=here.timeout)
+        _make(make, options, there)
+        results = told(judged(there, expectations, ignore_down=True))
     unmet = [index for index, each in enumerate(results) if not each["met"]]
-    before = {index: f" {_before(here, index)}" for index in unmet[:MOST_COMPARED]}
+    before = {index: f" {_before(here, expectations[index])}" for index in unmet[:MOST_COMPARED]}
     faults = [Fault(f"expectations[{index}]", f"{results[index]['expectation']}: {'; '.join(results[index]['broken'])}.{before.get(index, '')}")
               for index in unmet]
-    if faults and params["unmet"] == FAIL:
+    if faults and must_be_met:
         raise InvalidInput(faults)
     return {"expectations": results, **({"warnings": [f"not as expected after this change: {fault.message}" for fault in faults]} if faults else {})}
 
 
-def _judged(params: dict, expectations: list[dict]) -> list:
-    session = northbound_session(params)
+def _make(make: Callable[[TaskOptions], object], options: TaskOptions, copies: Connection) -> None:
+    """The copies are nobody else's, there are no hosts to wait for, and what is left of them is no matter."""
     try:
-        return judged({**params, "expectations": expectations, "ignore_down": True}, session)
-    finally:
-        session.close()
+        make(replace(options, connection=copies, waiting=Waiting("sb", options.waiting.timeout), check_mode=False))
+    except NotReached:
+        raise Refused(f"expectations: on copies of the databases, ovn-northd did not follow the change within {options.waiting.timeout} "
+                      "seconds. Raise wait_timeout, or leave expectations out.") from None
+    except HalfDone as exc:
+        raise Refused(f"expectations: on copies of the databases: {exc.reason}") from exc
 
 
-def _before(params: dict, index: int) -> str:
+def _before(connection: Connection, expectation: dict) -> str:
     """Whether it is the change that breaks an expectation."""
     try:
-        broken = _judged(params, [params["expectations"][index]])[0].broken
+        broken = judged(connection, [expectation], ignore_down=True)[0].broken
     except InvalidInput:
         return "Whom it speaks of comes with this change."
     return "It is so without this change, too." if broken else "Without this change it is met."

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from ..arguments import REPLACE, SOUTHBOUND, STATE, merge
-from ..connect import southbound_session
+from ..connect import Connection
 from ..model.edits import Merge, Replace
 from ..model.rows import KEPT_KEYS, Ref, Want, row
-from ..model.southbound import SB_GLOBAL, SSL
+from ..model.southbound import SB_GLOBAL, SSL, TABLES
 from ..model.table import Table
 from ..reconcile.engine import reconcile
 from ..run import Task
@@ -30,11 +30,8 @@ def southbound_work(table: Table) -> Callable[[dict, bool], dict]:
         columns = _columns(table, params) if params["state"] == "present" else {}
         root = Ref(SB_GLOBAL)
         want = Want([row(SB_GLOBAL, ()), row(table, key, columns, parent=root, state=params["state"])])
-        session = southbound_session(params)
-        try:
-            return reconcile(session, lambda _: want, owner=params["owner"], check_mode=check_mode).result()
-        finally:
-            session.close()
+        with Connection.of(params).southbound() as session:
+            return reconcile(session, TABLES, lambda _: want, owner=params["owner"], check_mode=check_mode).result()
 
     return work
 

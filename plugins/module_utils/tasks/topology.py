@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from functools import cache
 
-from ..apply import apply_northbound
+from ..apply import TaskOptions, apply_northbound
 from ..arguments import CONNECTION, NORTHBOUND, WAIT, merge
-from ..connect import northbound_session, read_only
+from ..connect import Connection, read_only
 from ..errors import Fault, InvalidInput
 from ..model import northbound as nb
 from ..model.document import ROOTS, topology_want
@@ -21,6 +21,7 @@ from ..model.rows import OWNER_MARK, Scope, Spared, Want
 from ..model.table import Table
 from ..network.base.refs import ENTRY_MARKS
 from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from ..ovsdb.schema import Schema
 from ..reconcile.engine import Outcome
 from ..run import uncollected
@@ -66,7 +67,7 @@ def run_topology(params: dict, check_mode: bool) -> dict:
 
     # Rows that may go are read whole, which an outline does not know how to do.
     spoken = outline(params["topology"]) if params["state"] == "merged" else None
-    result = apply_northbound(params, check_mode, cache(lambda _: _want(params)), adopt=params["adopt"], spoken=spoken,
+    result = apply_northbound(TaskOptions.of(params, check_mode), cache(lambda _: _want(params)), adopt=params["adopt"], spoken=spoken,
                               landed=landed if keeps else None)
     return {**result, **kept}
 
@@ -105,14 +106,11 @@ def _require_rows(want: Want, params: dict) -> None:
 
 @uncollected
 @read_only
-def run_topology_info(params: dict, _check_mode: bool) -> dict:
+def run_topology_info(params: dict, connection: Connection) -> dict:
     accept = _selection(params)
-    session = northbound_session(params)
-    try:
+    with connection.northbound() as session:
         found = export(session.schema, _read(session), accept)
         return {"changed": False, "topology": dict(sorted({**_lists(session.schema, params["objects"]), **found}.items()))}
-    finally:
-        session.close()
 
 
 def _lists(schema: Schema, objects: dict | None) -> dict[str, list]:
@@ -143,7 +141,7 @@ def _is_named(table: Table, row: dict, named: set) -> bool:
     return (table, row["_uuid"]) in named or (bool(table.key) and (table, str(raw_key(table, row)[0])) in named)
 
 
-def _read(session) -> dict[str, list[dict]]:
+def _read(session: Database) -> dict[str, list[dict]]:
     tables = [table for name, table in TABLES.items() if name in session.schema.tables]
     queries = [op.select(table.name, [], _columns(session.schema, table)) for table in tables]
     return dict(zip((table.name for table in tables), session.read(queries)))

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ..arguments import CONNECTION, endpoints, merge
-from ..connect import northbound_session, read_only, southbound_session
+from ..connect import Connection, read_only
 from ..ovsdb import operations as op
 from ..picture.mermaid import mermaid
 from ..picture.page import page
@@ -26,16 +26,13 @@ ARGUMENTS = merge(
 
 
 @read_only
-def run_topology_graph(params: dict, _check_mode: bool) -> dict:
+def run_topology_graph(params: dict, connection: Connection) -> dict:
     """The result of the module."""
-    session = northbound_session(params)
-    try:
+    with connection.northbound() as session:
         there = session.schema.tables
         tables = {table: columns for table, columns in COLUMNS.items() if table in there}
         wires = wiring(dict(zip(tables, session.read([op.select(table, [], columns) for table, columns in tables.items()]))))
-    finally:
-        session.close()
-    places, hosts = _placed(params)
+    places, hosts = _placed(connection)
     networks = logical(wires, places)
     drawn = {
         HTML: lambda: page(params["title"], [networks, *([physical(wires, places, hosts)] if hosts else [])]),
@@ -45,19 +42,16 @@ def run_topology_graph(params: dict, _check_mode: bool) -> dict:
     return {"changed": False, "graph": drawn[params["format"]]()}
 
 
-def _placed(params: dict) -> tuple[dict[str, str], dict[str, str]]:
+def _placed(connection: Connection) -> tuple[dict[str, str], dict[str, str]]:
     """The chassis of each port that is on one, and how each chassis is reached; nothing without a southbound database."""
-    if not params["sb_connection"]:
+    if not connection.sb:
         return {}, {}
-    session = southbound_session(params)
-    try:
+    with connection.southbound() as session:
         ports, chassis, tunnels = session.read([
             op.select("Port_Binding", [], ["logical_port", "chassis"]),
             op.select("Chassis", [], ["_uuid", "name"]),
             op.select("Encap", [], ["chassis_name", "type", "ip"]),
         ])
-    finally:
-        session.close()
     names = {row["_uuid"]: row["name"] for row in chassis}
     reached = {name: " ".join(sorted(f"{row['type']} {row['ip']}" for row in tunnels if row["chassis_name"] == name)) for name in names.values()}
     return {row["logical_port"]: names[row["chassis"]] for row in ports if row["chassis"] in names}, reached

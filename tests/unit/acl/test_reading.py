@@ -8,8 +8,9 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.acl import check_acl, check_acls, read_acl
-from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.subjects import Subject, read_subject
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.subjects import read_subject
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.acl import Subject
 
 from .worlds import make_world
 

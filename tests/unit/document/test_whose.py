@@ -51,7 +51,7 @@ def move(site, request: Joining | Leaving) -> None:
         assert not faults
         return want
 
-    reconcile(site.server.session(), program, owner="ansible")
+    reconcile(site.server.session(), TABLES, program, owner="ansible")
 
 
 def bulk(site, document: dict, **options) -> dict:

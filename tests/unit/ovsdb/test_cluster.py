@@ -11,6 +11,7 @@ import time
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
+from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound import TABLES
 from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import Want, row
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.engine import reconcile
@@ -30,7 +31,7 @@ def test_a_leader_that_dies_in_the_middle_of_tasks_costs_no_row_and_makes_none_t
     results = []
     for number in range(60):
         switches = [row(nb.LOGICAL_SWITCH, (f"sw{number}",)), row(nb.DNS, (f"dns{number}",))]
-        results.append(reconcile(session, lambda _, rows=switches: Want(rows), owner="tests").changed)
+        results.append(reconcile(session, TABLES, lambda _, rows=switches: Want(rows), owner="tests").changed)
         time.sleep(0.01)
     killer.join()
 

@@ -10,6 +10,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Conflict, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.model.edits import Merge
+from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound import TABLES
 from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import Guard, Ref, Scope, Want, row
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.engine import reconcile
@@ -83,7 +84,7 @@ def test_a_guard_that_does_not_hold_writes_nothing(database):
     database.task(nb.LOGICAL_SWITCH, name="sw0")
     guard = Guard("Logical_Switch", (("name", "==", "sw0"),))  # nobody of that name, though there is one
     with pytest.raises(Conflict, match="other writers were first"):
-        reconcile(database.server.session(), lambda _: Want([switch("sw1")], guards=[guard]), owner="tests")
+        reconcile(database.server.session(), TABLES, lambda _: Want([switch("sw1")], guards=[guard]), owner="tests")
     assert names(database, "Logical_Switch") == {"sw0"}
 
 

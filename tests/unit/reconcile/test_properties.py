@@ -12,6 +12,8 @@ from hypothesis import strategies as st
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, OvnError, Refused
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import NOTHING
+from ansible_collections.overlay.ovn.plugins.module_utils.run import perform
+from ansible_collections.overlay.ovn.plugins.modules.topology import TASK
 
 from ...support.garbage import bad_values, raw_rows, spoilt
 from ...support.long import rounds
@@ -216,4 +218,4 @@ def test_a_bad_value_is_named_by_its_path_and_nothing_is_written(board, models, 
 def test_a_text_that_no_server_reads_is_refused(board, text):
     for switch in ({"name": text}, {"name": "sw0", "other_config": {text: "x"}}, {"name": "sw0", "external_ids": {"note": text}}):
         with pytest.raises(InvalidInput, match=r"^topology\.switches\[0\]"):
-            board.topology({"switches": [switch]})
+            perform(TASK, {**board.params(TASK.argument_spec, {}), "topology": {"switches": [switch]}}, False)

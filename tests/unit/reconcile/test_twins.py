@@ -14,6 +14,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Conflict, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.model.edits import Merge
+from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound import TABLES
 from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import Ref, Want, row
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.engine import ATTEMPTS, reconcile
@@ -61,7 +62,7 @@ def _apply_site(endpoint: str, queue) -> None:
     from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
 
     session = Session("OVN_Northbound", parse_endpoints([endpoint], "x"), option="x", timeout=10)
-    queue.put(reconcile(session, lambda _: Want(site()), owner="tests").changed)
+    queue.put(reconcile(session, TABLES, lambda _: Want(site()), owner="tests").changed)
 
 
 def test_processes_are_twins_as_well_as_threads(database):

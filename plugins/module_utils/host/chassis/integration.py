@@ -51,7 +51,7 @@ def former_bridge(database: Session, bridge: str) -> tuple[list[Row], list[Guard
         return [], []
     ports = ports_of(database, before)
     made = {name for name, marks in ports.items() if any(key.startswith(CONTROLLERS) for key in marks)}
-    peers = {read_port(database, name).peer for name in made} - {None}
+    peers = {port.peer for name in made if (port := read_port(database, name)) and port.peer}
     goes = _was_made(database, before) and not ports.keys() - made - {before}
     rows = [model.absent_port(name) for name in sorted(peers if goes else peers | made)]
     return [*rows, *([model.absent_bridge(before)] if goes else [])], unchanged_ports(database, before)

@@ -13,7 +13,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property
 
-from ...errors import Fault, InvalidInput
+from ...errors import Fault, InvalidInput, sure
 from ...model.edits import Entries
 from ...model.open_vswitch import DATAPATHS
 from ...model.values import ip, mac
@@ -90,8 +90,8 @@ class Key:
 
     def _entries(self, value: dict, faults: list[Fault]) -> dict:
         return {
-            self._checked(name, f"{self.option}.{name}", self.entry[0], faults):
-                self._checked(item, f"{self.option}.{name}", lambda given: _checked_entry(given, self.entry[1]), faults)
+            self._checked(name, f"{self.option}.{name}", sure(self.entry)[0], faults):
+                self._checked(item, f"{self.option}.{name}", lambda given: _checked_entry(given, sure(self.entry)[1]), faults)
             for name, item in value.items()
         }
 

@@ -37,10 +37,10 @@ def installed_version() -> str | None:
     return found[1] if found else None
 
 
-def release(version: str | None) -> tuple[int, int] | None:
-    """The two numbers that say which release a version is of."""
+def release(version: str | None) -> tuple[int, ...]:
+    """The two numbers that say which release a version is of; none where it is not known."""
     found = re.match(r"(\d+)\.(\d+)", version or "")
-    return (int(found[1]), int(found[2])) if found else None
+    return (int(found[1]), int(found[2])) if found else ()
 
 
 def release_warnings(params: dict, version: str | None) -> list[str]:

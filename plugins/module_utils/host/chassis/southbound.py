@@ -5,19 +5,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, replace
 
-from ...connect import southbound_session
+from ...connect import Connection
 from ...errors import Fault, InvalidInput, NotReached, OvnError
 from ...model.rows import Want, row
-from ...model.southbound import CHASSIS, CHASSIS_PRIVATE
+from ...model.southbound import CHASSIS, CHASSIS_PRIVATE, TABLES
 from ...ovsdb import operations as op
 from ...ovsdb.endpoint import parse_endpoints
 from ...ovsdb.session import Session
 from ...ovsdb.watch import watch_until
 from ...reconcile.engine import reconcile
-from ..ovs.halves import reason
 from .release import installed_version
 
 # Before the host database's own timeout: the southbound one may well not run yet, and need not for what is written here.
@@ -54,13 +53,10 @@ class Registered:
     ports: dict[str, Bound]
 
 
-def registered(params: dict, name: str | None, ports: list[str]) -> Registered:
+def registered(connection: Connection, name: str | None, ports: list[str]) -> Registered:
     """The chassis of that name, and the ports that are bound to it or named in C(ports)."""
-    session = southbound_session(params)
-    try:
+    with connection.southbound() as session:
         return _read_registered(session, name, ports)
-    finally:
-        session.close()
 
 
 def _read_registered(session: Session, name: str | None, ports: list[str]) -> Registered:
@@ -100,17 +96,19 @@ def require_endpoints(option: str, remote: list[str], remedy: str) -> None:
                                           f"({faults}) {remedy}")]) from exc
 
 
-def known_chassis(params: dict) -> list[Known]:
-    session = southbound_session(params)
-    try:
+def known_chassis(connection: Connection) -> list[Known]:
+    with connection.southbound() as session:
         return _read(session)
-    finally:
-        session.close()
 
 
-def patience(params: dict, asked: bool) -> int:
-    """How many seconds the southbound database has to answer; less where the task did not ask for it."""
-    return params["timeout"] if asked else min(params["timeout"], ASK)
+def by_remote(connection: Connection, remote: Iterable[str]) -> Connection:
+    """The southbound database that the task names, else the one that the host has."""
+    return connection if connection.sb else replace(connection, sb=tuple(remote))
+
+
+def at_a_glance(connection: Connection, remote: Iterable[str]) -> Connection:
+    """The same; one that the task does not name has less time to answer."""
+    return connection if connection.sb else replace(connection, sb=tuple(remote), timeout=min(connection.timeout, ASK))
 
 
 def _read(session: Session) -> list[Known]:
@@ -124,19 +122,16 @@ def _read(session: Session) -> list[Known]:
     ]
 
 
-def wait_for_chassis(params: dict, name: str, ips: tuple[str, ...], timeout: float) -> None:
+def wait_for_chassis(connection: Connection, name: str, ips: tuple[str, ...], timeout: float, *, matches_northd: bool) -> None:
     """Wait until ovn-controller has registered the chassis with its tunnel addresses. Raises NotReached."""
     try:
-        session = southbound_session(params)
-        try:
+        with connection.southbound() as session:
             if not _registered(_read(session), name, ips) and not _watch(session, name, ips, timeout):
-                raise NotReached(_not_registered(session, name, ips, timeout) + _other_northd(session, params))
-        finally:
-            session.close()
+                raise NotReached(_not_registered(session, name, ips, timeout) + (_other_northd(session) if matches_northd else ""))
     except NotReached:
         raise
     except OvnError as exc:
-        raise NotReached(f"The settings are written, but whether the chassis {name} is registered cannot be seen. {reason(exc)}") from exc
+        raise NotReached(f"The settings are written, but whether the chassis {name} is registered cannot be seen. {exc.reason}") from exc
 
 
 def _registered(known: list[Known], name: str, ips: tuple[str, ...]) -> bool:
@@ -160,10 +155,8 @@ def _not_registered(session: Session, name: str, ips: tuple[str, ...], timeout: 
     )
 
 
-def _other_northd(session: Session, params: dict) -> str:
+def _other_northd(session: Session) -> str:
     """That ovn-controller waits for another ovn-northd, if it does (ovn-controller(8), ovn-match-northd-version)."""
-    if not params["match_northd_version"]:
-        return ""
     rows = session.read([op.select("SB_Global", [], ["options"])])[0]
     there = rows[0]["options"].get("northd_internal_version", "").split("-")[0] if rows else ""
     here = installed_version()
@@ -173,16 +166,13 @@ def _other_northd(session: Session, params: dict) -> str:
             "upgrade the older one, or set match_northd_version to false (ovn_chassis_settings).")
 
 
-def remove_chassis(params: dict, check_mode: bool, doomed: Callable[[list[Known]], set[str]]) -> dict:
+def remove_chassis(connection: Connection, owner: str, check_mode: bool, doomed: Callable[[list[Known]], set[str]]) -> dict:
     """Take the chassis that C(doomed) names, given all of them, out of the southbound database."""
-    session = southbound_session(params)
 
     def program(database: Session) -> Want:
         names = sorted(doomed(_read(database)))
         tables = [table for table in (CHASSIS, CHASSIS_PRIVATE) if table.name in database.schema.tables]
         return Want([row(table, (name,), state="absent") for name in names for table in tables])
 
-    try:
-        return reconcile(session, program, owner=params["owner"], check_mode=check_mode).result()
-    finally:
-        session.close()
+    with connection.southbound() as session:
+        return reconcile(session, TABLES, program, owner=owner, check_mode=check_mode).result()

@@ -29,11 +29,11 @@ DEFAULTS = {"ovn-encap-type": "geneve", "ovn-bridge": "br-int"}
 class Chassis:
     """A chassis as wanted: who it is, and what to write into the columns of the host's row."""
 
-    system_id: str | None
+    system_id: str
     hostname: str
     encap_ip: tuple[str, ...]
     remote: tuple[str, ...]
-    bridge: str | None
+    bridge: str
     datapath_type: str | None
     external_ids: dict = field(default_factory=dict)
     other_config: dict = field(default_factory=dict)
@@ -49,11 +49,11 @@ def read_chassis(params: dict) -> Chassis:
         raise InvalidInput(faults)
     texts = items["external_ids"]
     return Chassis(
-        system_id=params["system_id"],
+        system_id=params["system_id"] or "",
         hostname=params["hostname"] or socket.gethostname(),
         encap_ip=_members(texts, "encap_ip"),
         remote=_members(texts, "remote"),
-        bridge=params["integration_bridge"],
+        bridge=params["integration_bridge"] or "",
         datapath_type=params["datapath_type"],
         **items,
     )

@@ -26,7 +26,7 @@ def read_text(path: str) -> str:
     except FileNotFoundError:
         return ""
     except (OSError, UnicodeDecodeError) as exc:
-        raise Refused(f"{path} cannot be read: {exc}. Nothing was changed.") from None
+        raise Refused(f"{path} cannot be read: {exc}.") from None
 
 
 def replace_text(path: str, text: str) -> None:
@@ -37,7 +37,7 @@ def replace_text(path: str, text: str) -> None:
         else:
             Path(path).unlink(missing_ok=True)
     except OSError as exc:
-        raise Refused(f"{path} cannot be written: {exc}. It was left as it is.") from None
+        raise Refused(f"{path} cannot be written: {exc}.", "It was left as it is.") from None
 
 
 def write_whole(path: str, text: str) -> None:

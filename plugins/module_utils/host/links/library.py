@@ -16,6 +16,6 @@ def pyroute2():
     except ImportError as exc:
         raise MissingLibrary(
             f"links are managed with the Python library pyroute2, which this host lacks ({exc}). "
-            "Install python3-pyroute2. Nothing was changed."
+            "Install python3-pyroute2."
         ) from exc
     return pyroute2

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from ...errors import sure
 from ..links.actions import Netns, SetLink, Step
 from ..links.links import Link
 from ..links.names import aside_name, nic_link
@@ -48,7 +49,7 @@ def _guests(nics: Nics) -> tuple[Nics, Steps]:
     steps: Steps = []
     rooms = {state.room.number: state.room for _nic, state in nics if state.room and state.room.number is not None}
     going = {(link.peer_space, link.peer) for _nic, state in nics for link in state.leaving if link.is_pair}
-    moving = {(state.room.number, state.peer.index) for nic, state in nics if state.peer and state.peer.name != nic.guest_name}
+    moving = {(sure(state.room).number, state.peer.index) for nic, state in nics if state.peer and state.peer.name != nic.guest_name}
     for number, room in rooms.items():
         inside = [nic for nic, state in nics if state.room is room]
         wanted = {nic.guest_name for nic in inside}

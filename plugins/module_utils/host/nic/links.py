@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 
-from ...errors import Fault
+from ...errors import Fault, sure
 from ..links.actions import DeleteLink, SetLink, SetSysctl, Step
 from ..links.boot import Unit
 from ..links.links import Link
@@ -48,7 +48,7 @@ class Case:
     def mark(self) -> str:
         """The alias of the host's end: the one that it has, where that is this NIC's, whoever made it."""
         now = self.state.host.alias if self.state.host else None
-        return now if (read_nic_alias(now) or ("", ""))[1] == self.nic.word else self.nic.alias
+        return now if now and (read_nic_alias(now) or ("", ""))[1] == self.nic.word else self.nic.alias
 
     @property
     def queue_length(self) -> int | None:
@@ -88,7 +88,7 @@ def plan_links(view: View, kinds: dict[str, Kind]) -> LinkPlan:
 def _with_leaving(nic: Nic, state: State, kinds: dict[str, Kind]) -> State:
     """The links that go: earlier ones, and the one that has the name and cannot become what is wanted."""
     doomed = state.host and state.ours and (not nic.has_port or bool(kinds[nic.type].differs(nic, state)))
-    return replace(state, leaving=(*state.stale, *([state.host] if doomed else [])))
+    return replace(state, leaving=(*state.stale, *([state.host] if doomed and state.host else [])))
 
 
 def _in_use(nic: Nic, state: State, kinds: dict[str, Kind]) -> list[Fault]:
@@ -107,7 +107,7 @@ def host_end(nic: Nic) -> str:
 
 
 def taken(case: Case) -> Fault:
-    nic, host = case.nic, case.state.host
+    nic, host = case.nic, sure(case.state.host)
     return nic.fault("name", f"the link {nic.name} exists on this host and is not this NIC's ({host.kind or 'a network card'}). "
                              "Choose another name, or remove it.")
 
@@ -133,7 +133,7 @@ def made_host_end(case: Case, make, told: dict) -> list[Step]:
 
 def repaired_host_end(case: Case) -> list[Step]:
     """What is not as it should be of a host's end that is there."""
-    nic, host = case.nic, case.state.host
+    nic, host = case.nic, sure(case.state.host)
     wanted: dict = {"mtu": case.mtu} if case.mtu and host.mtu < case.mtu else {}
     if nic.type in (VETH, TAP):
         wanted.update({"alias": case.mark} if case.mark != host.alias else {})

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ...errors import Fault
+from ...errors import Fault, sure
 from ..links.actions import AddNetns, AddPair, DeleteNetns, Netns, SetLink, Step
 from ..links.links import Link
 from .links import Case, Kind, brought_up, made_host_end, repaired_host_end, taken
@@ -15,7 +15,7 @@ from .state import State
 
 def _differs(nic: Nic, state: State) -> list[str]:
     """Only a pair that leads into the instance's namespace can become the wanted one."""
-    return [] if state.peer else ["netns"] if state.host.is_pair else ["type"]
+    return [] if state.peer else ["netns"] if sure(state.host).is_pair else ["type"]
 
 
 def pair_steps(case: Case) -> list[Step] | Fault:
@@ -23,7 +23,7 @@ def pair_steps(case: Case) -> list[Step] | Fault:
     nic, state = case.nic, case.state
     if state.host and not state.ours:
         return taken(case)
-    netns = state.room.netns
+    netns = sure(state.room).netns
     if state.guest and state.guest != state.peer:
         return nic.fault("guest_name", _guest_taken(nic, netns, state.guest_of))
     return repaired_host_end(case) + _repaired_guest_end(nic, netns, state.peer) if state.peer else _made(case, netns)
@@ -34,7 +34,7 @@ def _at_boot(case: Case) -> tuple:
     nic = case.nic
     if not nic.persistent:
         return ()
-    netns = case.state.room.netns
+    netns = sure(case.state.room).netns
     pair = AddPair(nic.name, None, netns, nic.guest_name, nic.mtu, nic.hwaddr, case.queue_length)
     return (*_empty(netns), (pair, SetLink(nic.name, alias=case.mark)), *brought_up(case), SetLink(nic.guest_name, netns, up=True))
 
@@ -58,7 +58,7 @@ def _made(case: Case, netns: Netns) -> list[Step]:
     nic = case.nic
     pair = AddPair(nic.name, case.mtu, netns, nic.guest_name, nic.mtu, nic.hwaddr, case.queue_length)
     where = f"{nic.guest_name} in {netns}"
-    room = [Step(f"network namespace {netns}", {}, {"up": True}, _empty(netns), (DeleteNetns(netns),))] if case.state.room.coming else []
+    room = [Step(f"network namespace {netns}", {}, {"up": True}, _empty(netns), (DeleteNetns(netns),))] if sure(case.state.room).coming else []
     guest = {"up": True, **({"mtu": nic.mtu} if nic.mtu else {}), **({"address": nic.hwaddr} if nic.hwaddr else {})}
     return [
         *room,

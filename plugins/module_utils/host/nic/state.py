@@ -9,7 +9,7 @@ import os
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
-from ...errors import Fault, InvalidInput
+from ...errors import Fault, InvalidInput, sure
 from ...ovsdb.session import Session
 from ..links.actions import Netns
 from ..links.links import OVS_LINK, HostError, Link, Links, named_netns, read_sysctl
@@ -98,8 +98,8 @@ def read_view(session: Session, links: Links, bridge: str, nics: list[Nic]) -> V
         stale = _stale(nic, [*marked.get(nic.word, []), *filter(None, [names.get(nic_link(nic.iface_id))])])
         state = _state(nic, names.get(nic.name), stale, rooms.get(nic.path), attached)
         if state.guest:
-            state = replace(state, guest_of=ends.get((state.room.number, state.guest.index)))
-        master = numbers.get(state.host.master) if state.host else None
+            state = replace(state, guest_of=ends.get((sure(state.room).number, state.guest.index)))
+        master = numbers.get(state.host.master) if state.host and state.host.master else None
         if master and master.kind != OVS_LINK:
             state = replace(state, bridge=master.name)
         if state.host and nic.present:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ...errors import Fault
+from ...errors import Fault, sure
 from ..links.actions import AddTap, SetLink, Step
 from .links import Case, Kind, brought_up, made_host_end, repaired_host_end, taken
 from .spec import Nic
@@ -14,9 +14,9 @@ from .state import State
 
 def _differs(nic: Nic, state: State) -> list[str]:
     """The options in which a link is not the wanted TAP; an owner that is not named may be any."""
-    if not state.host.is_tap:
+    if not sure(state.host).is_tap:
         return ["type"]
-    tun = dict(state.host.tun)
+    tun = dict(sure(state.host).tun)
     differs = ["multi_queue"] if bool(tun.get("multi_queue")) != nic.multi_queue else []
     owners = {"user": tun.get("owner"), "group": tun.get("group")}
     return differs + [option for option, now in owners.items() if getattr(nic, option) not in (None, now)]

@@ -7,13 +7,14 @@ settings, then the Open_vSwitch rows in one transaction, then what has to come a
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
 
-from ...connect import open_vswitch_session
-from ...errors import HalfDone, NotReached, Refused, Unreachable
-from ...model.rows import Want, of_host
+from ...connect import Connection
+from ...errors import HalfDone, NotReached, Refused, Unreachable, having_done
+from ...model.open_vswitch import TABLES, on_host
+from ...model.rows import Want
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from ...ovsdb.watch import require_library, wait_for_vswitchd
@@ -21,7 +22,6 @@ from ...reconcile.engine import Counter, Outcome, reconcile
 from ...reconcile.summary import summary, together
 from ..links.actions import Step
 from ..links.perform import TakenBack, carry_out
-from .halves import NOTHING, having_done, reason
 from .reopen import closed_want
 
 NEXT_CFG = Counter("Open_vSwitch", "next_cfg")
@@ -50,21 +50,29 @@ class Notes:
 
 
 @contextmanager
-def host_database(params: dict):
+def host_database(params: dict) -> Iterator[Session]:
     """The host's Open_vSwitch database, for as long as a task needs it. Raises Unreachable with the service to start."""
-    session = open_vswitch_session(params)
+    with Connection.of(params).open_vswitch() as session:
+        _host(session)
+        yield session
+
+
+def _host(session: Session) -> str:
+    """What tells this host from all others."""
     try:
-        try:
-            host = session.read([op.select("Open_vSwitch", [], ["_uuid"])])[0]
-        except Unreachable as exc:
-            raise Unreachable(f"{reason(exc)} {STOPPED} {NOTHING}") from exc
-        if not host:
-            raise Refused(f"the Open_vSwitch database at {session.endpoint} has no row for this host. Start Open vSwitch by its service, "
-                          f"which makes it, or run ovs-vsctl init. {NOTHING}")
-        with of_host(host[0]["_uuid"]):
-            yield session
-    finally:
-        session.close()
+        rows = session.read([op.select("Open_vSwitch", [], ["_uuid"])])[0]
+    except Unreachable as exc:
+        raise Unreachable(f"{exc.reason} {STOPPED}") from exc
+    if not rows:
+        raise Refused(f"the Open_vSwitch database at {session.endpoint} has no row for this host. Start Open vSwitch by its service, "
+                      "which makes it, or run ovs-vsctl init.")
+    return rows[0]["_uuid"]
+
+
+def reconcile_host(session: Session, program: Program, *, owner: str, check_mode: bool = False, counter: Counter | None = None) -> Outcome:
+    """The engine, for the rows of this host."""
+    host = _host(session)
+    return reconcile(session, TABLES, lambda database: on_host(program(database), host), owner=owner, check_mode=check_mode, counter=counter)
 
 
 def apply_open_vswitch(params: dict, check_mode: bool, program: Program) -> dict:
@@ -89,7 +97,7 @@ def apply_host(
     C(reopened) are interfaces whose links are made anew, which Open vSwitch is to open again.
     """
     before, after, reopened = list(before), list(after), sorted(reopened)
-    outcome = reconcile(session, notes.last or program, owner=params["owner"], check_mode=True)
+    outcome = reconcile_host(session, notes.last or program, owner=params["owner"], check_mode=True)
     if not check_mode:
         _need_watch(outcome)
         done = _do(session, params, program, before, after, notes, reopened)
@@ -165,9 +173,9 @@ def _need_watch(outcome: Outcome) -> None:
 
 def _written(session: Session, params: dict, program: Program, counter: Counter | None = None) -> Outcome:
     try:
-        return reconcile(session, program, owner=params["owner"], counter=counter)
+        return reconcile_host(session, program, owner=params["owner"], counter=counter)
     except Refused as exc:
-        raise Refused(f"{reason(exc)}{FULL if UNWRITTEN in str(exc) else ''} {NOTHING}") from exc
+        raise Refused(f"{exc.reason}{FULL if UNWRITTEN in str(exc) else ''}") from exc
 
 
 def _wait(session: Session, params: dict, outcome: Outcome) -> None:

@@ -58,6 +58,6 @@ def _users(session: Session, uplink: Uplink) -> list[str]:
     another physical network too: then they are taken for that one's."""
     wiring = read_wiring(session, uplink)
     places = set(wiring.bridges)
-    if is_mapped(uplink, wiring) and wiring.mapped not in wiring.mapped_too:
+    if wiring.mapped and is_mapped(uplink, wiring) and wiring.mapped not in wiring.mapped_too:
         places.add(wiring.mapped)
     return sorted({marks[LOCALNET] for name in places for marks in ports_of(session, name).values() if LOCALNET in marks})

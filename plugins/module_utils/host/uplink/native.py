@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ...errors import Fault, InvalidInput
+from ...errors import Fault, InvalidInput, sure
 from ..links.actions import AddPair, AddPortVlan, DeleteLink, DeletePortVlan, SetLink, SetSysctl, Step
 from ..links.links import Link, Links
 from ..links.names import HIGHEST, uplink_hwaddr, uplink_pair
@@ -24,9 +24,10 @@ OWN_MTU = 1500
 def native_wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: Wiring) -> Wire:
     names = uplink_pair(uplink.name)
     inner, outer = (links.get(name) for name in names)
-    others = _other_ports(links, uplink, parent.link)
-    follows = uplink.mtu and inner and not others and inner.mtu == parent.link.mtu
-    bridge = replace(parent.link, mtu=OWN_MTU) if follows else parent.link
+    bridge = sure(parent.link)
+    others = _other_ports(links, uplink, bridge)
+    follows = uplink.mtu and inner and not others and inner.mtu == bridge.mtu
+    bridge = replace(bridge, mtu=OWN_MTU) if follows else bridge
     steps = pair_steps(uplink, bridge, inner, outer, links.port_vlans(inner) if inner else {})
     if inner is None or inner.master != bridge.index:
         steps = keep_address_steps(bridge, others) + steps
@@ -62,7 +63,7 @@ def pair_steps(uplink: Uplink, bridge: Link, inner: Link | None, outer: Link | N
         if not link.is_pair:
             raise InvalidInput([Fault("name", f"the link {link.name} is there already and is not the uplink's, which would have that "
                                               f"name ({link.kind or 'a network card'}). Rename or remove it.")])
-    if _is_whole(inner, outer):
+    if inner and outer and _is_whole(inner, outer):
         steps = [step for link in ends for step in _repair(uplink, link, bridge)]
         if inner.master != bridge.index:
             steps.append(_into(inner.name, bridge))

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from ...errors import Fault, InvalidInput
+from ...errors import Fault, InvalidInput, sure
 from ...ovsdb.session import Session
 from ..links.links import OVS_LINK, Link, Links
 from ..links.names import link_faults
@@ -34,7 +34,7 @@ class UplinkParent:
 def find_parent(session: Session, links: Links, uplink: Uplink) -> UplinkParent:
     """Raises InvalidInput when the parent is not there, not of the type wished, or somebody else's."""
     known = bridges(session)
-    link = links.get(uplink.parent)
+    link = links.get(sure(uplink.parent))
     if link is None and uplink.parent not in known:
         raise _fault("parent", f"there is no network interface {uplink.parent} on this host (there are: "
                                f"{', '.join(links.names())}). Correct the name, or name this host's interface.")
@@ -65,7 +65,7 @@ def _require_bridge(session: Session, uplink: Uplink, known: dict) -> None:
 
 
 def _ovs_bridge(session: Session, links: Links, uplink: Uplink, link: Link | None, known: dict) -> UplinkParent:
-    name = uplink.parent
+    name = sure(uplink.parent)
     if name not in known:
         raise _other_type(uplink, link, known)
     if uplink.vlan:
@@ -82,7 +82,7 @@ def _ovs_bridge(session: Session, links: Links, uplink: Uplink, link: Link | Non
 
 
 def _native_bridge(session: Session, links: Links, uplink: Uplink, link: Link | None, known: dict) -> UplinkParent:
-    name = uplink.parent
+    name = sure(uplink.parent)
     if name in known or link is None or link.kind != "bridge":
         raise _other_type(uplink, link, known)
     if uplink.vlan and not link.filters_vlans:
@@ -110,7 +110,7 @@ def _vlan(session: Session, links: Links, uplink: Uplink, below: Link | None, kn
     if below.name == external_ids(session).get("ovn-bridge", "br-int"):
         raise _fault("parent", f"{below.name} is OVN's integration bridge, which leads nowhere by itself. Name what leads outside.")
     name = f"{below.name}.{uplink.vlan}"
-    link = links.vlan_over(below, uplink.vlan) or links.get(name)
+    link = links.vlan_over(below, sure(uplink.vlan)) or links.get(name)
     if uplink.mtu and uplink.mtu > below.mtu:
         raise _fault("mtu", f"{uplink.mtu} is more than the {below.mtu} of {below.name}, which carries the VLAN. Raise that first.")
     if link is None:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...errors import sure
 from ..links.actions import AddVlan, DeleteLink, SetGvrp, SetLink, SetSysctl, Step
 from ..links.boot import Unit
 from ..links.links import Link, Links
@@ -20,7 +21,7 @@ def physical_wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: Wi
     if wiring.is_others(uplink, parent.name):
         return Wire(uplink.own_bridge, parent.name)
     ours = link is None or link.alias == uplink.alias
-    record = None if ours else record_of(links, wiring.records, uplink.name, link)
+    record = None if ours else record_of(links, wiring.records, uplink.name, sure(link))
     steps = [*_make_vlan(uplink, parent)] if link is None else [*_repair_vlan(uplink, link), *quiet_steps(link)]
     steps += link_steps(parent.below, None) if parent.below else []
     steps += link_steps(link, uplink.mtu) if link else [_start_vlan(uplink, parent)]
@@ -33,7 +34,7 @@ def _at_boot(uplink: Uplink, parent: UplinkParent, *, made: bool) -> Unit:
     first = [_vlan(uplink, parent)] if made else []
     below = [SetLink(parent.below.name, up=True)] if parent.below else []
     actions = (*first, *_quiet(parent), *below, SetLink(parent.name, up=True, mtu=uplink.mtu))
-    return uplink.at_boot(actions, needs=parent.below.name if made else parent.name)
+    return uplink.at_boot(actions, needs=sure(parent.below).name if made else parent.name)
 
 
 def _quiet(parent: UplinkParent) -> tuple:
@@ -41,13 +42,13 @@ def _quiet(parent: UplinkParent) -> tuple:
 
 
 def _vlan(uplink: Uplink, parent: UplinkParent) -> tuple:
-    add = AddVlan(parent.name, parent.below.name, uplink.vlan or parent.link.vlan, uplink.gvrp)
+    add = AddVlan(parent.name, sure(parent.below).name, uplink.vlan or sure(sure(parent.link).vlan), uplink.gvrp)
     return add, SetLink(parent.name, alias=uplink.alias)
 
 
 def _make_vlan(uplink: Uplink, parent: UplinkParent) -> list[Step]:
     """First of all steps: a kernel without VLANs refuses it, and then nothing shall be changed."""
-    after = {"parent": parent.below.name, "vlan": uplink.vlan, "gvrp": uplink.gvrp, "alias": uplink.alias}
+    after = {"parent": sure(parent.below).name, "vlan": uplink.vlan, "gvrp": uplink.gvrp, "alias": uplink.alias}
     after.update({f"ipv6.{key}": value for key, value in QUIET.items()})
     return [Step(f"link {parent.name}", {}, after, (*_vlan(uplink, parent), *_quiet(parent)), (DeleteLink(parent.name),))]
 
@@ -55,7 +56,7 @@ def _make_vlan(uplink: Uplink, parent: UplinkParent) -> list[Step]:
 def _start_vlan(uplink: Uplink, parent: UplinkParent) -> Step:
     """After the card below it, or the kernel refuses."""
     wanted: dict = {"up": True, **({"mtu": uplink.mtu} if uplink.mtu else {})}
-    before = {"up": False, **({"mtu": parent.below.mtu} if uplink.mtu else {})}
+    before = {"up": False, **({"mtu": sure(parent.below).mtu} if uplink.mtu else {})}
     return Step(f"link {parent.name}", before, wanted, (SetLink(parent.name, **wanted),), (SetLink(parent.name, up=False),))
 
 

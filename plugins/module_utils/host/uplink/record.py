@@ -58,8 +58,7 @@ def record_of(links: Links, records: Iterable[Record], uplink: str, link: Link) 
 
 
 def describe(uplink: str, link: Link) -> Record:
-    settings = {key: read_sysctl("ipv6", link.name, key) for key in QUIET}
-    settings = {key: value for key, value in settings.items() if value is not None}
+    settings = {key: value for key in QUIET if (value := read_sysctl("ipv6", link.name, key)) is not None}
     settings.update(mtu=str(link.mtu), up=str(link.up).lower())
     return Record(uplink, link.name, str(link.index), link.address or "", tuple(settings.items()))
 

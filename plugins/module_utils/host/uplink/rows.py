@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from ...errors import Fault, InvalidInput
+from ...errors import Fault, InvalidInput, sure
 from ...model import open_vswitch as model
 from ...model.edits import Entries, Merge
 from ...model.rows import Guard, Row, Want
@@ -102,7 +102,7 @@ def present_want(database: Session, uplink: Uplink, wire: Wire, restored: tuple[
     when the links of which they tell are as they were: C(restored)."""
     wiring = read_wiring(database, uplink)
     if wiring.mapped not in {None, wire.bridge, *wiring.own_mappings(uplink)} and not uplink.force:
-        raise InvalidInput([taken("name", uplink.name, wiring.mapped)])
+        raise InvalidInput([taken("name", uplink.name, sure(wiring.mapped))])
     rows: list[Row] = []
     guards: list[Guard] = []
     if wire.port:
@@ -146,9 +146,10 @@ def _own_bridge(database: Session, uplink: Uplink, wire: Wire, wiring: Wiring) -
     columns: dict = {"external_ids": Merge({MARK: uplink.name})} if _is_own(database, wire, wiring) else {}
     if uplink.datapath_type is not None:
         columns["datapath_type"] = uplink.datapath_type
-    note, interface = opened(wiring.own_ports(uplink).get(wire.port, ("", {}))[1])
-    marks = {} if wiring.is_others(uplink, wire.port) else {"external_ids": Merge({MARK: uplink.name, **note})}
-    return [*model.bridge(wire.bridge, columns), *model.port(wire.bridge, wire.port, marks, interface)]
+    port = sure(wire.port)
+    note, interface = opened(wiring.own_ports(uplink).get(port, ("", {}))[1])
+    marks = {} if wiring.is_others(uplink, port) else {"external_ids": Merge({MARK: uplink.name, **note})}
+    return [*model.bridge(wire.bridge, columns), *model.port(wire.bridge, port, marks, interface)]
 
 
 def _leaving_ports(uplink: Uplink, wiring: Wiring, port: str | None, bridge: str | None) -> list[Row]:

@@ -5,52 +5,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Iterable
 
 from ...errors import Lack
 from ...model import values
-from ..base.names import Names
+from ..base.flavors import FLAVORS
 from ..base.reading import Reading
-from .flavors import FLAVORS, Lxd
-from .rule import DIRECTIONS, Rule, read_rule
-from .subjects import Subject, read_name
+from ..state.acl import Acl, Rule, Subject
+from ..state.world import Network, World
+from .rule import DIRECTIONS, read_rule
+from .subjects import read_name
 
 PREFIX = "overlay_acl_"
-
-
-@dataclass(frozen=True)
-class Acl:
-    """C(group) is what the names of its groups begin with."""
-
-    name: str
-    group: str
-    flavor: Lxd
-    rules: tuple[Rule, ...]
-    options: dict
-
-    @property
-    def identity(self) -> tuple:
-        return (self.name,)
-
-    @property
-    def groups(self) -> list[str]:
-        return self.flavor.groups(self.group)
-
-    @property
-    def everybody(self) -> str:
-        return self.flavor.everybody(self.group)
-
-    def network_group(self, names: Names) -> str:
-        """The group of the rules that mean something else in each network; the maker's prefix stands in it once."""
-        maker = self.group.partition("_")[0]
-        return f"{self.group}_{names.port_group.removeprefix(f'{maker}_')}"
-
-    def subjects(self) -> Iterator[tuple[str, Subject]]:
-        """Whom its rules speak of, each with the option that does."""
-        for rule in self.rules:
-            for option, subjects in (("source", rule.source), ("destination", rule.destination)):
-                yield from ((f"{rule.where}.{option}", subject) for subject in subjects)
 
 
 def lexable(name: str) -> str:
@@ -83,7 +49,7 @@ def _check_twins(rules: list[Rule], reading: Reading) -> None:
             reading.fault(rule.where, f"matches what {other.where} matches, with the same precedence. Leave one of them out.")
 
 
-def check_acl(acl: Acl, world, reading: Reading) -> None:
+def check_acl(acl: Acl, world: World, reading: Reading) -> None:
     """What its rules speak of exists, and means something in each network that it is in force on."""
     for other in world.acls.known():
         if other.name != acl.name and other.group == acl.group:
@@ -96,16 +62,16 @@ def check_acl(acl: Acl, world, reading: Reading) -> None:
             reading.fault(where, problem)
 
 
-def concerns_networks(acl: Acl, world) -> bool:
+def concerns_networks(acl: Acl, world: World) -> bool:
     """Whether it matters where an ACL is in force: it comes, goes or gets other groups, or has or had rules that depend on the network.
     Else its groups there are without rules, and their networks' to make."""
-    former = world.former_of("network_acls", acl.identity)
+    former = world.former_acl(acl.identity)
     if former is None or acl.name not in world.acls or (former.flavor, former.group) != (acl.flavor, acl.group):
         return True
     return any(subject.in_network or subject.kind == "peer" for each in (acl, former) for _where, subject in each.subjects())
 
 
-def check_acls(names: Iterable[str], option: str, network: str, world, reading: Reading) -> None:
+def check_acls(names: Iterable[str], option: str, network: str, world: World, reading: Reading) -> None:
     """ACLs that a network, or a NIC of it, names: that they exist, and that their rules can hold in that network."""
     for index, name in enumerate(names):
         acl = world.acls.get(name)
@@ -117,7 +83,7 @@ def check_acls(names: Iterable[str], option: str, network: str, world, reading: 
             reading.fault(where, f"ACL {name}, {rule}: {problem}")
 
 
-def _problems(acl: Acl, network: str, world) -> list[tuple[str, str]]:
+def _problems(acl: Acl, network: str, world: World) -> list[tuple[str, str]]:
     """Why an ACL cannot be in force on a network; found out once for all its NICs."""
     key = "problems of an ACL", acl.name, network
     if key not in world.memo:
@@ -126,7 +92,7 @@ def _problems(acl: Acl, network: str, world) -> list[tuple[str, str]]:
     return world.memo[key]
 
 
-def _unfit(acl: Acl, network) -> list[tuple[str, str]]:
+def _unfit(acl: Acl, network: Network) -> list[tuple[str, str]]:
     """Why an ACL cannot be in force on a network, each with the option that is in the way."""
     names = acl.network_group(network.names)
     problems = [("name", f"{names} would be its group on network {network.name} and is one of its own. "
@@ -138,7 +104,7 @@ def _unfit(acl: Acl, network) -> list[tuple[str, str]]:
     ]
 
 
-def _problem(subject: Subject, world) -> str | None:
+def _problem(subject: Subject, world: World) -> str | None:
     """Why nobody can be meant."""
     if subject.kind == "acl" and subject.words[0] not in world.acls:
         return _missing("ACL", *subject.words)
@@ -153,6 +119,6 @@ def _missing(what: str, name: str) -> str:
     return Lack(f"there is no {what} named {name!r}. Make it in this task or before, or correct the name.")
 
 
-def _is_peered(network: str, target: str, world) -> bool:
+def _is_peered(network: str, target: str, world: World) -> bool:
     sides = tuple(sorted((network, target)))
     return all(name in world.networks for name in sides) and sides in world.things.get("network_peers", {})

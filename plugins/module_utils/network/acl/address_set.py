@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import ipaddress
-from dataclasses import dataclass
 
 from ...model import northbound as nb
 from ...model import values
@@ -16,26 +15,14 @@ from ..base.addresses import Prefix, parse_range
 from ..base.memory import remembered
 from ..base.reading import Reading
 from ..base.refs import ADDRESS_SET_MARK
+from ..state.acl import AddressSet
+from ..state.world import World
 from .subjects import read_name
 
 PREFIX = "overlay_set_"
 RANGE_MAX = 256
 # The row of this family remembers the entry.
 HOME = 4
-
-
-@dataclass(frozen=True)
-class AddressSet:
-    """C(base) is what the names of its rows begin with."""
-
-    name: str
-    base: str
-    networks: tuple[Prefix, ...]
-    options: dict
-
-    @property
-    def identity(self) -> tuple:
-        return (self.name,)
 
 
 def set_name(base: str, version: int) -> str:
@@ -78,7 +65,7 @@ def _expanded(text: str) -> list[Prefix]:
     return [ipaddress.ip_network(found.first + offset) for offset in range(count)]
 
 
-def check_address_set(address_set: AddressSet, world, reading: Reading) -> None:
+def check_address_set(address_set: AddressSet, world: World, reading: Reading) -> None:
     for other in world.address_sets.known():
         if other.name != address_set.name and other.base == address_set.base:
             reading.fault("base_name", f"{address_set.base} is that of address set {other.name}. Choose another.")
@@ -89,7 +76,7 @@ def address_set_home(options: dict) -> Ref:
     return Ref(nb.ADDRESS_SET, (set_name(read_address_set(Reading({name: options.get(name) for name in ("name", "base_name")})).base, HOME),))
 
 
-def address_set_rows(address_set: AddressSet, world) -> list[Row]:
+def address_set_rows(address_set: AddressSet, world: World) -> list[Row]:
     """Both rows are there even when one is empty: a match that names a set which is not there is no match."""
     marks = {ADDRESS_SET_MARK: address_set.name}
     home = {**marks, **remembered("network_address_sets", address_set.options)}
@@ -102,9 +89,9 @@ def address_set_rows(address_set: AddressSet, world) -> list[Row]:
     ]
 
 
-def address_set_scopes(address_set: AddressSet, world) -> list[Scope]:
+def address_set_scopes(address_set: AddressSet, world: World) -> list[Scope]:
     return [Scope(nb.ADDRESS_SET, ((ADDRESS_SET_MARK, address_set.name),))]
 
 
-def address_set_absent(address_set: AddressSet, world) -> list[Row]:
+def address_set_absent(address_set: AddressSet, world: World) -> list[Row]:
     return [Row(Ref(nb.ADDRESS_SET, (set_name(address_set.base, version),)), state="absent") for version in (4, 6)]

@@ -14,8 +14,10 @@ from ..base.memory import remembered
 from ..base.names import Names
 from ..base.reading import Reading
 from ..base.refs import ACL_MARK, ACL_NETWORK_MARK, nic_marks, refs_of
+from ..state.acl import Acl
+from ..state.nic import Nic
 from ..state.world import Network, World
-from .acl import Acl, concerns_networks, read_acl
+from .acl import concerns_networks, read_acl
 from .rule_rows import acl_row, failsafe_row, rule_row
 
 TABLES = (nb.ACL, nb.PORT_GROUP)
@@ -44,7 +46,7 @@ def acl_home(options: dict) -> Ref:
 
 def _moved(acl: Acl, world: World) -> list[Row]:
     """The NICs that have the ACL in its groups, when these are others than before."""
-    former = world.former_of("network_acls", acl.identity)
+    former = world.former_acl(acl.identity)
     if former is None or former.groups == acl.groups:
         return []
     nics = [nic for network in world.users_of(acl.name) for nic in world.nics_of(network.name)]
@@ -52,7 +54,7 @@ def _moved(acl: Acl, world: World) -> list[Row]:
 
 
 def acl_scopes(acl: Acl, world: World) -> list[Scope]:
-    former = world.former_of("network_acls", acl.identity)
+    former = world.former_acl(acl.identity)
     groups = dict.fromkeys([acl.group, *([former.group] if former else [])])
     tables = TABLES if concerns_networks(acl, world) else (nb.ACL,)
     return [Scope(table, ((ACL_MARK, group),)) for group in groups for table in tables]
@@ -115,7 +117,7 @@ def _rule_rows(acl: Acl, world: World, marks: Merge, network: Names | None) -> l
     ]
 
 
-def nic_group_rows(nic, world: World, acls: Iterable[Acl] | None = None) -> list[Row]:
+def nic_group_rows(nic: Nic, world: World, acls: Iterable[Acl] | None = None) -> list[Row]:
     """A NIC's port in the groups of its ACLs, or of those that are given, and in no other that it may have been in."""
     port = frozenset([Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,))])
     wanted = list(world.acls_of(nic) if acls is None else acls)
@@ -128,15 +130,15 @@ def nic_group_rows(nic, world: World, acls: Iterable[Acl] | None = None) -> list
     ]
 
 
-def _former_acls(nic, world: World) -> list[Acl]:
+def _former_acls(nic: Nic, world: World) -> list[Acl]:
     """The ACLs that the NIC had before the task, as far as they remain."""
-    network = world.former_of("networks", (nic.network,))
-    former = world.former_of("network_nics", nic.identity)
+    network = world.former_network((nic.network,))
+    former = world.former_nic(nic.identity)
     names = [*(network.acls if network else ()), *(former.acls if former else ())]
     return [world.acls[name] for name in names if name in world.acls] if former else []
 
 
-def nic_default_rows(nic, network: Network, world: World) -> list[Row]:
+def nic_default_rows(nic: Nic, network: Network, world: World) -> list[Row]:
     """What is done with packets of a NIC that its ACLs say nothing about; without any ACL all is allowed."""
     if not world.acls_of(nic):
         return []
@@ -150,7 +152,7 @@ def nic_default_rows(nic, network: Network, world: World) -> list[Row]:
     return rows
 
 
-def nic_default(nic, network: Network, direction: str, what: str):
+def nic_default(nic: Nic, network: Network, direction: str, what: str):
     """A default of the NIC, its C(action) or whether it is C(logged); else its network's."""
     own = nic.options.get(f"security_acls_default_{direction}_{what}")
     return getattr(network.settings.defaults[direction], what) if own is None else own

@@ -5,11 +5,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Callable
 
 from ...model import values
 from ..base.reading import Reading
-from .subjects import Subject, read_subject
+from ..state.acl import Rule, Subject
+from .subjects import read_subject
 
 DIRECTIONS = ("ingress", "egress")
 # The side of a rule that may speak of names: the one that is not the instance itself.
@@ -18,42 +19,6 @@ ICMP = {"icmp4": 4, "icmp6": 6}
 PORT_PROTOCOLS = ("tcp", "udp")
 PORT_MAX = 65535
 ICMP_MAX = 255
-
-
-@dataclass(frozen=True)
-class Rule:
-    """C(where) is the rule's place in its ACL, for messages; ports are C(FROM) or C(FROM-TO)."""
-
-    where: str
-    direction: str
-    index: int
-    action: str
-    state: str
-    source: tuple[Subject, ...] = ()
-    destination: tuple[Subject, ...] = ()
-    protocol: str | None = None
-    source_ports: tuple[str, ...] = ()
-    destination_ports: tuple[str, ...] = ()
-    icmp_type: int | None = None
-    icmp_code: int | None = None
-
-    @property
-    def effect(self) -> tuple:
-        """What tells its row from those of other rules: two that allow have one precedence, tracked or not."""
-        precedence = "allow" if self.action.startswith("allow") else self.action
-        sides = tuple(tuple(subject.meaning for subject in side) for side in (self.source, self.destination))
-        ports = self.source_ports, self.destination_ports
-        icmp = self.icmp_type, self.icmp_code
-        return self.direction, precedence, *sides, self.protocol, ports, icmp
-
-    @property
-    def in_network(self) -> bool:
-        """Whether it means something else in each network."""
-        return any(subject.in_network for subject in (*self.source, *self.destination))
-
-    @property
-    def names_acls(self) -> bool:
-        return any(subject.kind == "acl" for subject in (*self.source, *self.destination))
 
 
 def read_rule(reading: Reading, direction: str, index: int) -> Rule | None:
@@ -79,7 +44,7 @@ def read_rule(reading: Reading, direction: str, index: int) -> Rule | None:
     return rule if len(reading.faults) == known else None
 
 
-def _each(reading: Reading, option: str, read) -> tuple:
+def _each(reading: Reading, option: str, read: Callable) -> tuple:
     """The words of an option, which may be separated by commas in any of its texts."""
     words = [word.strip() for text in reading.get(option, ()) for word in str(text).split(",")]
     if not any(words):

@@ -7,15 +7,16 @@ from __future__ import annotations
 
 import hashlib
 
+from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Ref, Row, row
+from ..base.flavors import Lxd, Variant
 from ..base.names import Names
-from .acl import Acl
+from ..state.acl import Acl, Rule, Subject
+from ..state.world import World
 from .address_set import set_name
-from .flavors import Lxd, Variant
-from .rule import ICMP, Rule
-from .subjects import Subject
+from .rule import ICMP
 
 # Rules look at packets that leave the switch, for only there it is known through which port.
 STAGE = "to-lport"
@@ -42,7 +43,7 @@ def failsafe_row(group: str, flavor: Lxd, marks: Merge) -> Row:
     return acl_row(Ref(nb.PORT_GROUP, (group,)), FAILSAFE_PRIORITY, match, "drop", marks)
 
 
-def rule_row(acl: Acl, rule: Rule, variant: Variant, world, marks: Merge, network: Names | None = None) -> Row:
+def rule_row(acl: Acl, rule: Rule, variant: Variant, world: World, marks: Merge, network: Names | None = None) -> Row:
     """A rule as one variant of its direction has it, in the group where OVN must look for it."""
     log_name = f"{variant.group}-{rule.direction}-{rule.index}" if rule.state == "logged" else None
     match = " && ".join(f"({part})" for part in _parts(acl, rule, variant, world, network))
@@ -66,7 +67,7 @@ def _home(acl: Acl, rule: Rule, variant: Variant, network: Names | None) -> str:
     return acl.everybody if rule.names_acls else variant.group
 
 
-def _parts(acl: Acl, rule: Rule, variant: Variant, world, network: Names | None) -> list[str]:
+def _parts(acl: Acl, rule: Rule, variant: Variant, world: World, network: Names | None) -> list[str]:
     flavor = acl.flavor
     parts = [flavor.receiver(variant.group) if rule.direction == "ingress" else flavor.sender(variant.group)]
     for option, field in FIELDS.items():
@@ -84,20 +85,20 @@ def _parts(acl: Acl, rule: Rule, variant: Variant, world, network: Names | None)
     return parts
 
 
-def _subject(subject: Subject, field: str, flavor: Lxd, world, network: Names | None) -> str:
+def _subject(subject: Subject, field: str, flavor: Lxd, world: World, network: Names | None) -> str:
     if subject.version:
         return _within(f"ip{subject.version}.{field}", *subject.words)
     if subject.kind == "acl":
         return flavor.member(world.acls[subject.words[0]].everybody, field)
     if subject.kind == "internal":
-        return flavor.internal(network, field)
+        return flavor.internal(sure(network), field)
     if subject.kind == "external":
-        return flavor.external(network, field)
+        return flavor.external(sure(network), field)
     six, four = (_set_of(subject, version, world) for version in (6, 4))
     return f"ip6.{field} == ${six} || ip4.{field} == ${four}"
 
 
-def _set_of(subject: Subject, version: int, world) -> str:
+def _set_of(subject: Subject, version: int, world: World) -> str:
     if subject.kind == "set":
         return set_name(world.address_sets[subject.words[0]].base, version)
     return world.networks[subject.words[1]].names.routes(version)

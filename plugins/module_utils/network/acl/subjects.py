@@ -7,33 +7,14 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from dataclasses import dataclass
 
 from ...model import values
 from ..base.addresses import parse_range
+from ..state.acl import Subject
 
 # Names of ACLs and address sets: what a host may be called, and no address.
 NAME = re.compile(r"[a-zA-Z]([a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?")
 PLACES = {"@internal": "internal", "#internal": "internal", "@external": "external", "#external": "external"}
-
-
-@dataclass(frozen=True)
-class Subject:
-    """C(kind) is address, range, acl, set, peer, internal or external; C(words) is what it is called, or its addresses."""
-
-    kind: str
-    words: tuple[str, ...] = ()
-    version: int | None = None
-
-    @property
-    def meaning(self) -> tuple:
-        """Whom it means: a peer is the same, whosever it is."""
-        return (self.kind, *self.words[1:]) if self.kind == "peer" else (self.kind, *self.words)
-
-    @property
-    def in_network(self) -> bool:
-        """Whether it means something else in each network."""
-        return self.kind in ("internal", "external")
 
 
 def read_name(text: str) -> str:

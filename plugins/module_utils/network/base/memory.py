@@ -21,11 +21,11 @@ _encode = json.JSONEncoder(sort_keys=True, separators=(",", ":"), check_circular
 
 @dataclass(frozen=True)
 class Remembered:
-    """One entry as a row of the database remembers it, with all that stands in the row's external_ids. C(options) are None where
+    """One entry as a row of the database remembers it, with all that stands in the row's external_ids. C(options) are empty where
     they cannot be read."""
 
     kind: str
-    options: dict | None
+    options: dict
     table: str
     uuid: str
     marks: dict[str, str]

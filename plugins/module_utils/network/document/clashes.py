@@ -12,8 +12,12 @@ from ...model import northbound as nb
 from ..acl.address_set import set_name
 from ..acl.rows import known_acls
 from ..base.reading import Reading
+from ..base.uses import Address
+from ..state.acl import AddressSet
+from ..state.peer import Peer
+from ..state.settings import Settings
 from ..state.world import World
-from .kinds import KINDS, Address
+from .kinds import KINDS
 
 SET, SWITCH_PORT, ROUTER_PORT = "an address set", "a switch port", "a router port"
 Name = tuple[str, str]
@@ -83,8 +87,8 @@ def check_bases(given: Iterable[Address], removed: Iterable[Address], readings: 
                                     f"with its rows (renamed_from: {old}), remove it in a task before, or choose another base_name.")
 
 
-def _former_network(address: Address, world: World):
-    return world.former_of(*address) if address[0] == "networks" else None
+def _former_network(address: Address, world: World) -> Settings | None:
+    return world.former_network(address[1]) if address[0] == "networks" else None
 
 
 def _option(address: Address, reading: Reading) -> str:
@@ -110,7 +114,7 @@ def _of_groups(groups: Iterable[str]) -> Iterator[Name]:
     return ((SET, set_name(group, version)) for group in groups for version in (4, 6))
 
 
-def _of_network(settings, world: World) -> Iterator[Name]:
+def _of_network(settings: Settings, world: World) -> Iterator[Name]:
     """With the groups of its NICs' ACLs, as far as they were read: who would get one of these names looks whose it is."""
     names, network = settings.names, world.networks[settings.name]
     yield from ((SET, names.routes(version)) for version in (4, 6))
@@ -120,11 +124,11 @@ def _of_network(settings, world: World) -> Iterator[Name]:
     yield from ((ROUTER_PORT, name) for name in (names.internal_router_port, names.external_router_port))
 
 
-def _of_set(address_set, world: World) -> Iterator[Name]:
+def _of_set(address_set: AddressSet, world: World) -> Iterator[Name]:
     return ((SET, set_name(address_set.base, version)) for version in (4, 6))
 
 
-def _of_peer(peer, world: World) -> Iterator[Name]:
+def _of_peer(peer: Peer, world: World) -> Iterator[Name]:
     both = [world.networks[name].names for name in peer.identity if name in world.networks]
     return iter([(ROUTER_PORT, one.peer_port(two)) for one, two in permutations(both, 2)])
 

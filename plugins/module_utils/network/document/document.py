@@ -33,7 +33,7 @@ from .clashes import check_bases, check_leaving, check_names, look_at_names
 from .combine import combine
 from .damage import damage
 from .guards import Guards
-from .kinds import KINDS, spoken_of
+from .kinds import INSIDE, KINDS, spoken_of
 from .made import Made
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import names_to_change, renamed
@@ -304,7 +304,7 @@ class _Compiler:
         names = {identity[0] for kind, identity in self.removed if kind == "networks"}
         for address in list(self.readings):
             kind = KINDS[address[0]]
-            if address not in self.given and kind.networks and names & set(kind.networks(address[1])):
+            if address not in self.given and names & set(kind.networks(address[1])):
                 self.removed[address] = self.readings.pop(address)
 
     def _world(self, readings: dict[Address, Reading]) -> World:
@@ -316,12 +316,12 @@ class _Compiler:
                     things[name][identity] = self.made.of(kind, reading, things)
         networks = Entries("networks", self.looks, by_name=True)
         world = World(things, live=self.live, networks=networks, looks=self.looks, spoken_of=spoken_of,
-                      force=self.change.force)
+                      inside=INSIDE, force=self.change.force)
         for (name,), settings in dict.items(things["networks"]):
             world.networks[name] = Network(settings, present_addresses(settings, self.live), self._members(settings))
         return world
 
-    def _members(self, settings) -> dict[str, int]:
+    def _members(self, settings: Settings) -> dict[str, int]:
         return self.live.members.get(settings.names.chassis_group, {})
 
     def _raise(self, entries: Iterable[Address]) -> None:
@@ -367,8 +367,8 @@ class _Compiler:
                     for subnet in settings.subnets()]
 
         for name in mine:
-            settled[name] = settle(world.networks[name].settings, taken, world.former_of("networks", (name,)), self.live)
-        gone = [known for kind, identity in self.removed if kind == "networks" and (known := world.former_of(kind, identity))]
+            settled[name] = settle(world.networks[name].settings, taken, world.former_network((name,)), self.live)
+        gone = [known for kind, identity in self.removed if kind == "networks" and (known := world.former_network(identity))]
         outer = outer_addresses(settled, gone, self.live, {name: self.readings["networks", (name,)] for name in mine}, self.looks)
         for name, settings in settled.items():
             world.things["networks"][name,] = settings

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from ...errors import Fault
 from ..base.reading import Reading
-from .kinds import Kind
+from ..state.kind import Kind
 
 
 class Made:

@@ -44,4 +44,4 @@ def reserved(name: str, world: World) -> set[Address]:
     own = listeners(name, world)
     found = {each.address for each in own if is_internal(each.address, network)}
     sources = {reserved_source(network, each.address.version, world) for each in own if each.is_probed}
-    return found | sources - {None}
+    return found | {source for source in sources if source}

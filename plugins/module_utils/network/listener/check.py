@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ...errors import Lack
+from ...errors import Lack, sure
 from ..base.addresses import Address, is_host
 from ..base.reading import Reading
 from ..state.listener import Listener
@@ -52,7 +52,7 @@ def _check_picked(listener: Listener, network: Network, world: World, reading: R
 def _check_internal(listener: Listener, network: Network, world: World, reading: Reading) -> None:
     address, side = listener.address, network.settings.sides[listener.address.version]
     users = {side.router: "the router"}
-    if not is_host(address, side.subnet):
+    if side.subnet and not is_host(address, side.subnet):
         users[address] = "the subnet itself" if address == side.subnet.network_address else "broadcasts"
     users |= {each: f"NIC {nic.instance} {nic.device}" for nic in world.nics_of(network.name) for each in addressing(nic, world).known}
     beside = [each for each in listeners(network.name, world) if (each.kind, each.identity) != (listener.kind, listener.identity)]
@@ -88,19 +88,19 @@ def _given_out(address: Address, side: UplinkSide) -> str | None:
 
 def _may_be_had(address: Address, network: Network) -> bool:
     """Whether an address comes to the uplink: by its routes; for Incus also by being of its subnet."""
-    side = network.settings.uplink.sides[address.version]
+    side = sure(network.settings.uplink).sides[address.version]
     near = network.settings.is_incus and side.gateway and address in side.gateway.network
-    return side.routed(alone(address)) or bool(near and address != side.gateway.ip)
+    return side.routed(alone(address)) or bool(near and side.gateway and address != side.gateway.ip)
 
 
 def _routes(network: Network, version: int) -> str:
-    uplink = network.settings.uplink
+    uplink = sure(network.settings.uplink)
     listed = ", ".join(map(str, uplink.sides[version].routes)) or "nothing"
     return f"ipv{version}_routes of uplink {uplink.name} ({listed})"
 
 
 def _refuse_taken(listener: Listener, address: Address, world: World, reading: Reading) -> None:
-    uplink = world.networks[listener.network].settings.uplink
+    uplink = sure(world.networks[listener.network].settings.uplink)
     for use in uses(uplink, alone(address), world):
         if not _is_own(use, listener, uplink.anycast(address.version)):
             reading.fault("listen_address", f"{address} is in use on uplink {uplink.name}, by {use.who}. Choose another.")
@@ -120,7 +120,7 @@ def check_targets(listener: Listener, targets: list[tuple[str, Address]], networ
     for option, target in targets:
         if target.version != version:
             reading.fault(option, f"{target} is IPv{target.version}, and listen_address is IPv{version}. Both must be of one family.")
-        elif target not in subnet:
+        elif subnet is None or target not in subnet:
             reading.fault(option, f"{target} does not lie in {subnet}, the subnet of network {network.name}. Give an instance's address.")
         elif not is_host(target, subnet):
             reading.fault(option, f"{target} is the network or the broadcast address of {subnet}. Give an instance's address.")

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from ...errors import never
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Row, Scope, row
@@ -90,7 +91,7 @@ def _check_replies(forward: Forward, network: Network, world: World, reading: Re
 def forward_rows(forward: Forward, world: World) -> list[Row]:
     """Its load balancers; where Incus is followed, its route, and a translation for the default target."""
     network = world.networks[forward.network]
-    address = listen_address(forward, world)
+    address = listen_address(forward, world) or never()
     every = () if forward.default is None or _by_translation(network) else (Vip("tcp", None, ((forward.default, None),)),)
     who = marks(forward, network), memory(forward, address, network)
     balancers = Balancers(network.names, address, (*every, *forward.vips), *who, responder(address, network))

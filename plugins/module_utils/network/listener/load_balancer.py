@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass
 
+from ...errors import never
 from ...model import northbound as nb
 from ...model.rows import Row, Scope
 from ..base import forms
@@ -99,7 +101,7 @@ def read_load_balancer(reading: Reading, _things: dict | None = None) -> LoadBal
                         tuple(pools.values()), tuple(ports), read_probe(reading))
 
 
-def _named(reading: Reading, option: str, read) -> dict:
+def _named(reading: Reading, option: str, read: Callable) -> dict:
     """Entries by their names, which must differ."""
     found: dict = {}
     for index, each in enumerate(reading.each(option)):
@@ -192,7 +194,7 @@ def check_load_balancer(balancer: LoadBalancer, world: World, reading: Reading) 
 
 def _check_instances(balancer: LoadBalancer, world: World, reading: Reading) -> None:
     """New instances in pools are there. One that has gone since leaves its pool without a word."""
-    former = world.former_of(KIND, balancer.identity)
+    former = world.former_listener(balancer)
     known = {nic.instance for nic in world.nics_of(balancer.network)} | (former.instances() if former else set())
     others = _probed_elsewhere(balancer, world)
     for pool in balancer.pools:
@@ -221,7 +223,7 @@ def _probed_elsewhere(balancer: LoadBalancer, world: World) -> dict[tuple, tuple
 def load_balancer_rows(balancer: LoadBalancer, world: World) -> list[Row]:
     """Its load balancers with their health checks, and the route of Incus."""
     network = world.networks[balancer.network]
-    address = listen_address(balancer, world)
+    address = listen_address(balancer, world) or never()
     mappings = _mappings(network, address.version, world) if balancer.is_probed else {}
     vips = tuple(vip for port in balancer.ports for vip in _vips(port, balancer, world) if vip.targets)
     who = marks(balancer, network), memory(balancer, address, network)
@@ -245,7 +247,7 @@ def _addresses(instance: str, balancer: LoadBalancer, world: World) -> list[Addr
 
 def _mappings(network: Network, version: int, world: World) -> dict[str, str]:
     """The port of each address in the network, and where probes come from."""
-    source = written(probe_source(network, version, world))
+    source = written(probe_source(network, version, world) or never())
     return {
         written(address): f"{nic.port}:{source}"
         for nic in world.nics_of(network.name)

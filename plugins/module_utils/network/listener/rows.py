@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from ...errors import never, sure
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Guard, Row, row
@@ -36,12 +37,12 @@ def _taken(address: Address, network: Network) -> dict[str, str]:
     """An address is taken on the uplink, or in the network where others may have it too."""
     uplink = network.settings.uplink
     inside = is_internal(address, network) or uplink is None or uplink.anycast(address.version)
-    return {LISTENER_MARK: f"{network.names.base if inside else uplink.name}/{address}"}
+    return {LISTENER_MARK: f"{network.names.base if inside else sure(uplink).name}/{address}"}
 
 
 def guards(listener: Listener, world: World) -> list[Guard]:
     """Nobody else takes the address meanwhile, but for those that this task takes it from: uses() has looked who that is."""
-    network, address = world.networks[listener.network], listen_address(listener, world)
+    network, address = world.networks[listener.network], listen_address(listener, world) or never()
     taken = _taken(address, network)
     own = {("name", "!=", balancer(network.names, address, protocol).key[0]) for protocol in PROTOCOLS}
     known = own | world.holders.get(taken[LISTENER_MARK], set())

@@ -9,6 +9,7 @@ import ipaddress
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
+from ...errors import sure
 from ..base.addresses import Address, Prefix, last_usable
 from ..base.uses import PUBLISHED
 from ..state.listener import Listener
@@ -87,7 +88,7 @@ def _book(uplink: str, world: World) -> tuple[list[Use], dict]:
 
 def _of_uplink(networks: list[Network]) -> Iterator[Use]:
     """Its gateways, which each network on it has alike."""
-    for uplink in [network.settings.uplink for network in networks][:1]:
+    for uplink in [sure(network.settings.uplink) for network in networks][:1]:
         for side in uplink.sides.values():
             if side.gateway:
                 yield Use(alone(side.gateway.ip), "the gateway", "", ("uplinks", uplink.identity))
@@ -135,7 +136,7 @@ def _choose(networks: list[Network], found: list[Use], world: World) -> dict[tup
 
     What they get is added to the uses found.
     """
-    automatic = [(each, network.settings.uplink) for network in networks for each in _known_listeners(network.name, world)
+    automatic = [(each, sure(network.settings.uplink)) for network in networks for each in _known_listeners(network.name, world)
                  if each.is_automatic]
     result: dict[tuple, Address] = {}
     for choose in (_kept, _first_free):
@@ -156,7 +157,7 @@ def _kept(listener: Listener, uplink: Uplink, found: list[Use], world: World) ->
 def _first_free(listener: Listener, uplink: Uplink, found: list[Use], world: World) -> Address | None:
     side = uplink.sides[listener.address.version]
     taken = [use.prefix for use in found if use.prefix.version == listener.address.version]
-    return next(filter(None, (_free_in(route, [*taken, *_given_out(side)]) for route in side.routes)), None)
+    return next((free for route in side.routes if (free := _free_in(route, [*taken, *_given_out(side)]))), None)
 
 
 def _given_out(side: UplinkSide) -> Iterator[Prefix]:

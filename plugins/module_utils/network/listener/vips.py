@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
 from ...model.rows import Ref, Row, row
@@ -70,7 +71,7 @@ class Balancers:
 
     def _check(self, vip: Vip, ref: Ref) -> Row:
         return row(nb.LOAD_BALANCER_HEALTH_CHECK, (endpoint(self.address, vip.port),), {
-            "options": vip.probe.options(),
+            "options": sure(vip.probe).options(),
             "external_ids": Merge(self.marks),
         }, parent=ref)
 

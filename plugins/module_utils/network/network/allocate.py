@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from itertools import product
 
+from ...errors import never, sure
 from ...model import northbound as nb
 from ...model.rows import Guard
 from ..base.addresses import Address, Interface, Prefix, eui64, free, free_subnet, is_host
@@ -102,7 +103,8 @@ def outer_addresses(
                 found[name, version] = address
     outer: dict[str, dict[int, Interface]] = {name: {} for name in networks}
     for name, version in sorted(found):
-        outer[name][version] = ipaddress.ip_interface(f"{found[name, version]}/{gateway_of(networks[name], version).network.prefixlen}")
+        gateway = gateway_of(networks[name], version) or never()
+        outer[name][version] = ipaddress.ip_interface(f"{found[name, version]}/{gateway.network.prefixlen}")
     return outer
 
 
@@ -143,13 +145,13 @@ def _address(text: str) -> Address | None:
 
 def _unasked(settings: Settings, version: int, live: Live) -> Address | None:
     """An address that the router has already is kept while it may be given out. IPv6 without ranges is EUI-64."""
-    side = settings.uplink.sides[version]
+    side, gateway = sure(settings.uplink).sides[version], gateway_of(settings, version) or never()
     if version in settings.fixed:
         return None
     if version == 6 and not side.ranges:
-        return eui64(settings.mac, side.gateway.network) if side.gateway.network.prefixlen <= 64 else None
+        return eui64(settings.mac, gateway.network) if gateway.network.prefixlen <= 64 else None
     kept = present_addresses(settings, live).get(version)
-    return kept.ip if kept and any(kept.ip in each for each in side.ranges) and is_host(kept.ip, side.gateway.network) else None
+    return kept.ip if kept and any(kept.ip in each for each in side.ranges) and is_host(kept.ip, gateway.network) else None
 
 
 def _chosen(settings: Settings, version: int, used: set[Address], reading: Reading) -> Address | None:
@@ -164,13 +166,14 @@ def _allocated(
     pools: dict[tuple[str, int], Iterator[Address]], settings: Settings, version: int, used: set[Address], reading: Reading
 ) -> Address | None:
     """The first free address. C(pools) are what is left of the uplinks' ranges: nothing becomes free meanwhile."""
-    side, place = settings.uplink.sides[version], (settings.uplink.name, version)
+    uplink, gateway = sure(settings.uplink), gateway_of(settings, version) or never()
+    side, place = uplink.sides[version], (uplink.name, version)
     if place not in pools:
-        pools[place] = (each for each in free(side.ranges, used, side.gateway.network) if each != side.gateway.ip)
+        pools[place] = (each for each in free(side.ranges, used, gateway.network) if each != gateway.ip)
     address = next(pools[place], None)
     if address:
         return address
     ranges = ", ".join(map(str, side.ranges)) or "none"
-    reading.fault("network", f"every address of uplink {settings.uplink.name} is in use (ipv{version}_ovn_ranges: {ranges}). "
+    reading.fault("network", f"every address of uplink {uplink.name} is in use (ipv{version}_ovn_ranges: {ranges}). "
                              "Widen the ranges, or remove a network.")
     return None

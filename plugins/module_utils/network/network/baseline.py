@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from ...errors import sure
 from ...model import northbound as nb
 from ...model.rows import Row, row
 from ..base.addresses import Address
@@ -39,7 +40,7 @@ def hushed_rows(settings: Settings, refs: Refs, reserved: Collection[Address]) -
     """
     if settings.proxy != DNAT_AND_SNAT or not settings.sides[4].subnet:
         return []
-    own = ", ".join(map(str, sorted({settings.sides[4].router, *(each for each in reserved if each.version == 4)})))
+    own = ", ".join(map(str, sorted({sure(settings.sides[4].router), *(each for each in reserved if each.version == 4)})))
     match = f"arp.op == 1 && arp.tpa == ${settings.names.routes(4)} && arp.tpa != {{{own}}}"
     return [row(nb.ACL, ("to-lport", HUSHED_PRIORITY, f'outport == "{settings.names.internal_switch_port}" && {match}', None), {
         "action": "drop",

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import ipaddress
 
+from ...errors import sure
 from ..acl.acl import check_acls
 from ..base.addresses import Prefix, is_host
 from ..base.reading import Reading
@@ -67,7 +68,7 @@ def _check_isolated(version: int, side: Side, reading: Reading) -> None:
 
 
 def _check_at_uplink(settings: Settings, version: int, side: Side, world: World, reading: Reading) -> None:
-    uplink = settings.uplink
+    uplink = sure(settings.uplink)
     outer = uplink.sides[version].gateway
     if side.subnet and outer and side.subnet.overlaps(outer.network):
         reading.fault(f"ipv{version}_address", f"{side.subnet} overlaps {outer.network}, the subnet of uplink {uplink.name}, "
@@ -87,7 +88,7 @@ def _check_at_uplink(settings: Settings, version: int, side: Side, world: World,
 
 def _check_published(settings: Settings, option: str, prefix: Prefix, world: World, reading: Reading, *, what: str) -> None:
     """A prefix that the outside sees must be routed to the uplink, and to one network of it only."""
-    uplink = settings.uplink
+    uplink = sure(settings.uplink)
     routes = uplink.sides[prefix.version].routes
     if routes and not uplink.sides[prefix.version].routed(prefix):
         reading.fault(option, f"{prefix} lies in none of the routes of uplink {uplink.name} (ipv{prefix.version}_routes: "
@@ -103,7 +104,8 @@ def _check_published(settings: Settings, option: str, prefix: Prefix, world: Wor
 
 def _check_fixed(settings: Settings, version: int, reading: Reading) -> None:
     """An uplink address that the user chose for the router."""
-    address, side = settings.fixed.get(version), settings.uplink.sides[version]
+    uplink = sure(settings.uplink)
+    address, side = settings.fixed.get(version), uplink.sides[version]
     if address is None:
         return
     option = f"volatile_network_ipv{version}_address"
@@ -111,8 +113,8 @@ def _check_fixed(settings: Settings, version: int, reading: Reading) -> None:
         listed = ", ".join(map(str, side.ranges)) or "none"
         reading.fault(option, f"{address} lies in none of the uplink's ranges (ipv{version}_ovn_ranges: {listed}).")
     elif side.gateway is None or address not in side.gateway.network:
-        reading.fault(option, f"{address} does not lie in the subnet of uplink {settings.uplink.name}.")
+        reading.fault(option, f"{address} does not lie in the subnet of uplink {uplink.name}.")
     elif not is_host(address, side.gateway.network):
         reading.fault(option, f"{address} is the network's or the broadcast address of {side.gateway.network}. Choose another.")
     elif address == side.gateway.ip:
-        reading.fault(option, f"{address} is the gateway of uplink {settings.uplink.name}. Choose another.")
+        reading.fault(option, f"{address} is the gateway of uplink {uplink.name}. Choose another.")

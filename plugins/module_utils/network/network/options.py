@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
 
 from ...errors import Lack
@@ -93,12 +94,12 @@ class _NetworkReader:
         check_addresses(settings, self.reading)
         return settings
 
-    def _checked(self, option: str, read, *args):
+    def _checked(self, option: str, read: Callable, *args):
         """The option's value as C(read) gives it; None when it is not given, or wrong."""
         text = self.get(option)
         return self.reading.checked(option, read, text, *args) if text not in (None, "") else None
 
-    def _list(self, option: str, read, *args) -> list:
+    def _list(self, option: str, read: Callable, *args) -> list:
         found = [self.reading.checked(where, read, text, *args) for where, text in self.reading.items(option)]
         return [each for each in found if each is not None]
 

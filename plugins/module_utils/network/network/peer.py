@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Iterator
-from dataclasses import dataclass, field
 
 from ...errors import Lack
 from ...model import northbound as nb
@@ -15,39 +14,14 @@ from ...model import values
 from ...model.edits import Merge
 from ...model.rows import Row, Scope, row
 from ..base.addresses import Prefix
-from ..base.memory import remembered
 from ..base.reading import Reading
-from ..base.refs import PEER_MARK, Refs
+from ..base.refs import Refs
 from ..state.nic_addressing import addressing
+from ..state.peer import Peer
 from ..state.world import Network, World
 from .router import DROP_PRIORITY
 
-KIND = "network_peers"
 TABLES = (nb.LOGICAL_ROUTER_PORT, nb.STATIC_ROUTE, nb.ROUTER_POLICY)
-
-
-@dataclass(frozen=True)
-class Peer:
-    """Two networks. It is the same entry whichever is named first."""
-
-    network: str
-    target_network: str
-    options: dict = field(default_factory=dict, compare=False)
-
-    @property
-    def identity(self) -> tuple:
-        return identity({"network": self.network, "target_network": self.target_network})
-
-    def memory(self) -> dict[str, str]:
-        """The entry, the same whichever network is named first."""
-        return remembered(KIND, {**self.options, **dict(zip(("network", "target_network"), self.identity))})
-
-    def mark(self, world: World) -> dict[str, str]:
-        return {PEER_MARK: "/".join(sorted(world.networks[name].names.base for name in self.identity))}
-
-
-def identity(options: dict) -> tuple:
-    return tuple(sorted((options["network"], options["target_network"])))
 
 
 def read_peer(reading: Reading, _things: dict | None = None) -> Peer:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Merge, Replace
 from ...model.rows import Row, row
@@ -87,7 +88,7 @@ def _address_mode(settings: Settings) -> str:
 
 def _routes(settings: Settings, refs: Refs) -> list[Row]:
     """The way out; and for a subnet that is not on the link, the end of the way to addresses that no instance has."""
-    gateways = [(ANYWHERE[version], str(side.gateway.ip)) for version, side in settings.uplink.sides.items() if side.gateway]
+    gateways = [(ANYWHERE[version], str(side.gateway.ip)) for version, side in sure(settings.uplink).sides.items() if side.gateway]
     subnets = [(str(side.subnet), "discard") for side in settings.sides.values() if side.subnet and side.l3only]
     return [
         row(nb.STATIC_ROUTE, (prefix, nexthop, None, None), {

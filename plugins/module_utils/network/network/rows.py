@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from ...errors import sure
 from ...model import northbound as nb
 from ...model.rows import Guard, Ref, Row, Scope, row
 from ..acl.rows import acl_network_scopes, network_acl_rows
@@ -28,7 +29,7 @@ from .switch import external_switch, switch_rows
 def network_rows(settings: Settings, world: World) -> list[Row]:
     """The rows of a network as it shall be; rows of its that do not follow from the settings any more go with its scopes."""
     network, refs = world.networks[settings.name], Refs(settings.names)
-    former = world.former_of("networks", settings.identity)
+    former = world.former_network(settings.identity)
     rows = [*_chassis_group(network, refs, former, world.live.evacuated), *switch_rows(network, refs, reserved(settings.name, world))]
     if settings.has_router:
         rows += [*router_rows(settings, refs, network.outer), *dhcp_rows(settings, refs)]
@@ -43,7 +44,7 @@ def network_rows(settings: Settings, world: World) -> list[Row]:
 
 def network_told_rows(settings: Settings, world: World) -> list[Row]:
     """The rows that are others than before by what the uplink tells."""
-    now, before = (_telling(each, world) for each in (settings, world.former_of("networks", settings.identity)))
+    now, before = (_telling(each, world) for each in (settings, sure(world.former_network(settings.identity))))
     gone = [replace(each, columns={}, state="absent") for ref, each in before.items() if ref not in now]
     return [*(each for ref, each in now.items() if each != before.get(ref)), *gone]
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
+from ...errors import never, sure
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Row, row
@@ -52,8 +53,9 @@ def _address_management(settings: Settings, reserved: Iterable[Address]) -> dict
 
 def _excluded(settings: Settings, reserved: Iterable[Address]) -> str:
     side = settings.sides[4]
-    last = last_usable(side.subnet) if settings.is_incus else None
-    return excluded(side.subnet, side.router, list(side.ranges), last, [each for each in reserved if each in side.subnet])
+    subnet = side.subnet or never()
+    last = last_usable(subnet) if settings.is_incus else None
+    return excluded(subnet, side.router or never(), list(side.ranges), last, [each for each in reserved if each in subnet])
 
 
 def _external_ports(settings: Settings, refs: Refs) -> list[Row]:
@@ -75,7 +77,7 @@ def _external(settings: Settings, refs: Refs) -> list[Row]:
         row(nb.LOGICAL_SWITCH_PORT, (names.provider_port,), {
             "type": "localnet",
             "addresses": ["unknown"],
-            "options": Merge({"network_name": settings.uplink.name}),
+            "options": Merge({"network_name": sure(settings.uplink).name}),
             "external_ids": network_marks(names),
         }, parent=refs.external_switch),
     ]
@@ -84,7 +86,7 @@ def _external(settings: Settings, refs: Refs) -> list[Row]:
 def external_switch(settings: Settings, refs: Refs) -> Row:
     """The switch to the uplink, which remembers that too."""
     return row(nb.LOGICAL_SWITCH, refs.external_switch.key, {
-        "external_ids": Merge({NETWORK_MARK: settings.names.base, **remembered("uplinks", settings.uplink.options)}),
+        "external_ids": Merge({NETWORK_MARK: settings.names.base, **remembered("uplinks", sure(settings.uplink).options)}),
     })
 
 

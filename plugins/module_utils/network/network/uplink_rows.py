@@ -15,21 +15,22 @@ from ...model.rows import Ref, Row, Scope, row
 from ..base.memory import remembered
 from ..base.refs import UPLINK_MARK
 from ..state.uplink import Uplink
+from ..state.world import World
 
 KIND = "uplinks"
 
 
-def uplink_rows(uplink: Uplink, world) -> list[Row]:
+def uplink_rows(uplink: Uplink, world: World) -> list[Row]:
     marks = {UPLINK_MARK: uplink.name, **remembered(KIND, uplink.options)}
     return [row(nb.COPP, uplink_home(uplink.options).key, {"external_ids": Merge(marks)})]
 
 
-def uplink_scopes(uplink: Uplink, world) -> list[Scope]:
+def uplink_scopes(uplink: Uplink, world: World) -> list[Scope]:
     """All is named."""
     return []
 
 
-def uplink_absent(uplink: Uplink, world) -> list[Row]:
+def uplink_absent(uplink: Uplink, world: World) -> list[Row]:
     return [Row(uplink_home(uplink.options), state="absent")]
 
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ...errors import Lack
+from ...errors import Lack, sure
 from ..acl.acl import check_acls
 from ..base.addresses import Address, Prefix, is_host, lies_in
 from ..base.reading import Reading
@@ -191,7 +191,7 @@ def _check_external(nic: Nic, settings: Settings, world: World, reading: Reading
 
 def _external(nic: Nic, prefix: Prefix, settings: Settings, world: World) -> None:
     """Raises ValueError with the rule that a route known outside breaks."""
-    uplink, version = settings.uplink, prefix.version
+    uplink, version = sure(settings.uplink), prefix.version
     side = uplink.sides[version]
     near = settings.is_incus and side.gateway and lies_in(prefix, side.gateway.network)
     if not (near or side.routed(prefix)):

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from ...errors import never
 from ..base.addresses import Address, handed_out, last_usable
 from ..base.reading import Reading
 from ..listener.addresses import reserved
@@ -44,7 +45,7 @@ def check_room_for(nic: Nic, world: World, reading: Reading) -> None:
 
 def check_room_of(settings: Settings, world: World, reading: Reading) -> None:
     """A network that is given and changed must not take their addresses from NICs that it has."""
-    former = world.former_of("networks", settings.identity)
+    former = world.former_network(settings.identity)
     if reading.is_remembered or former is None or former.addressing == settings.addressing or not settings.sides[4].subnet:
         return
     room = _room(settings.name, world)
@@ -56,7 +57,7 @@ def check_room_of(settings: Settings, world: World, reading: Reading) -> None:
 def check_kept(settings: Settings, world: World, reading: Reading) -> None:
     """A network that is given and changed must not take addresses from NICs unasked: OVN gives them to others at once, and whoever
     has one goes on with it until the lease ends."""
-    former = world.former_of("networks", settings.identity)
+    former = world.former_network(settings.identity)
     if reading.is_remembered or world.force or former is None or former.sides[4].subnet != settings.sides[4].subnet:
         return
     losing = [(nic, address) for nic in world.nics_of(settings.name) for address in _lost(nic, former, settings, world)]
@@ -102,7 +103,8 @@ def _measured(settings: Settings, world: World) -> Room:
 
 def _places(settings: Settings, world: World) -> int:
     side, nics = settings.sides[4], world.nics_of(settings.name)
-    parts = handed_out(side.subnet, side.ranges)
+    subnet = side.subnet or never()
+    parts = handed_out(subnet, side.ranges)
     taken = {side.router, *reserved(settings.name, world), *(nic.fixed[4] for nic in nics if 4 in nic.fixed)}
-    taken |= {last_usable(side.subnet)} - {None} if settings.is_incus else set()
-    return sum(part.size for part in parts) - sum(any(address in part for part in parts) for address in taken)
+    taken |= {last_usable(subnet)} if settings.is_incus else set()
+    return sum(part.size for part in parts) - sum(any(address in part for part in parts) for address in taken if address)

@@ -68,7 +68,7 @@ def _groups(nic: Nic, network: Network, refs: Refs, world: World) -> list[Row]:
 def _left(before: Addressing | None, kept: list[Prefix], world: World) -> list[Prefix]:
     """What was behind the NIC, is not any more, and is not what the network has otherwise."""
     gone = set(before.prefixes if before else ()) - set(kept)
-    if not gone:
+    if before is None or not gone:
         return []
     nic = before.nic
     index = neighbours(nic.network, world)

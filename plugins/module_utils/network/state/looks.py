@@ -6,13 +6,15 @@ looked at is as it was (guards.py)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from typing import Generic, TypeVar
 
 from ..base.uses import Address
 from .known import Known, Missing, Needs
 
 WHOLE = Known(whole=True)
+Entry = TypeVar("Entry")
 
 
 class Looks:
@@ -123,21 +125,21 @@ class Entries(dict):
         return super().items()
 
 
-class ByName:
+class ByName(Generic[Entry]):
     """Entries that are known by their names."""
 
-    def __init__(self, entries: dict[tuple, object]):
+    def __init__(self, entries: dict[tuple, Entry]):
         self._entries = entries
 
-    def __getitem__(self, name: str):
+    def __getitem__(self, name: str) -> Entry:
         return self._entries[name,]
 
-    def get(self, name: str):
+    def get(self, name: str) -> Entry | None:
         return self._entries.get((name,))
 
     def __contains__(self, name: str) -> bool:
         return (name,) in self._entries
 
-    def known(self):
+    def known(self) -> Iterable[Entry]:
         """Those that were read; whose name is whose is looked at by the name (clashes.py)."""
         return dict.values(self._entries)

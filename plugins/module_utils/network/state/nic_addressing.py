@@ -62,8 +62,8 @@ def addressing(nic: Nic, world: World) -> Addressing:
 
 def former_addressing(nic: Nic, world: World) -> Addressing | None:
     """Where the NIC was when the task began; None when it is new."""
-    former = world.former_of("network_nics", nic.identity)
-    settings = world.former_of("networks", (nic.network,))
+    former = world.former_nic(nic.identity)
+    settings = world.former_network((nic.network,))
     return _known(former, settings, world) if former and settings else None
 
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from ...model import values
@@ -180,6 +181,6 @@ def _check_apart(reading: Reading, version: int, ranges: list[tuple[str, Range]]
                                      "Choose ranges apart.")
 
 
-def _list(reading: Reading, option: str, read, *args) -> list:
+def _list(reading: Reading, option: str, read: Callable, *args) -> list:
     found = [reading.checked(where, read, text, *args) for where, text in reading.items(option)]
     return [each for each in found if each is not None]

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any
+from typing import Any, TypeVar
 
 from ...model import northbound as nb
 from ...model.rows import Guard, Ref
@@ -16,9 +16,15 @@ from ..base.addresses import Interface
 from ..base.memory import Remembered
 from ..base.names import Names
 from ..base.uses import Address
+from .acl import Acl, AddressSet
 from .evacuation import Left
+from .listener import Listener
 from .looks import ByName, Looks
+from .nic import Nic
+from .peer import Peer
 from .settings import Settings
+
+Some = TypeVar("Some", bound=Listener)
 
 
 @dataclass(frozen=True)
@@ -131,6 +137,8 @@ class World:
     looks: Looks = field(default_factory=Looks)
     # Of which entries one of a kind speaks.
     spoken_of: Callable[[str, object], list[Address]] = lambda kind, thing: []
+    # The kinds whose entries are in a network.
+    inside: tuple[str, ...] = ()
     # It goes on where it takes something from those who have it.
     force: bool = False
 
@@ -140,9 +148,18 @@ class World:
     def all(self, kind: str) -> list:
         return list(self.things.get(kind, {}).values())
 
-    def former_of(self, kind: str, identity: tuple):
-        """The entry as it was remembered; None when it is new."""
-        return self.former.get(kind, {}).get(identity)
+    def former_listener(self, listener: Some) -> Some | None:
+        """As it was remembered; None when it is new. So do the next ones answer."""
+        return self.former.get(listener.kind, {}).get(listener.identity)
+
+    def former_network(self, identity: tuple) -> Settings | None:
+        return self.former.get("networks", {}).get(identity)
+
+    def former_acl(self, identity: tuple) -> Acl | None:
+        return self.former.get("network_acls", {}).get(identity)
+
+    def former_nic(self, identity: tuple) -> Nic | None:
+        return self.former.get("network_nics", {}).get(identity)
 
     def using(self, kind: str, of: Address) -> list[tuple]:
         """Who of a kind speaks of an entry: their identities."""
@@ -172,30 +189,30 @@ class World:
         return self.live.dynamic
 
     @property
-    def acls(self) -> ByName:
+    def acls(self) -> ByName[Acl]:
         return ByName(self.things.get("network_acls", {}))
 
     @property
-    def address_sets(self) -> ByName:
+    def address_sets(self) -> ByName[AddressSet]:
         return ByName(self.things.get("network_address_sets", {}))
 
     @property
-    def nics(self) -> list:
+    def nics(self) -> list[Nic]:
         return self.all("network_nics")
 
-    def nics_of(self, network: str) -> list:
+    def nics_of(self, network: str) -> list[Nic]:
         """The NICs of a network."""
         return self.users("network_nics", ("networks", (network,)))
 
-    def forwards_of(self, network: str) -> list:
+    def forwards_of(self, network: str) -> list[Listener]:
         """The forwards of a network."""
         return self.users("network_forwards", ("networks", (network,)))
 
-    def load_balancers_of(self, network: str) -> list:
+    def load_balancers_of(self, network: str) -> list[Listener]:
         """The load balancers of a network."""
         return self.users("network_load_balancers", ("networks", (network,)))
 
-    def peers_of(self, network: str) -> list[tuple[Any, Network]]:
+    def peers_of(self, network: str) -> list[tuple[Peer, Network]]:
         """The peerings of a network, each with the network on the other side, where that is known."""
         found = []
         for peer in self.users("network_peers", ("networks", (network,))):
@@ -208,7 +225,7 @@ class World:
         """The networks on an uplink."""
         return [self.networks[name] for name, in self.using("networks", ("uplinks", (uplink,)))]
 
-    def acls_of(self, nic) -> list:
+    def acls_of(self, nic: Nic) -> list[Acl]:
         """The ACLs of a NIC: its network's, then its own, each once."""
         network = self.networks.get(nic.network)
         names = dict.fromkeys([*(network.settings.acls if network else ()), *nic.acls])

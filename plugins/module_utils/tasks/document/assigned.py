@@ -8,7 +8,7 @@ from __future__ import annotations
 import time
 from dataclasses import dataclass, replace
 
-from ...connect import northbound_session
+from ...connect import Connection
 from ...errors import NotReached
 from ...network.base.memory import KIND_MARK
 from ...network.base.refs import NIC_NETWORK_MARK
@@ -51,11 +51,11 @@ class Arrival:
                 "task again when there is one, or remove the NIC."] if self.idle else []
 
 
-def await_addresses(params: dict, compiled: Compiled) -> Arrival:
+def await_addresses(connection: Connection, timeout: float, compiled: Compiled) -> Arrival:
     """Wait until OVN has assigned, or refused, what a change needs."""
     asked, idle = _pending(compiled)
     awaited = [*asked, *(each for each in idle if _is_moved(each, compiled))]
-    texts = _follow(params, asked, awaited) if awaited else {}
+    texts = _follow(connection, timeout, asked, awaited) if awaited else {}
     after = {each.nic.identity: replace(each, dynamic=texts.get(each.nic.port)) for each in awaited}
     return Arrival(
         any((now.addresses, now.is_refused) != (each.addresses, each.is_refused) for each in awaited for now in [after[each.nic.identity]]),
@@ -92,17 +92,14 @@ def _is_moved(here: Addressing, compiled: Compiled) -> bool:
     return before is None or before.settings != here.settings
 
 
-def _follow(params: dict, asked: list[Addressing], awaited: list[Addressing]) -> dict[str, str]:
+def _follow(connection: Connection, timeout: float, asked: list[Addressing], awaited: list[Addressing]) -> dict[str, str]:
     """What OVN has written of the ports in the end. A refusal that stood there before is believed after a while."""
     texts: dict[str, str] = {}
-    deadline = time.monotonic() + params["wait_timeout"]
-    session = northbound_session(params)
-    try:
-        _watch(session, awaited, texts, min(PATIENCE, params["wait_timeout"]), is_new=True)
+    deadline = time.monotonic() + timeout
+    with connection.northbound() as session:
+        _watch(session, awaited, texts, min(PATIENCE, timeout), is_new=True)
         if not all(_is_answered(each, texts, is_new=False) for each in asked):
             _watch(session, asked, texts, deadline - time.monotonic(), is_new=False)
-    finally:
-        session.close()
     return texts
 
 

@@ -8,13 +8,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from itertools import count
 
-from ...apply import apply_northbound
+from ...apply import TaskOptions, after_writing, apply_northbound
 from ...errors import InvalidInput, Unreachable
 from ...model import northbound as nb
 from ...network.base.uses import MARKED
 from ...network.document.damage import damage
 from ...network.document.document import Change, Compiled, Entry
 from ...ovsdb import operations as op
+from ...ovsdb.database import Database
 from ...run import uncollected
 from .alone import judge_alone
 from .assigned import await_addresses, prepare_wait
@@ -28,7 +29,7 @@ NARROW_ATTEMPTS = 3
 
 @uncollected
 def run_change(
-    params: dict, check_mode: bool, change: Change, *, adopt: bool = False, landed: Callable[[Compiled], None] = lambda compiled: None,
+    options: TaskOptions, change: Change, *, adopt: bool = False, landed: Callable[[Compiled], None] = lambda compiled: None,
 ) -> tuple[dict, Compiled]:
     """Apply a change, then what follows from the addresses that OVN assigned. Returns the task's result and the last state. C(landed) is told
     of a change that is written, whatever is still waited for.
@@ -36,32 +37,33 @@ def run_change(
     Raises InvalidInput when it is at fault, as far as that can be told where no database can be reached, and Unreachable then.
     """
     try:
-        result, last = _apply(params, check_mode, change, adopt)
+        result, last = _apply(options, change, adopt)
     except Unreachable:
         judge_alone(change)
         raise
     if last.world.live.unread:
         result["warnings"] = [*result.get("warnings", ()), *map(damage, last.world.live.unread)]
-    if check_mode:
+    if options.check_mode:
         return result, last
     if result["changed"]:
         landed(last)
-    arrival = await_addresses(params, last)
-    if arrival.is_news:
-        again, last = _apply(params, check_mode, change, adopt)
-        result["changed"] |= again["changed"]
+    with after_writing(result["changed"]):
+        arrival = await_addresses(options.connection, options.waiting.timeout, last)
+        if arrival.is_news:
+            again, last = _apply(options, change, adopt)
+            result["changed"] |= again["changed"]
     arrival.require()
-    warnings = [*result.get("warnings", ()), *arrival.warnings(), *forget_stale(params, last)]
+    warnings = [*result.get("warnings", ()), *arrival.warnings(), *forget_stale(options.connection, last)]
     return {**result, **({"warnings": warnings} if warnings else {})}, last
 
 
-def _apply(params: dict, check_mode: bool, change: Change, adopt: bool) -> tuple[dict, Compiled]:
+def _apply(options: TaskOptions, change: Change, adopt: bool) -> tuple[dict, Compiled]:
     seen: dict[str, Compiled] = {}
     attempts = count(1)
 
-    def program(database):
+    def program(database: Database):
         seen["last"] = compiled(database, change, adopt, whole=next(attempts) > NARROW_ATTEMPTS)
-        if not check_mode:
+        if not options.check_mode:
             prepare_wait(seen["last"])
         return seen["last"].want
 
@@ -69,7 +71,7 @@ def _apply(params: dict, check_mode: bool, change: Change, adopt: bool) -> tuple
         if plan and seen["last"].is_marked:
             yield op.mutate(nb.NB_GLOBAL.name, [], [["external_ids", "insert", ["map", [list(MARKED)]]]])
 
-    result = apply_northbound(params, check_mode, program, adopt=adopt, beside=beside)
+    result = apply_northbound(options, program, adopt=adopt, beside=beside)
     return result, seen["last"]
 
 
@@ -84,7 +86,7 @@ def run_entry(kind: str, options: dict, params: dict, check_mode: bool) -> tuple
 def run_one(entry: Entry, params: dict, check_mode: bool, change: Change) -> tuple[dict, Compiled]:
     """Apply a change that is about one entry. A check run may come before the others that it speaks of are made."""
     try:
-        return run_change(params, check_mode, change, adopt=bool(params.get("base_name")))
+        return run_change(TaskOptions.of(params, check_mode), change, adopt=bool(params.get("base_name")))
     except InvalidInput as exc:
         if check_mode and entry in change.present and is_foreseeable(exc):
             return foreseen(*entry[:2], exc.faults)

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable
 from ...model.rows import Ref
 from ...model.table import Table
 from ...ovsdb import operations as op
+from ...ovsdb.database import Database
 
 Take = Callable[[list[dict]], None]
 
@@ -17,7 +18,7 @@ Take = Callable[[list[dict]], None]
 class Questions:
     """C(ask) notes a select and what takes its rows; C(run) asks until nothing is left to be asked."""
 
-    def __init__(self, database):
+    def __init__(self, database: Database):
         self._database = database
         self._asked: list[tuple[dict, Take]] = []
 

@@ -14,6 +14,7 @@ import json
 from collections.abc import Callable, Iterable
 from functools import partial
 
+from ...errors import sure
 from ...model import northbound as nb
 from ...model.rows import Ref
 from ...model.table import Table
@@ -25,10 +26,12 @@ from ...network.document.kinds import KINDS, place
 from ...network.document.made import Made
 from ...network.document.takeover import adopted
 from ...network.listener.addresses import LISTENER_MARK
+from ...network.listener.kinds import LISTENERS
 from ...network.state.evacuation import evacuated
 from ...network.state.known import Known, Missing, Needs
 from ...network.state.world import Live, Notes, Switch
 from ...ovsdb import operations as op
+from ...ovsdb.database import Database
 from ..options.entries import ENTRIES
 from .questions import Questions
 from .surroundings import MANY, Surroundings
@@ -38,13 +41,12 @@ LARGE = 200
 # How often more may be missing before all is read.
 ROUNDS = 30
 NETWORKS, NICS, SETS = "networks", "network_nics", "network_address_sets"
-LISTENERS = ("network_forwards", "network_load_balancers")
 HOME = ("_uuid", "external_ids")
 COLUMNS = {NETWORKS: (*HOME, "ports"), NICS: (*HOME, "name", "dynamic_addresses")}
 Choose = Callable[[Remembered], bool]
 
 
-def compiled(database, change: Change, adopt: bool = False, *, whole: bool = False) -> Compiled:
+def compiled(database: Database, change: Change, adopt: bool = False, *, whole: bool = False) -> Compiled:
     """Compile a change of what a database remembers.
 
     With C(adopt), rows of LXD and Incus that bear no name are looked for too. With C(whole) all is read first.
@@ -62,7 +64,7 @@ def compiled(database, change: Change, adopt: bool = False, *, whole: bool = Fal
     return compile_change(change, memory.remembered(), memory.live(), memory.known, made)
 
 
-def read_whole(database, adopt: bool = False) -> Recollection:
+def read_whole(database: Database, adopt: bool = False) -> Recollection:
     """All that a database remembers, in one request."""
     memory = Recollection(database, Change(), whole=True)
     memory.load_all(adopt)
@@ -72,7 +74,7 @@ def read_whole(database, adopt: bool = False) -> Recollection:
 class Recollection:
     """What was read of a database. C(change) is what it is read for: its entries may say where their rows are."""
 
-    def __init__(self, database, change: Change, *, whole: bool = False):
+    def __init__(self, database: Database, change: Change, *, whole: bool = False):
         self.database = database
         self.known = Known(place=place, whole=whole)
         self.questions = Questions(database)
@@ -94,7 +96,7 @@ class Recollection:
     @property
     def is_marked(self) -> bool:
         """Whether all users of an entry can be found by their marks."""
-        return bool(self._settings) and MARKED in self._settings["external_ids"].items()
+        return self._settings is not None and MARKED in self._settings["external_ids"].items()
 
     def is_most(self) -> bool:
         """Whether the change speaks of so many networks that all may be read as well."""
@@ -107,7 +109,7 @@ class Recollection:
     def remembered(self) -> list[Remembered]:
         """The entries that can be read, those of main rows first, and first of these the one under the usual name: the same order
         however much was read."""
-        return [each for each in self._all() if each.options is not None]
+        return [each for each in self._all() if each.options]
 
     def live(self) -> Live:
         settings = self._settings
@@ -117,7 +119,7 @@ class Recollection:
             dynamic=self._dynamic,
             switches=self._switches,
             northd=settings["options"].get("northd_internal_version", "") if settings else "",
-            unread=tuple(each for each in self._all() if each.options is None),
+            unread=tuple(each for each in self._all() if not each.options),
             **self.around.facts(),
             **self._adopted,
         )
@@ -228,7 +230,7 @@ class Recollection:
             return
         self.known.entries.add(address)
         places = [{"name": identity[0]}, self._given.get(address, {"name": identity[0]})]
-        for ref in dict.fromkeys(map(KINDS[kind].found_at, places)):
+        for ref in dict.fromkeys(map(sure(KINDS[kind].found_at), places)):
             self._ask_home(address, ref)
         for options in places if kind == NETWORKS else ():
             self.around.ask(options)
@@ -251,7 +253,7 @@ class Recollection:
             return any(text in row["external_ids"].get(CONFIG_MARK, "") for text in texts)
 
         def is_one(home: Remembered) -> bool:
-            return home.options is not None and KINDS[kind].identity(home.options) in identities
+            return bool(home.options) and KINDS[kind].identity(home.options) in identities
 
         def take(table: Table, rows: list[dict]) -> None:
             self._take_homes(kind, table, filter(is_likely, rows), is_one)
@@ -300,13 +302,13 @@ class Recollection:
 
 
 def _address(home: Remembered) -> Address | None:
-    return (home.kind, KINDS[home.kind].identity(home.options)) if home.options is not None else None
+    return (home.kind, KINDS[home.kind].identity(home.options)) if home.options else None
 
 
 def _is_usual(home: Remembered) -> bool:
     """Whether a row has the name that follows from its entry's alone."""
     found_at = KINDS[home.kind].found_at
-    return bool(found_at and home.options is not None) and found_at({"name": home.options["name"]}).uuid == home.uuid
+    return found_at is not None and bool(home.options) and found_at({"name": home.options["name"]}).uuid == home.uuid
 
 
 def _with_marks(*marks: tuple[str, str]) -> list:
@@ -315,4 +317,4 @@ def _with_marks(*marks: tuple[str, str]) -> list:
 
 def _remembered(kind: str, table: str, row: dict) -> Remembered:
     """What a row remembers; that which nobody can read too."""
-    return Remembered(kind, recalled(row["external_ids"], ENTRIES[kind]), table, row["_uuid"], row["external_ids"])
+    return Remembered(kind, recalled(row["external_ids"], ENTRIES[kind]) or {}, table, row["_uuid"], row["external_ids"])

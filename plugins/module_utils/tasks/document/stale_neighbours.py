@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import ipaddress
 
-from ...connect import southbound_session
+from ...connect import Connection
 from ...errors import OvnError
 from ...network.document.document import Compiled
 from ...network.state.nic import KIND as NICS
@@ -20,24 +20,21 @@ from ...network.state.world import Network, World
 from ...ovsdb import operations as op
 
 
-def forget_stale(params: dict, compiled: Compiled) -> list[str]:
+def forget_stale(connection: Connection, compiled: Compiled) -> list[str]:
     """Take from the southbound database what routers must learn anew; what went wrong, in words."""
     known = {network.names.internal_router_port: (network, _neighbours(network, compiled.world))
              for network in _of_task(compiled) if _subnets(network)}
-    if not known or not params.get("sb_connection"):
+    if not known or not connection.sb:
         return []
     try:
-        session = southbound_session(params)
-        try:
+        with connection.southbound() as session:
             queries = [op.select("MAC_Binding", [["logical_port", "==", port]], ["_uuid", "ip", "mac"]) for port in known]
             learnt = zip(known.values(), session.read(queries))
             stale = [row["_uuid"] for (network, true), rows in learnt for row in rows if _is_stale(row, network, true)]
             if stale:
                 session.commit([op.delete("MAC_Binding", [op.by_uuid(uuid)]) for uuid in stale])
-        finally:
-            session.close()
     except OvnError as exc:
-        return [f"The change is made, but routers may send what is for addresses that moved to where they were before: {exc} Run the "
+        return [f"The change is made, but routers may send what is for addresses that moved to where they were before: {exc.reason} Run the "
                 "task again when that is mended."]
     return []
 

@@ -5,12 +5,15 @@
 
 from __future__ import annotations
 
-from ...apply import apply_northbound
+from dataclasses import replace
+
+from ...apply import TaskOptions, Waiting, after_writing, apply_northbound
 from ...arguments import CONNECTION, NORTHBOUND, endpoints, merge
-from ...connect import northbound_session, read_only
+from ...connect import Connection, read_only
 from ...errors import Fault, InvalidInput
 from ...model.rows import Want
 from ...network.gateway.membership import Gateways, Joining, Leaving, place_faults, unknown
+from ...ovsdb.database import Database
 from ...ovsdb.watch import require_library
 from .gateways import await_gateways, read_gateways, read_southbound
 
@@ -41,10 +44,11 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
     waits = params["wait"] and not check_mode
     if waits:
         require_library()
-    registered = read_southbound(params)[0]
+    connection = Connection.of(params)
+    registered = read_southbound(connection)[0]
     seen: list[Gateways] = []
 
-    def program(database) -> Want:
+    def program(database: Database) -> Want:
         gateways = read_gateways(database, registered)
         seen.append(gateways)
         want, faults = request.want(gateways)
@@ -53,12 +57,13 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
             raise InvalidInput(faults)
         return want
 
-    result = apply_northbound({**params, "wait": "none"}, check_mode, program)
-    before, after = seen[-1], _read(params, registered)
-    places = request.places(before, after)
-    if waits:
-        await_gateways(params, request, places)
-    active = read_southbound(params)[1]
+    result = apply_northbound(replace(TaskOptions.of(params, check_mode), waiting=Waiting()), program)
+    with after_writing(result["changed"] and not check_mode):
+        before, after = seen[-1], _read(connection, registered)
+        places = request.places(before, after)
+        if waits:
+            await_gateways(connection, params["wait_timeout"], request, places)
+        active = read_southbound(connection)[1]
     gateways = [{"name": str(place), "port": port, "chassis": active.get(port)} for place in places for port in place.ports]
     return {**result, "gateways": gateways, "warnings": [*result.get("warnings", []), *_warnings(params, request, before)]}
 
@@ -101,19 +106,16 @@ def _warnings(params: dict, request: Joining | Leaving, before: Gateways) -> lis
             "ha_chassis_groups or router_ports."]
 
 
-def _read(params: dict, registered: frozenset[str]) -> Gateways:
-    session = northbound_session(params)
-    try:
+def _read(connection: Connection, registered: frozenset[str]) -> Gateways:
+    with connection.northbound() as session:
         return read_gateways(session, registered)
-    finally:
-        session.close()
 
 
 @read_only
-def run_chassis_membership_info(params: dict, _check_mode: bool) -> dict:
+def run_chassis_membership_info(params: dict, connection: Connection) -> dict:
     """The result of the info module."""
-    registered, active, remote = read_southbound(params)
-    gateways = _read(params, registered)
+    registered, active, remote = read_southbound(connection)
+    gateways = _read(connection, registered)
     return {
         "changed": False,
         "chassis": [{**_chassis(name, gateways, active), "remote": name in remote} for name in gateways.known()],

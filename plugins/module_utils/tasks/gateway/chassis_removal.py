@@ -6,10 +6,10 @@
 from __future__ import annotations
 
 from ...arguments import NORTHBOUND, merge
-from ...connect import northbound_session, southbound_session
-from ...errors import Fault, InvalidInput, NotReached
+from ...connect import Connection
+from ...errors import Fault, InvalidInput, NotReached, having_done
 from ...model.rows import Want, row
-from ...model.southbound import CHASSIS, CHASSIS_PRIVATE
+from ...model.southbound import CHASSIS, CHASSIS_PRIVATE, TABLES
 from ...network.gateway.membership import Gateways, unknown
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
@@ -32,34 +32,29 @@ ARGUMENTS = merge(
 
 def run_chassis_removal(params: dict, check_mode: bool) -> dict:
     """The result of the module: what is removed, and the ports that were meant for the chassis."""
-    name = params["name"]
-    registered = read_southbound(params)[0]
-    gateways, requested = _northbound(params, registered)
+    name, connection = params["name"], Connection.of(params)
+    registered = read_southbound(connection)[0]
+    gateways, requested = _northbound(connection, name, registered)
     faults = [] if params["force"] else _faults(name, gateways)
     if faults:
         raise InvalidInput(faults)
     if params["settle"] and not check_mode:
         require_library()
-    session = southbound_session(params)
-    try:
-        outcome = reconcile(session, lambda database: _want(database, name), owner=params["owner"], check_mode=check_mode)
+    with connection.southbound() as session:
+        outcome = reconcile(session, TABLES, lambda database: _want(database, name), owner=params["owner"], check_mode=check_mode)
         result = outcome.result()
         if result["changed"] and params["settle"] and not check_mode:
-            _stay_away(session, name, params["settle"])
-    finally:
-        session.close()
+            with having_done("The chassis is removed."):
+                _stay_away(session, name, params["settle"])
     expected = params["missing_ok"] or name in gateways.known()
     return {**result, "ports": requested, "warnings": [] if expected else [str(unknown("name", name, gateways))]}
 
 
-def _northbound(params: dict, registered: frozenset[str]) -> tuple[Gateways, list[str]]:
-    session = northbound_session(params)
-    try:
+def _northbound(connection: Connection, name: str, registered: frozenset[str]) -> tuple[Gateways, list[str]]:
+    with connection.northbound() as session:
         gateways = read_gateways(session, registered)
-        meant = ["options", "includes", ["map", [["requested-chassis", params["name"]]]]]
+        meant = ["options", "includes", ["map", [["requested-chassis", name]]]]
         (ports,) = session.read([op.select("Logical_Switch_Port", [meant], ["name"])])
-    finally:
-        session.close()
     return gateways, sorted(port["name"] for port in ports)
 
 

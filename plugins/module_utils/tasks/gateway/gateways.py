@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from ...connect import southbound_session
+from ...connect import Connection
 from ...errors import NotReached
 from ...model import northbound as nb
 from ...model.rows import OWNER_MARK, Ref
@@ -18,7 +18,7 @@ from ...network.gateway.membership import Gateways, Joining, Leaving, Place
 from ...network.state.evacuation import evacuated
 from ...network.state.world import Notes
 from ...ovsdb import operations as op
-from ...ovsdb.session import Session
+from ...ovsdb.database import Database
 from ...ovsdb.watch import watch_until
 from ..options.network import OPTIONS
 
@@ -27,7 +27,7 @@ NETWORK = ["external_ids", "includes", ["map", [[KIND_MARK, "networks"]]]]
 REDIRECT = "cr-"
 
 
-def read_gateways(database: Session, registered: frozenset[str]) -> Gateways:
+def read_gateways(database: Database, registered: frozenset[str]) -> Gateways:
     """What the northbound database says, in one request."""
     settings, switches, groups, members, ports, chassis, external = database.read([
         op.select("NB_Global", [], ["_uuid", "external_ids"]),
@@ -98,23 +98,20 @@ def _router_port(each: dict, standing: dict) -> Place:
                  marks=marks)
 
 
-def read_southbound(params: dict) -> tuple[frozenset[str], dict[str, str | None], frozenset[str]]:
+def read_southbound(connection: Connection) -> tuple[frozenset[str], dict[str, str | None], frozenset[str]]:
     """The chassis that are registered, where each gateway is, and which of the chassis are those of other zones."""
-    session = southbound_session(params)
-    try:
+    with connection.southbound() as session:
         chassis, ports = session.read([
             op.select("Chassis", [], ["_uuid", "name", "other_config"]),
             op.select("Port_Binding", [], ["logical_port", "type", "chassis"]),
         ])
-    finally:
-        session.close()
     names = {row["_uuid"]: row["name"] for row in chassis}
     active = {row["logical_port"]: names.get(row["chassis"]) for row in ports if row["type"] in ("chassisredirect", "external")}
     remote = frozenset(row["name"] for row in chassis if row["other_config"].get("is-remote") == "true")
     return frozenset(names.values()), active, remote
 
 
-def await_gateways(params: dict, request: Joining | Leaving, chosen: list[Place]) -> None:
+def await_gateways(connection: Connection, timeout: float, request: Joining | Leaving, chosen: list[Place]) -> None:
     """Wait until the gateways of places are where a request wants them. Raises NotReached."""
     places = {port: place for place in chosen for port in place.ports}
     waiting = dict(places)
@@ -128,14 +125,11 @@ def await_gateways(params: dict, request: Joining | Leaving, chosen: list[Place]
 
     if not places:
         return
-    session = southbound_session(params)
     columns = {"Port_Binding": ["logical_port", "chassis"], "Chassis": ["name"]}
     only = {"Port_Binding": ["type", "==", "chassisredirect"]} if all(port.startswith(REDIRECT) for port in places) else {}
-    try:
-        if watch_until(session, columns, ready, params["wait_timeout"], only):
+    with connection.southbound() as session:
+        if watch_until(session, columns, ready, timeout, only):
             return
-    finally:
-        session.close()
     listed = "; ".join(f"{place} ({port}; members: {', '.join(sorted(place.members)) or 'none'})" for port, place in waiting.items())
-    raise NotReached(f"after {params['wait_timeout']} s these gateways are {request.goal}: {listed}. The northbound rows are written. Check "
+    raise NotReached(f"after {timeout} s these gateways are {request.goal}: {listed}. The northbound rows are written. Check "
                      "ovn-northd, and ovn-controller on the chassis named here; then run the task again.")

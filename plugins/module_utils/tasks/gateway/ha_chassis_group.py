@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ...apply import apply_northbound
+from ...apply import TaskOptions, apply_northbound
 from ...arguments import NORTHBOUND, REPLACE, STATE, WAIT, merge, option_argument
 from ...model import northbound as nb
 from ...model.document import entry_want
@@ -30,7 +30,7 @@ ARGUMENTS = merge(
 
 
 def run_ha_chassis_group(params: dict, check_mode: bool) -> dict:
-    return apply_northbound(params, check_mode, lambda _: _want(params), foresee=True)
+    return apply_northbound(TaskOptions.of(params, check_mode), lambda _: _want(params), foresee=True)
 
 
 def _want(params: dict) -> Want:

@@ -8,17 +8,25 @@ from __future__ import annotations
 from dataclasses import replace
 
 from ...arguments import APPEND, OPEN_VSWITCH, REPLACE, STATE, TLS, endpoints, merge
-from ...errors import InvalidInput, Unreachable
+from ...connect import Connection
+from ...errors import InvalidInput, Unreachable, having_done
 from ...host.chassis import keys as chassis_keys
 from ...host.chassis.identity import file_steps, host_warnings, identity_faults, override_faults, rivals, was_chassis
 from ...host.chassis.integration import moving_faults
 from ...host.chassis.release import installed_version, release_faults, release_warnings, shadow_warnings
-from ...host.chassis.southbound import Known, known_chassis, patience, remove_chassis, require_endpoints, wait_for_chassis
+from ...host.chassis.southbound import (
+    Known,
+    at_a_glance,
+    by_remote,
+    known_chassis,
+    remove_chassis,
+    require_endpoints,
+    wait_for_chassis,
+)
 from ...host.chassis.spec import DEFAULTS, Chassis, chassis_want, completed, read_chassis
 from ...host.links.names import uplink_bridge
 from ...host.ovs.apply import apply_host, host_database, joined
 from ...host.ovs.bridges import MAPPINGS, bridge_faults, mapping_warnings, split_mappings
-from ...host.ovs.halves import having_done
 from ...model.edits import Merge
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
@@ -69,8 +77,9 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
     now, version = row["external_ids"], installed_version()
     if not params["sb_connection"]:
         require_endpoints("remote", list(chassis.remote), "whether this chassis is another host's. Give remote.")
-    params = {**params, "sb_connection": params["sb_connection"] or chassis.remote, "asked": bool(params["sb_connection"])}
-    known, unasked = _ask_southbound(params)
+    connection = Connection.of(params)
+    known, unasked = _ask_southbound(connection, chassis)
+    south = by_remote(connection, chassis.remote)
     faults = identity_faults(chassis, now, known) + override_faults(chassis)
     impossible = release_faults(params, version) + moving_faults(session, now, chassis.bridge)
     impossible += bridge_faults(session, "integration_bridge", chassis.bridge)
@@ -84,9 +93,9 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
     replaced = was_chassis(chassis, now) | (rivals(chassis, now, known) if faults and known else set())
     if faults and known:
         with having_done("The host's settings are written; in the southbound database the chassis stay that have its name or address."):
-            result = joined(result, remove_chassis(params, check_mode, lambda all_known: rivals(chassis, now, all_known)))
+            result = joined(result, remove_chassis(south, params["owner"], check_mode, lambda all_known: rivals(chassis, now, all_known)))
     if params["wait"] and not check_mode:
-        wait_for_chassis(params, chassis.system_id, chassis.encap_ip, params["wait_timeout"])
+        wait_for_chassis(south, chassis.system_id, chassis.encap_ip, params["wait_timeout"], matches_northd=params["match_northd_version"])
         unasked = []
     restart = _restart_warnings(chassis, row["other_config"])
     warnings = unasked + release_warnings(params, version) + shadow_warnings(params, now, chassis.system_id) + restart
@@ -112,11 +121,11 @@ def _is_on(settings: dict, name: str) -> bool:
     return str(settings.get(name, "false")).lower() == "true"
 
 
-def _ask_southbound(params: dict) -> tuple[list[Known] | None, list[str]]:
+def _ask_southbound(connection: Connection, chassis: Chassis) -> tuple[list[Known] | None, list[str]]:
     """The chassis that are registered. Where the database was not named, one that does not answer is only worth a warning."""
     try:
-        return known_chassis({**params, "timeout": patience(params, params["asked"])}), []
+        return known_chassis(at_a_glance(connection, chassis.remote)), []
     except Unreachable as exc:
-        if params["asked"]:
+        if connection.sb:
             raise
-        return None, [f"Not checked whether another host has this system-id or tunnel address: {exc}"]
+        return None, [f"Not checked whether another host has this system-id or tunnel address: {exc.reason}"]

@@ -7,14 +7,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from ...errors import HalfDone, InvalidInput, NotReached, OvnError, Unreachable
+from ...connect import Connection
+from ...errors import REST, HalfDone, InvalidInput, NotReached, OvnError, Unreachable
 from ...host.chassis.identity import names, own
 from ...host.chassis.integration import leaving_bridge
 from ...host.chassis.keys import KEYS
-from ...host.chassis.southbound import patience, remove_chassis, require_endpoints
+from ...host.chassis.southbound import at_a_glance, remove_chassis, require_endpoints
 from ...host.chassis.spec import LEFT, Chassis
 from ...host.ovs.apply import apply_host, joined
-from ...host.ovs.halves import REST, reason
 from ...model import open_vswitch as model
 from ...model.edits import Entries, Merge
 from ...model.rows import Want
@@ -46,9 +46,9 @@ def run_absent(session: Session, chassis: Chassis, now: dict, params: dict, chec
     not answer or not allow it: what the next run needs to know stays noted until it is done."""
     south = _south(chassis, now, params)
     planned, missed = _remove(south, params, True) if south else ({}, None)
-    result = joined(_host_half(session, chassis, params, True, south.note if missed else None), planned)
+    result = joined(_host_half(session, chassis, params, True, south.note if south and missed else None), planned)
     if not check_mode:
-        _host_half(session, chassis, params, False, south.note if missed or planned.get("changed") else None)
+        _host_half(session, chassis, params, False, south.note if south and (missed or planned.get("changed")) else None)
         missed = _southern_half(session, chassis, south, params) if south and not missed else missed
     if missed and params["sb_connection"]:
         raise NotReached(missed)
@@ -83,7 +83,7 @@ def _southern_half(session: Session, chassis: Chassis, south: South, params: dic
         missed = _remove(south, params, False)[1]
     except OvnError as exc:
         raise HalfDone(f"The host's half is done: its settings are removed. In the southbound database the chassis {south.name} "
-                       f"stays: {reason(exc)} {REST}") from exc
+                       f"stays: {exc.reason}", REST) from exc
     if not missed:
         _host_half(session, chassis, params, False, None)
     return missed
@@ -91,11 +91,11 @@ def _southern_half(session: Session, chassis: Chassis, south: South, params: dic
 
 def _remove(south: South, params: dict, check_mode: bool) -> tuple[dict, str | None]:
     """What changes in the southbound database, or why it could not be asked."""
-    asking = {**params, "sb_connection": list(south.remote), "timeout": patience(params, bool(params["sb_connection"]))}
+    asking = at_a_glance(Connection.of(params), south.remote)
     try:
-        return remove_chassis(asking, check_mode, lambda known: own(south.hostnames, south.ips, south.name, known)), None
+        return remove_chassis(asking, params["owner"], check_mode, lambda known: own(south.hostnames, south.ips, south.name, known)), None
     except Unreachable as exc:
-        return {}, (f"The host's settings are removed, but the chassis {south.name} may still be in the southbound database. {reason(exc)}")
+        return {}, (f"The host's settings are removed, but the chassis {south.name} may still be in the southbound database. {exc.reason}")
 
 
 def absent_want(database: Session, chassis: Chassis, note: str | None) -> Want:

@@ -8,16 +8,15 @@ from __future__ import annotations
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ...arguments import OPEN_VSWITCH_CONNECTION, TLS, endpoints, merge
-from ...connect import read_only
+from ...connect import Connection, read_only
 from ...errors import Fault, InvalidInput
 from ...host.chassis.keys import parse_keys
 from ...host.chassis.release import installed_version
 from ...host.chassis.southbound import Bound, Registered, registered
 from ...host.chassis.spec import chassis_want, completed, read_chassis
-from ...host.ovs.apply import host_database
+from ...host.ovs.apply import host_database, reconcile_host
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
-from ...reconcile.engine import reconcile
 from .chassis import WISHES, host_row
 
 ARGUMENTS = merge(
@@ -36,7 +35,7 @@ TUNNEL = "ovn-chassis-id"
 
 
 @read_only
-def run_chassis_info(params: dict, _check_mode: bool) -> dict:
+def run_chassis_info(params: dict, connection: Connection) -> dict:
     """The result of the module."""
     expected = _expected(params["expected"])
     with host_database(params) as session:
@@ -46,7 +45,7 @@ def run_chassis_info(params: dict, _check_mode: bool) -> dict:
         drift = _drift(session, expected, row["external_ids"]) if expected else []
     interfaces = sorted(tables["Interface"], key=lambda each: each["name"])
     ids = [each["external_ids"]["iface-id"] for each in interfaces if "iface-id" in each["external_ids"]]
-    south = registered(params, settings.get("system_id"), ids) if params["sb_connection"] else None
+    south = registered(connection, settings.get("system_id"), ids) if params["sb_connection"] else None
     return {
         "changed": False,
         "settings": settings,
@@ -77,7 +76,7 @@ def _drift(session: Session, expected: dict, now: dict) -> list[dict]:
         chassis = completed(read_chassis(expected), now)
     except InvalidInput as exc:
         raise InvalidInput([Fault(f"expected.{fault.path}", fault.message) for fault in exc.faults]) from exc
-    return reconcile(session, lambda database: chassis_want(database, chassis), owner="", check_mode=True).diff()
+    return reconcile_host(session, lambda database: chassis_want(database, chassis), owner="", check_mode=True).diff()
 
 
 def _versions(rows: list[dict]) -> dict:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from contextlib import contextmanager, nullcontext
 
 from ...arguments import OPEN_VSWITCH, STATE, merge
-from ...errors import Fault, HalfDone, InvalidInput
+from ...errors import Fault, HalfDone, InvalidInput, sure
 from ...host.links.boot import unit_steps
 from ...host.links.links import Links
 from ...host.links.perform import TakenBack
@@ -119,7 +119,7 @@ def _blaming(plan: LinkPlan):
         nic = next((nic for nic, step in plan.before if isinstance(refused, TakenBack) and step is refused.step), None)
         if nic is None:
             raise
-        raise InvalidInput([nic.fault("", f"{refused.__cause__} {AGAIN}")]) from exc
+        raise InvalidInput([nic.fault("", f"{sure(refused).__cause__} {AGAIN}")]) from exc
 
 
 def _finish(session: Session, coming: list[Nic], params: dict) -> list[Fault]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from functools import partial
 
 from ...arguments import OPEN_VSWITCH, STATE, merge
-from ...errors import InvalidInput
+from ...errors import InvalidInput, sure
 from ...host.links.boot import unit_steps
 from ...host.links.links import Links
 from ...host.ovs.apply import Notes, apply_host, host_database, require_interface
@@ -68,7 +68,7 @@ def _present(session: Session, links: Links, uplink: Uplink, params: dict, check
     )
     if wire.port and not check_mode:
         require_interface(session, wire.port)
-    warnings = mapping_warnings(session) + (native_warnings(links, uplink, parent.link) if parent.kind == NATIVE else [])
+    warnings = mapping_warnings(session) + (native_warnings(links, uplink, sure(parent.link)) if parent.kind == NATIVE else [])
     return {**result, "warnings": warnings, "bridge": wire.bridge, "type": parent.kind, "parent": parent.name}
 
 

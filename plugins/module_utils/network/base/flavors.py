@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from ..base.names import Names
+from .names import Names
 
 PORT = {"src": "inport", "dst": "outport"}
 PRIORITIES = {"allow": 300, "allow-stateless": 300, "reject": 400, "drop": 500}

@@ -1,0 +1,61 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Forwards and load balancers as kinds of entries: what they speak of, and who follows them."""
+
+from __future__ import annotations
+
+from ...model import northbound as nb
+from ..base.uses import Address
+from ..state.kind import Kind, its_network, network_of
+from ..state.listener import identity as listener_identity
+from ..state.world import World
+from .addresses import reserved
+from .forward import check_forward, forward_absent, forward_rows, forward_scopes, read_forward
+from .load_balancer import check_load_balancer, load_balancer_absent, load_balancer_rows, load_balancer_scopes, read_load_balancer
+from .rows import guards as listener_guards
+
+LISTENERS = ("network_forwards", "network_load_balancers")
+
+
+def _of_listener(identity: tuple, world: World, former: World) -> list[Address]:
+    """The network, where other addresses must be kept from its NICs."""
+    kept, was = (reserved(identity[0], side) if identity[0] in side.networks else set() for side in (world, former))
+    return [("networks", identity[:1])] if kept != was else []
+
+
+FORWARDS = Kind(
+    plural="network_forwards",
+    title="forward",
+    home=nb.LOAD_BALANCER,
+    identity=listener_identity,
+    read=read_forward,
+    check=check_forward,
+    rows=forward_rows,
+    scopes=forward_scopes,
+    absent=forward_absent,
+    followers=_of_listener,
+    guards=listener_guards,
+    networks=its_network,
+    as_user="forward {1} of network {0}".format,
+    speaks_of={"networks": network_of},
+    replaced_by=LISTENERS,
+)
+
+LOAD_BALANCERS = Kind(
+    plural="network_load_balancers",
+    title="load balancer",
+    home=nb.LOAD_BALANCER,
+    identity=listener_identity,
+    read=read_load_balancer,
+    check=check_load_balancer,
+    rows=load_balancer_rows,
+    scopes=load_balancer_scopes,
+    absent=load_balancer_absent,
+    followers=_of_listener,
+    guards=listener_guards,
+    networks=its_network,
+    as_user="load balancer {1} of network {0}".format,
+    speaks_of={"networks": network_of},
+    replaced_by=LISTENERS,
+)

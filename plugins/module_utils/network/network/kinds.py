@@ -1,0 +1,117 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Uplinks, networks and peers as kinds of entries: what they speak of, and who follows them."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Mapping
+
+from ...model import northbound as nb
+from ...model.rows import Guard
+from ..base.reading import Reading
+from ..base.uses import Address
+from ..state import peer
+from ..state.kind import Kind, acls_of, by_name, is_same
+from ..state.settings import Settings
+from ..state.uplink import read_uplink
+from ..state.world import World
+from .allocate import outer_guards
+from .check import check_network
+from .options import ISOLATED, read_network, uplink_of
+from .peer import check_peer, peer_absent, peer_rows, peer_scopes, read_peer
+from .rows import gateway_guards, network_absent, network_home, network_rows, network_scopes, network_told_rows
+from .uplink_rows import uplink_absent, uplink_home, uplink_rows, uplink_scopes
+
+
+def _uplink_around(reading: Reading, things: Mapping) -> Hashable:
+    """The uplink itself: each is made once, and kept."""
+    name = uplink_of(reading)
+    uplink = things["uplinks"].get((name,)) if name else ()
+    return uplink if uplink is None else id(uplink)
+
+
+def _of_uplink(identity: tuple, world: World, former: World) -> list[Address]:
+    """The networks on it, and what is in them."""
+    if _only_tells(identity, world, former):
+        return []
+    networks = [name for side in (world, former) for name, in side.using("networks", ("uplinks", identity))]
+    return [follower for name in networks for follower in [("networks", (name,)), *_of_network((name,), world, former)]]
+
+
+def _told_by_uplink(identity: tuple, world: World, former: World) -> list[Address]:
+    return [("networks", each) for each in world.using("networks", ("uplinks", identity))] if _only_tells(identity, world, former) else []
+
+
+def _only_tells(identity: tuple, world: World, former: World) -> bool:
+    """Whether an uplink at most has other name servers, of which its networks tell their instances."""
+    return is_same("uplinks", identity, world, former, lambda uplink: (uplink.sides, uplink.ingress_mode, uplink.is_unattached))
+
+
+def _of_network(identity: tuple, world: World, former: World) -> list[Address]:
+    """Everything that is in a network follows from it."""
+    return [(plural, each) for plural in world.inside for side in (world, former) for each in side.using(plural, ("networks", identity))]
+
+
+def _uplink_of(settings: Settings) -> list[tuple]:
+    name = settings.options.get("network") or ISOLATED
+    return [] if name == ISOLATED else [(name,)]
+
+
+def _published_by_network(settings: Settings) -> list[tuple]:
+    plain = any(side.subnet and not side.nat or side.nat_address for side in settings.sides.values())
+    return _uplink_of(settings) if plain else []
+
+
+def _network_guards(settings: Settings, world: World) -> list[Guard]:
+    return [*outer_guards(world.networks[settings.name], world), *gateway_guards(settings, world.live)]
+
+
+UPLINKS = Kind(
+    plural="uplinks",
+    title="uplink",
+    home=nb.COPP,
+    identity=by_name,
+    read=read_uplink,
+    rows=uplink_rows,
+    scopes=uplink_scopes,
+    absent=uplink_absent,
+    followers=_of_uplink,
+    told=_told_by_uplink,
+    copies=(nb.LOGICAL_SWITCH,),
+    found_at=uplink_home,
+)
+
+NETWORKS = Kind(
+    plural="networks",
+    title="network",
+    home=nb.LOGICAL_SWITCH,
+    identity=by_name,
+    read=read_network,
+    around=_uplink_around,
+    check=check_network,
+    rows=network_rows,
+    scopes=network_scopes,
+    absent=network_absent,
+    followers=_of_network,
+    told_rows=network_told_rows,
+    guards=_network_guards,
+    publishes_on=_published_by_network,
+    speaks_of={"uplinks": _uplink_of, "network_acls": acls_of},
+    found_at=network_home,
+)
+
+PEERS = Kind(
+    plural="network_peers",
+    title="peer",
+    home=nb.LOGICAL_ROUTER_PORT,
+    identity=peer.identity,
+    read=read_peer,
+    check=check_peer,
+    rows=peer_rows,
+    scopes=peer_scopes,
+    absent=peer_absent,
+    networks=lambda identity: identity,
+    as_user="the peering of {} and {}".format,
+    speaks_of={"networks": lambda peer: [(name,) for name in peer.identity]},
+)

@@ -1,0 +1,38 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Two networks whose routers are joined."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from ..base.memory import remembered
+from ..base.refs import PEER_MARK
+from .world import World
+
+KIND = "network_peers"
+
+
+def identity(options: dict) -> tuple:
+    return tuple(sorted((options["network"], options["target_network"])))
+
+
+@dataclass(frozen=True)
+class Peer:
+    """Two networks. It is the same entry whichever is named first."""
+
+    network: str
+    target_network: str
+    options: dict = field(default_factory=dict, compare=False)
+
+    @property
+    def identity(self) -> tuple:
+        return identity({"network": self.network, "target_network": self.target_network})
+
+    def memory(self) -> dict[str, str]:
+        """The entry, the same whichever network is named first."""
+        return remembered(KIND, {**self.options, **dict(zip(("network", "target_network"), self.identity))})
+
+    def mark(self, world: World) -> dict[str, str]:
+        return {PEER_MARK: "/".join(sorted(world.networks[name].names.base for name in self.identity))}
