@@ -8,9 +8,10 @@ Every message is complete: it names the thing, the value, the rule and the remed
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from itertools import islice
 from typing import NoReturn, TypeVar
 
 # How many faults with one message are told each by itself, and how many lines of faults a message has.
@@ -135,6 +136,17 @@ def having_done(done: str) -> Iterator[None]:
         raise
     except OvnError as exc:
         raise HalfDone(exc.reason, f"{done} {REST}") from exc
+
+
+def path_to(path: str, option: object) -> str:
+    """Where an option stands that is in C(path); either may be empty."""
+    return f"{path}.{option}" if path and option != "" else path or str(option)
+
+
+def first_few(names: Iterable[str], most: int = 5) -> str:
+    """As many of them as a message names."""
+    few = list(islice(names, most + 1))
+    return ", ".join(few if len(few) <= most else [*few[:most], "..."])
 
 
 def told(faults: list[Fault]) -> list[str]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 
-from .errors import Fault, InvalidInput
+from .errors import Fault, InvalidInput, path_to
 
 # What JSON can say and a database server cannot read: NUL, and halves of characters beyond 16 bits.
 UNSENDABLE = re.compile("[\\0\\ud800-\\udfff]")
@@ -29,7 +29,7 @@ def unsendable(value, path: str) -> list[str]:
         return [path] if UNSENDABLE.search(value) else []
     if isinstance(value, dict):
         return [where for key, item in value.items()
-                for where in unsendable(str(key), path) or unsendable(item, f"{path}.{key}" if path else str(key))]
+                for where in unsendable(str(key), path) or unsendable(item, path_to(path, key))]
     if isinstance(value, (list, tuple)):
         return [where for index, item in enumerate(value) for where in unsendable(item, f"{path}[{index}]")]
     return []

@@ -135,8 +135,9 @@ options:
     default: false
   max_deletes:
     description:
-      - The most NICs that O(purge) may remove. If more would go, the task fails, and nothing is changed. By default there is no limit.
-    type: int
+      - The most NICs that O(purge) may remove, as a number or as a share of the owner's NICs on this host, such as V(20%).
+      - If more would go, the task fails, and nothing is changed. By default there is no limit.
+    type: str
   allow_empty:
     description:
       - Whether an empty list with O(purge=true) is meant. It removes all NICs of O(owner) from this host.

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import difflib
 
-from ..errors import Fault, InvalidInput
+from ..errors import Fault, InvalidInput, path_to
 from .edits import Members, Merge, Replace
 from .form import Form, form_of, is_named, kept
 from .given import is_nothing, items_of, key_value, kind, reference, values_of
+from .marks import ID_MARK
 from .northbound import TABLES
-from .rows import EXISTING, ID_MARK, UNSET, UUID, Link, Ref, Row, Want
+from .rows import EXISTING, UNSET, UUID, Link, Ref, Row, Want
 from .table import Option, Table
 
 ROOTS = {table.plural: table for table in TABLES.values() if table.plural}
@@ -123,7 +124,7 @@ class Document:
                 continue
             child, link = form.children[column][0], Link(ref, column)
             if entries is not None:
-                self._entries(child, entries, f"{path}.{column}" if path else column, link, single=not child.key, state=state)
+                self._entries(child, entries, path_to(path, column), link, single=not child.key, state=state)
             if state == "present" and (self.exact or not self.open_ended):
                 self.want.exact.append((link, child))
 
@@ -156,7 +157,7 @@ class Document:
         """What the user calls a row of a table that has no names."""
         value = entry.get("id")
         if isinstance(value, (list, tuple, dict)):
-            self._fault(f"{path}.id" if path else "id", f"must be one value, not {kind(value)}.")
+            self._fault(path_to(path, "id"), f"must be one value, not {kind(value)}.")
             return None
         return None if value is None else str(value) or None
 
@@ -171,7 +172,7 @@ class Document:
         missing = [name for name in form.required
                    if (value := entry.get(name)) is None or value == "" and not form.may_be_empty(name)]
         for name in missing:
-            self._fault(f"{path}.{name}" if path else name, f"must be given: it says which {table} is meant.")
+            self._fault(path_to(path, name), f"must be given: it says which {table} is meant.")
         return not missing
 
     def _key_value(self, option: Option | None, name: str, entry: dict, path: str):
@@ -183,7 +184,7 @@ class Document:
         if value.__class__ is option.plain and not option.check:
             return value or None
         if not isinstance(value, str) and isinstance(value, (list, tuple, dict)):
-            self._fault(f"{path}.{name}" if path else name, f"must be one value, not {kind(value)}.")
+            self._fault(path_to(path, name), f"must be one value, not {kind(value)}.")
             return None
         return key_value(option, value)
 
@@ -196,7 +197,7 @@ class Document:
             try:
                 columns[option.target] = value if value.__class__ is option.plain else self._wish(option, value, path)
             except ValueError as exc:
-                self._fault(f"{path}.{name}" if path else name, str(exc))
+                self._fault(path_to(path, name), str(exc))
         if self.exact:
             self._add_unset(table, columns)
         for column, source in table.follows.items():
@@ -223,11 +224,11 @@ class Document:
         elif given is UNSET:
             columns.pop(column, None)
         elif str(given) != str(wish):
-            self._fault(f"{path}.{column}" if path else column, f"{given} is not {wish}, the {source}, which OVN copies. Give one of the two.")
+            self._fault(path_to(path, column), f"{given} is not {wish}, the {source}, which OVN copies. Give one of the two.")
 
     def _wish(self, option: Option, value, path: str):
         if option.inline:
-            return self._described_row(option, value, f"{path}.{option.name}" if path else option.name)
+            return self._described_row(option, value, path_to(path, option.name))
         if option.appends and value and isinstance(value, dict):
             return self._members(option, value)
         if option.refers:

@@ -12,9 +12,9 @@ from functools import cached_property
 from ..ovsdb.schema import Schema
 from .form import form_of
 from .keys import key_of, raw_key
+from .marks import ID_MARK, NAME_MARK, OWNER_MARK
 from .northbound import TABLES
-from .rows import ID_MARK, OWNER_MARK
-from .table import NAME_MARK, Option, Table
+from .table import Option, Table
 
 # What the topology says by other means, or the one who applies it.
 IMPLIED = (OWNER_MARK, ID_MARK, NAME_MARK.partition(":")[2])

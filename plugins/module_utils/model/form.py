@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from functools import cache
 
+from .marks import OUR_KEYS
 from .northbound import TABLES
-from .rows import KEPT_KEYS
 from .table import Option, Parent, Table
 
 
@@ -50,7 +50,7 @@ def children_of(table: Table) -> dict[str, tuple[Table, Parent]]:
 @cache
 def kept(option: Option) -> tuple[str, ...]:
     """The beginnings of keys that replacing a map spares."""
-    return KEPT_KEYS + option.kept
+    return OUR_KEYS + option.kept
 
 
 @cache

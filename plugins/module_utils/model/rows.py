@@ -11,17 +11,14 @@ import uuid
 from dataclasses import dataclass, field
 from json.encoder import encode_basestring_ascii as quoted
 
-from ..errors import Fault, sure
+from ..errors import Fault, path_to, sure
 from ..slotted import SLOTS
 from .entries import EntryChange
+from .marks import ID_MARK, OWNER_MARK
+from .purge import PurgeLimits
 from .table import Table
 
 NAMESPACE = uuid.UUID("2b7e3c52-6f0a-5d5e-9a3c-0a4c8d1f6e27").bytes
-OWNER_MARK = "overlay_owner"
-# What a user calls a row that has no name.
-ID_MARK = "overlay_id"
-# Notes that this collection keeps in a map; replacing the map spares them.
-KEPT_KEYS = ("overlay_",)
 # The state of a row that is changed where it is there, wherever it hangs, and never made.
 EXISTING = "existing"
 UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
@@ -148,7 +145,7 @@ class Row:
 
     def fault(self, option: str, message: str) -> Fault:
         """What is wrong with one of its options, or with the row as such."""
-        return Fault(".".join(part for part in (self.path, option) if part), message)
+        return Fault(path_to(self.path, option), message)
 
 
 @dataclass(frozen=True)
@@ -171,21 +168,6 @@ class Spared:
 
     marks: frozenset = frozenset()
     tables: tuple[Table, ...] = ()
-
-
-@dataclass(frozen=True)
-class PurgeLimits:
-    """What removing leftovers may not do: take rows that C(ignore) names (patterns of what the diff calls a row), or more
-    than C(most), a number or a share of what the task's scopes hold ("20%")."""
-
-    ignore: tuple[str, ...] = ()
-    most: str | None = None
-
-    def allowed(self, pool: int) -> int | None:
-        """How many of a pool may go; None when there is no limit."""
-        if self.most is None:
-            return None
-        return pool * int(self.most[:-1]) // 100 if self.most.endswith("%") else int(self.most)
 
 
 @dataclass(frozen=True)

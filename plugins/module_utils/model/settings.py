@@ -11,9 +11,9 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
+from .marks import MARK_PREFIX
+
 INTEGER = re.compile(r"-?[0-9]{1,19}")
-# Notes of this collection may stand in any map.
-OURS = "overlay_"
 
 # What gives a value its canonical form or raises ValueError with the rule; None where every text will do.
 Form = Callable[[str], str]
@@ -55,7 +55,7 @@ class Keys:
     def doubts(self, new: dict, old: dict) -> Iterator[str]:
         """Which keys that come are none of OVN's."""
         for key, _value in _coming(new, old):
-            if key not in self.forms and not key.startswith((OURS, *self.others)):
+            if key not in self.forms and not key.startswith((MARK_PREFIX, *self.others)):
                 near = difflib.get_close_matches(key, self.forms, 1)
                 hint = f"Did you mean {near[0]}?" if near else "Correct it, or leave it out."
                 yield f"key {key!r}: OVN reads no such key here. {hint}"

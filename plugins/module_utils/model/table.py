@@ -9,13 +9,10 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from .marks import NAME_MARK
 from .mentions import Mentions
 from .relation import Relation
 from .settings import Keys
-
-# The name of a row in a table that has no column for one.
-NAME_MARK = "external_ids:overlay_name"
-
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import cached_property
 
-from ..network.base.refs import ACL_MARK, NIC_MARK
+from ..model.marks import ACL_MARK, NIC_MARK
 from .places import Spot
 from .trace import Flow, Trace
 from .wiring import LOCALNET, Wiring

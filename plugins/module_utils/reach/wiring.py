@@ -11,9 +11,9 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, KIND_MARK
 from ..network.base.addresses import Address, Interface, Prefix
-from ..network.base.memory import KIND_MARK, recalled
-from ..network.base.refs import ACL_MARK, ACL_NETWORK_MARK
+from ..network.base.memory import recalled
 from .trace import LOCALNET
 
 # What is read of the database: columns by table.

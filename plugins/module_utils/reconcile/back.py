@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ..model.form import form_of
 from ..model.keys import canonical
-from ..model.rows import OWNER_MARK
+from ..model.marks import OWNER_MARK
 from ..model.table import Option, Table
 from .change import Change, ColumnChange, Plan
 from .have import Have

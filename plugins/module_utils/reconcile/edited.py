@@ -10,7 +10,8 @@ from collections.abc import Iterable, Iterator
 
 from ..errors import Fault, sure
 from ..model.keys import key_of
-from ..model.rows import ID_MARK, KEPT_KEYS, OWNER_MARK, Link, Ref, Want
+from ..model.marks import ID_MARK, OUR_KEYS, OWNER_MARK
+from ..model.rows import Link, Ref, Want
 from ..model.table import Table
 from .change import Change, Plan
 from .have import Existing, Have
@@ -72,7 +73,7 @@ def _left_behind(changes: list[Change], others: list[Existing]) -> Iterator[Faul
 
 def _is_plainly(existing: Existing, owner: str) -> bool:
     """Whether a row is of this owner and nothing else is known of it: it has no id, and belongs to no network."""
-    marks = {key: value for key, value in existing.columns["external_ids"].items() if key.startswith(KEPT_KEYS)}
+    marks = {key: value for key, value in existing.columns["external_ids"].items() if key.startswith(OUR_KEYS)}
     return marks == {OWNER_MARK: owner}
 
 

@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from ..errors import Conflict
-from ..model.rows import OWNER_MARK, Ref, Want
+from ..model.marks import OWNER_MARK
+from ..model.rows import Ref, Want
 from ..model.table import Tables
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database

@@ -13,7 +13,8 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from ..model.keys import has_key, key_of
-from ..model.rows import ID_MARK, Link, Ref, Want
+from ..model.marks import ID_MARK
+from ..model.rows import Link, Ref, Want
 from ..model.table import Table
 from ..ovsdb import operations as op
 from ..ovsdb.schema import Schema

@@ -9,7 +9,8 @@ import re
 from dataclasses import dataclass
 
 from ..errors import Fault
-from ..model.rows import OWNER_MARK, Row
+from ..model.marks import OWNER_MARK
+from ..model.rows import Row
 from .have import Existing
 
 # Keys with these beginnings in external_ids say that another system keeps the row,

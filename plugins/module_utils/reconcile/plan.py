@@ -9,7 +9,8 @@ from __future__ import annotations
 from ..errors import Fault, InvalidInput, sure
 from ..model.edits import Edit, Members
 from ..model.keys import canonical, has_key, key_of
-from ..model.rows import ID_MARK, OWNER_MARK, UNSET, Guard, Link, Row, Want
+from ..model.marks import ID_MARK, OWNER_MARK
+from ..model.rows import UNSET, Guard, Link, Row, Want
 from ..model.table import Table
 from ..ovsdb.schema import TableSchema
 from .change import Change, ColumnChange, Place, Plan

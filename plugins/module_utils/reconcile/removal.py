@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from fnmatch import fnmatchcase
 
-from ..errors import Fault
+from ..errors import Fault, first_few
 from ..model.rows import Row, Want
 from .change import Change, ColumnChange
 from .have import Existing, Have
@@ -94,13 +94,10 @@ class Removal:
                                      "is not this owner's. Remove that first, or list the row that holds it in ignore."))
 
     def _check_limits(self, changes: list[Change]) -> None:
-        most = self.want.limits.most
-        if most is None:
-            return
-        pool = len(self.have.scoped)
-        limit = pool * int(most[:-1]) // 100 if most.endswith("%") else int(most)
-        if len(changes) > limit:
-            names = ", ".join(change.label for change in changes[:5]) + (", ..." if changes[5:] else "")
+        most, pool = self.want.limits.most, len(self.have.scoped)
+        limit = self.want.limits.allowed(pool)
+        if limit is not None and len(changes) > limit:
+            names = first_few(change.label for change in changes)
             self.faults.append(Fault("max_deletes", f"{len(changes)} rows would be removed ({names}), "
                                      f"and {most} of {pool} is the limit. Correct what is wanted, or raise it."))
 

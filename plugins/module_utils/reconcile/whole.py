@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ..errors import Fault, sure
+from ..errors import Fault, path_to, sure
 from ..model.rows import Link, Ref, Row, Want
 from .change import Change
 from .have import Have
@@ -62,7 +62,7 @@ class Whole:
             column = self.have.schema.column(link.parent.table.name, link.column)
             if column and column.least and link not in self.hung:
                 path = next((row.path for row in self.want.rows if row.ref == link.parent), "")
-                self.faults.append(Fault(".".join(filter(None, (path, link.column))), f"must hold {column.least} entry at least."))
+                self.faults.append(Fault(path_to(path, link.column), f"must hold {column.least} entry at least."))
 
     def _check_apart(self, going: set[str]) -> None:
         """New and changed rows that must differ from those beside them do, whether those are there already or come too."""

@@ -10,13 +10,13 @@ from functools import partial
 from ..apply import TaskOptions
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
+from ..model.purge import PURGE, read_purge_limits
 from ..network.document.document import Change, Compiled, Entry
 from . import backup, network, nic
 from .backup import keep, recalled, require_folder
 from .document.change import run_change
 from .options.checked import Checker
 from .options.entries import ENTRIES
-from .options.purge import PURGE, read_purge_limits
 from .reachability import EXPECTATIONS
 from .rehearsal import FAIL, WARN, rehearsed
 

@@ -10,7 +10,8 @@ from collections.abc import Callable
 from ..arguments import REPLACE, SOUTHBOUND, STATE, merge
 from ..connect import Connection
 from ..model.edits import Merge, Replace
-from ..model.rows import KEPT_KEYS, Ref, Want, row
+from ..model.marks import OUR_KEYS
+from ..model.rows import Ref, Want, row
 from ..model.southbound import SB_GLOBAL, SSL, TABLES
 from ..model.table import Table
 from ..reconcile.engine import reconcile
@@ -44,7 +45,7 @@ def _columns(table: Table, params: dict) -> dict:
 def _wish(kind: str, value, replace: bool):
     if kind != "dict":
         return value
-    return Replace(value, KEPT_KEYS) if replace else Merge(value)
+    return Replace(value, OUR_KEYS) if replace else Merge(value)
 
 
 SSL_TASK = Task(southbound_arguments(SSL), southbound_work(SSL))

@@ -7,8 +7,7 @@ from __future__ import annotations
 
 from ..model import northbound as nb
 from ..model.form import children_of
-from ..model.rows import OWNER_MARK
-from ..network.base.refs import ENTRY_MARKS
+from ..model.marks import ENTRY_MARKS, OWNER_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
 from ..reconcile.have import LABEL_COLUMNS, Existing

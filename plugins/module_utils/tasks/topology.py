@@ -15,11 +15,12 @@ from ..model import northbound as nb
 from ..model.document import ROOTS, topology_want
 from ..model.export import columns_of, export
 from ..model.keys import raw_key
+from ..model.marks import ENTRY_MARKS, OWNER_MARK
 from ..model.northbound import TABLES
 from ..model.outline import outline
-from ..model.rows import OWNER_MARK, Scope, Spared, Want
+from ..model.purge import PURGE, read_purge_limits
+from ..model.rows import Scope, Spared, Want
 from ..model.table import Table
-from ..network.base.refs import ENTRY_MARKS
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.schema import Schema
@@ -27,7 +28,6 @@ from ..reconcile.engine import Outcome
 from ..run import uncollected
 from . import backup
 from .backup import keep, recalled, require_folder
-from .options.purge import PURGE, read_purge_limits
 
 ARGUMENTS = merge(
     {

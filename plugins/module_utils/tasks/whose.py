@@ -5,8 +5,7 @@
 
 from __future__ import annotations
 
-from ..model.rows import KEPT_KEYS, OWNER_MARK
-from ..network.base.refs import ENTRY_MARKS
+from ..model.marks import ENTRY_MARKS, OUR_KEYS, OWNER_MARK
 from ..reconcile.engine import Outcome
 from ..reconcile.have import Existing
 from ..reconcile.owner import foreign_sign
@@ -23,7 +22,7 @@ def whose(row: Existing) -> str:
     """The owner and the entry that a row of ours bears, and another system that has marked it; nothing where nobody has."""
     marks = row.columns.get("external_ids") or {}
     ours = [f"{key.partition('_')[2].replace('_', ' ')} {value}" for key, value in sorted(marks.items()) if key in SHOWN]
-    others = {key: value for key, value in marks.items() if not key.startswith(KEPT_KEYS)}
+    others = {key: value for key, value in marks.items() if not key.startswith(OUR_KEYS)}
     sign = foreign_sign(Existing(row.table, row.uuid, {"external_ids": others, "name": None if ours else row.columns.get("name")}))
     return ", ".join([*ours, *([f"{_maker(sign)} ({sign})"] if sign else [])])
 

@@ -10,8 +10,7 @@ from random import Random
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.network.base.memory import CONFIG_MARK
-from ansible_collections.overlay.ovn.plugins.module_utils.network.base.uses import MARKED, USES_MARK
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import CONFIG_MARK, MARKED, USES_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
 

@@ -10,7 +10,7 @@ import subprocess
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import OWNER_MARK
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import OWNER_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network as network_task
 

@@ -165,8 +165,8 @@ def test_purge_takes_what_is_ours_and_no_longer_named(ready, namespaces):
     ip("link", "set", nic_link("coming"), "alias", "overlay.ovn nic somebody coming")
     keep = [container("a", space, 0)]
     with pytest.raises(InvalidInput, match="max_deletes: 2 NICs may be removed, but purge would remove 3: b, lost, vm"):
-        ready.run("nics", nics=keep, purge=True, max_deletes=2)
-    ready.four_steps("nics", nics=keep, purge=True, max_deletes=3)
+        ready.run("nics", nics=keep, purge=True, max_deletes="2")
+    ready.four_steps("nics", nics=keep, purge=True, max_deletes="100%")
     assert iface_ids(ready) == {"br-int": None, nic_link("a"): "a", nic_link("theirs"): "theirs", "foreign0": "foreign"}
     assert {"vnet7", nic_link("coming")} <= links(), "what another owner is making is not ours"
     assert not {"tap-vm", nic_link("lost")} & links()

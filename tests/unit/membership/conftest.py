@@ -10,7 +10,7 @@ from functools import partial
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.network.base.uses import MARKED
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import MARKED
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import chassis_membership, chassis_removal

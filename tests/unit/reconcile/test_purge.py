@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import OWNER_MARK
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import OWNER_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from ...support.sites import port, rule, site

@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
-from ...errors import Fault
+from ...errors import Fault, first_few
 from ...model import open_vswitch as model
 from ...model.edits import Merge
-from ...model.rows import OWNER_MARK, Guard, Row
+from ...model.marks import OWNER_MARK
+from ...model.rows import Guard, Row
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from ..nic.rows import IFACE_ID
@@ -65,7 +66,7 @@ def moving_faults(database: Session, now: dict, bridge: str) -> list[Fault]:
     here = _iface_ids(database, before)
     if not here:
         return []
-    listed = f"{', '.join(here[:5])}{', ...' if len(here) > 5 else ''}"
+    listed = first_few(here)
     return [Fault("integration_bridge", f"this host's integration bridge is {before}, with {len(here)} NICs in it ({listed}), which would lose "
                                         f"their traffic at once if it were {bridge}. Detach them first: with the playbooks, evacuate.yml -e "
                                         "ovn_hosts=HOST -e ovn_evacuate_nics=stop -e ovn_evacuate_services=stop, then restore.yml, host by host. "

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from ...errors import Fault, InvalidInput
 from ...model import open_vswitch as model
 from ...model.edits import Merge
+from ...model.marks import LEFT_MARK
 from ...model.rows import Want
 from ...ovsdb.session import Session
 from ..links.names import link_faults
@@ -19,8 +20,6 @@ from .keys import BY_OPTION, read_keys
 
 # Without these no host is a chassis.
 NEEDED = ("system_id", "remote", "encap_ip")
-# Where the chassis may still be that this host was, while it could not be removed there.
-LEFT = "overlay_left"
 # What a host that has none gets.
 DEFAULTS = {"ovn-encap-type": "geneve", "ovn-bridge": "br-int"}
 
@@ -95,7 +94,7 @@ def _require_default(chassis: Chassis, default: str | None) -> None:
 
 def chassis_want(database: Session, chassis: Chassis) -> Want:
     """The host's row, and the integration bridge; the one before it goes."""
-    items = {"external_ids": {**chassis.external_ids, LEFT: None}, "other_config": chassis.other_config}
+    items = {"external_ids": {**chassis.external_ids, LEFT_MARK: None}, "other_config": chassis.other_config}
     columns = {column: Merge(wanted) for column, wanted in items.items() if wanted}
     rows, guards = former_bridge(database, chassis.bridge)
     return Want([model.root(columns), *bridge_rows(database, chassis.bridge, chassis.datapath_type), *rows], guards=guards)

@@ -5,14 +5,15 @@
 
 from __future__ import annotations
 
-from ...errors import Fault, InvalidInput
+from ...errors import Fault, InvalidInput, first_few
+from ...model.purge import PURGE, read_purge_limits
 from ...ovsdb.session import Session
 from ..links.links import Links
 from ..links.names import nic_alias, nic_link, read_nic_alias
 from .rows import read_attached
 from .spec import NESTED, Nic
 
-LIMITS = {"max_deletes": {"type": "int"}, "allow_empty": {"type": "bool", "default": False}}
+LIMITS = {name: PURGE[name] for name in ("max_deletes", "allow_empty")}
 
 
 def purged(session: Session, links: Links, given: list[Nic], params: dict) -> list[Nic]:
@@ -28,10 +29,10 @@ def purged(session: Session, links: Links, given: list[Nic], params: dict) -> li
     found.update(_left(links, params["owner"], {*others, *found, *attached.interfaces}))
     named = {nic.iface_id for nic in given}
     gone = [Nic("", iface_id, NESTED, name, present=False) for iface_id, name in sorted(found.items()) if iface_id not in named]
-    most = params["max_deletes"]
+    most = read_purge_limits(params).allowed(len(found))
     if most is not None and len(gone) > most:
         raise InvalidInput([Fault("max_deletes", f"{most} NICs may be removed, but purge would remove {len(gone)}: "
-                                                 f"{', '.join(nic.iface_id for nic in gone[:10])}{' …' if len(gone) > 10 else ''}. "
+                                                 f"{first_few(nic.iface_id for nic in gone)}. "
                                                  "Name those that stay, or raise the limit.")])
     return gone
 

@@ -10,15 +10,14 @@ from dataclasses import dataclass
 
 from ...model import open_vswitch as model
 from ...model.edits import Merge
-from ...model.rows import OWNER_MARK, Guard, Want
+from ...model.marks import NIC_MARK, OWNER_MARK
+from ...model.rows import Guard, Want
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from ..ovs.reopen import opened
 from .spec import Nic
 
 IFACE_ID = "iface-id"
-# On a port that was made for a NIC, beside the owner's mark: the logical port.
-MARK = "overlay_nic"
 OFFLOAD = "hw-offload"
 # What ovn-controller says of an interface whose flows are in place.
 INSTALLED = "ovn-installed"
@@ -65,7 +64,7 @@ def read_attached(database: Session) -> Attached:
         bridges=frozenset(row["name"] for row in bridges),
         interfaces=found,
         holders={uuid: row["name"] for row in ports for uuid in row["interfaces"]},
-        made={name: (ids.get(OWNER_MARK, ""), ids[MARK]) for name, ids in marks.items() if MARK in ids},
+        made={name: (ids.get(OWNER_MARK, ""), ids[NIC_MARK]) for name, ids in marks.items() if NIC_MARK in ids},
         marks=marks,
         installed=frozenset(row["name"] for row in interfaces if row["external_ids"].get(INSTALLED) == "true"),
         offload=any(row["other_config"].get(OFFLOAD) == "true" for row in roots),
@@ -81,7 +80,7 @@ def nics_want(database: Session, bridge: str, nics: Iterable[Nic], ours: frozens
     for nic in nics:
         if nic.has_port:
             note, interface = opened(attached.marks.get(nic.name, {}))
-            marks = {"external_ids": Merge({MARK: nic.iface_id, **note})}
+            marks = {"external_ids": Merge({NIC_MARK: nic.iface_id, **note})}
             rows = model.port(bridge, nic.name, marks, {**interface, "external_ids": Merge({IFACE_ID: nic.iface_id})})
             for row in rows:
                 row.path = nic.path

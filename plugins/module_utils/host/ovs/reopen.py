@@ -11,13 +11,12 @@ from collections.abc import Callable
 
 from ...model import open_vswitch as model
 from ...model.edits import Merge
+from ...model.marks import TYPE_MARK
 from ...model.rows import Want, row
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 
 CLOSED = "overlay-closed"
-# On the port of an interface that is closed: the type that it shall have again.
-TYPE = "overlay_type"
 
 
 def closed_want(names: list[str]) -> Callable[[Session], Want]:
@@ -25,7 +24,7 @@ def closed_want(names: list[str]) -> Callable[[Session], Want]:
     def program(database: Session) -> Want:
         found = database.read([op.select("Interface", [["name", "==", name]], ["type"]) for name in names])
         types = {name: rows[0]["type"] for name, rows in zip(names, found) if rows and rows[0]["type"] != CLOSED}
-        ports = [row(model.PORT, (name,), {"external_ids": Merge({TYPE: old})}) for name, old in types.items()]
+        ports = [row(model.PORT, (name,), {"external_ids": Merge({TYPE_MARK: old})}) for name, old in types.items()]
         return Want(ports + [row(model.INTERFACE, (name,), {"type": CLOSED}) for name in types])
 
     return program
@@ -33,4 +32,4 @@ def closed_want(names: list[str]) -> Callable[[Session], Want]:
 
 def opened(marks: dict) -> tuple[dict, dict]:
     """What is to be merged into the external_ids of a port with these, and the columns of its interface, for it to be open."""
-    return ({TYPE: None}, {"type": marks[TYPE]}) if TYPE in marks else ({}, {})
+    return ({TYPE_MARK: None}, {"type": marks[TYPE_MARK]}) if TYPE_MARK in marks else ({}, {})

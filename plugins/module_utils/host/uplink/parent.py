@@ -8,12 +8,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from ...errors import Fault, InvalidInput, sure
+from ...model.marks import UPLINK_MARK
 from ...ovsdb.session import Session
 from ..links.links import OVS_LINK, Link, Links
 from ..links.names import link_faults
 from ..ovs.bridges import bridge_faults, bridge_with, bridges, external_ids, require
 from ..ovs.cards import shared
-from .rows import MARK
 from .spec import AUTO, NATIVE, OVS, PHYSICAL, Uplink
 
 # What ovs-vswitchd makes for its datapaths.
@@ -57,7 +57,7 @@ def _require_bridge(session: Session, uplink: Uplink, known: dict) -> None:
     name = uplink.own_bridge
     if name == external_ids(session).get("ovn-bridge", "br-int"):
         raise _fault("bridge", f"{name} is OVN's integration bridge, which is mapped to nothing. Leave it out, or name another one.")
-    mark = known.get(name, {}).get(MARK, uplink.name)
+    mark = known.get(name, {}).get(UPLINK_MARK, uplink.name)
     if mark != uplink.name:
         raise _fault("bridge", f"{name} was made for the uplink {mark}, whose network would be joined with this one's. Leave it out, or "
                                "name another one.")
@@ -75,8 +75,8 @@ def _ovs_bridge(session: Session, links: Links, uplink: Uplink, link: Link | Non
         raise _fault("bridge", f"{uplink.bridge} is another bridge than the parent {name}. Leave it out.")
     if name == external_ids(session).get("ovn-bridge", "br-int"):
         raise _fault("parent", f"{name} is OVN's integration bridge, which leads nowhere by itself. Name the bridge that leads outside.")
-    if MARK in known[name]:
-        raise _fault("parent", f"{name} was made for the uplink {known[name][MARK]} and goes with it. Name what that uplink's parent is, "
+    if UPLINK_MARK in known[name]:
+        raise _fault("parent", f"{name} was made for the uplink {known[name][UPLINK_MARK]} and goes with it. Name what that uplink's parent is, "
                                "or a bridge of this host.")
     return UplinkParent(OVS, name, link)
 
@@ -132,7 +132,7 @@ def _require_whole(session: Session, links: Links, uplink: Uplink, below: Link) 
     master = links.at(below.master)
     bridge, marks = bridge_with(session, below.name) or (None, {})
     holder = master.name if master and master.kind != OVS_LINK else bridge
-    if holder not in (None, below.name) and MARK not in marks:
+    if holder not in (None, below.name) and UPLINK_MARK not in marks:
         raise _fault("parent", f"{below.name} belongs to {holder}, which would lose VLAN {uplink.vlan}. Give {holder} as the parent, or take "
                                f"{below.name} out there.")
 
@@ -169,10 +169,10 @@ def _require_free(session: Session, links: Links, uplink: Uplink, link: Link) ->
 def _require_no_port(session: Session, uplink: Uplink, name: str) -> None:
     """That no bridge of Open vSwitch has a card, but for the uplink's own."""
     bridge, marks = bridge_with(session, name) or (None, {})
-    if bridge in (None, uplink.own_bridge) or marks.get(MARK) == uplink.name:
+    if bridge in (None, uplink.own_bridge) or marks.get(UPLINK_MARK) == uplink.name:
         return
-    if MARK in marks:
-        raise _fault("parent", f"{name} belongs to the bridge of the uplink {marks[MARK]} already. An interface is given to one uplink "
+    if UPLINK_MARK in marks:
+        raise _fault("parent", f"{name} belongs to the bridge of the uplink {marks[UPLINK_MARK]} already. An interface is given to one uplink "
                                "only: use vlan on one of them, or name another interface.")
     raise _fault("parent", f"{name} belongs to the Open vSwitch bridge {bridge} already. Give {bridge} as the parent if it leads to this "
                            f"uplink, or take {name} out there.")

@@ -11,13 +11,11 @@ from dataclasses import dataclass, replace
 
 from ...model import open_vswitch as model
 from ...model.edits import Merge
+from ...model.marks import BEFORE_MARK
 from ...model.rows import Row
 from ..links.actions import Step
 from ..links.links import Link, Links, read_sysctl
 from ..links.steps import QUIET, link_steps, sysctl_steps
-
-# In the host's external_ids, before the name of the link.
-BEFORE = "overlay_before:"
 
 
 @dataclass(frozen=True)
@@ -32,7 +30,7 @@ class Record:
 
     @property
     def key(self) -> str:
-        return f"{BEFORE}{self.name}"
+        return f"{BEFORE_MARK}{self.name}"
 
     @property
     def text(self) -> str:
@@ -44,10 +42,10 @@ def read_records(external_ids: dict) -> list[Record]:
     """The records in a host's row; what is none is passed over."""
     found = []
     for key, text in sorted(external_ids.items()):
-        parts = dict(part.split("=", 1) for part in text.split() if "=" in part) if key.startswith(BEFORE) else {}
+        parts = dict(part.split("=", 1) for part in text.split() if "=" in part) if key.startswith(BEFORE_MARK) else {}
         if "uplink" in parts:
             known = [parts.pop(each, "") for each in ("uplink", "index", "address")]
-            found.append(Record(known[0], key[len(BEFORE):], known[1], known[2], tuple(parts.items())))
+            found.append(Record(known[0], key[len(BEFORE_MARK):], known[1], known[2], tuple(parts.items())))
     return found
 
 

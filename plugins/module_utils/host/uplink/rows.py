@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from ...errors import Fault, InvalidInput, sure
 from ...model import open_vswitch as model
 from ...model.edits import Entries, Merge
+from ...model.marks import MAPPED_MARK, UPLINK_MARK
 from ...model.rows import Guard, Row, Want
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
@@ -20,11 +21,6 @@ from ..ovs.bridges import MAPPINGS, bridges, external_ids, ports_of, split_mappi
 from ..ovs.reopen import opened
 from .record import Record, read_records
 from .spec import Uplink
-
-# On bridges and ports that were made for an uplink: its name.
-MARK = "overlay_uplink"
-# In the host's row: the uplinks that were mapped to bridges of others, as mappings are written.
-NOTES = "overlay_uplinks"
 
 
 @dataclass(frozen=True)
@@ -65,7 +61,7 @@ class Wiring:
             name: (bridge, marks)
             for bridge, ports in self.ports.items()
             for name, marks in ports.items()
-            if marks.get(MARK) == uplink.name or bridge in self.bridges and name in cards
+            if marks.get(UPLINK_MARK) == uplink.name or bridge in self.bridges and name in cards
         }
 
     def is_others(self, uplink: Uplink, port: str) -> bool:
@@ -85,13 +81,13 @@ def read_wiring(database: Session, uplink: Uplink) -> Wiring:
     maps = split_mappings(notes.get(MAPPINGS, ""))
     mapped = maps.pop(uplink.name, None)
     default = uplink_bridge(uplink.name)
-    marked = tuple(sorted(name for name, marks in known.items() if marks.get(MARK, uplink.name if name == default else None) == uplink.name))
+    marked = tuple(sorted(name for name, marks in known.items() if marks.get(UPLINK_MARK, uplink.name if name == default else None) == uplink.name))
     places = dict.fromkeys([*marked, uplink.own_bridge, *filter(None, [mapped])])
     return Wiring(
         bridges=marked,
         ports={name: ports_of(database, name) for name in places if name in known},
         mapped=mapped,
-        noted=split_mappings(notes.get(NOTES, "")).get(uplink.name),
+        noted=split_mappings(notes.get(MAPPED_MARK, "")).get(uplink.name),
         mapped_too=frozenset(maps.values()),
         records=tuple(read_records(notes)),
     )
@@ -143,12 +139,12 @@ def _own_bridge(database: Session, uplink: Uplink, wire: Wire, wiring: Wiring) -
     if other:
         raise InvalidInput([Fault("bridge", f"the uplink {uplink.name} has the bridge {other[0]} on this host already. "
                                             "Remove the uplink first (state absent), or leave the bridge's name.")])
-    columns: dict = {"external_ids": Merge({MARK: uplink.name})} if _is_own(database, wire, wiring) else {}
+    columns: dict = {"external_ids": Merge({UPLINK_MARK: uplink.name})} if _is_own(database, wire, wiring) else {}
     if uplink.datapath_type is not None:
         columns["datapath_type"] = uplink.datapath_type
     port = sure(wire.port)
     note, interface = opened(wiring.own_ports(uplink).get(port, ("", {}))[1])
-    marks = {} if wiring.is_others(uplink, port) else {"external_ids": Merge({MARK: uplink.name, **note})}
+    marks = {} if wiring.is_others(uplink, port) else {"external_ids": Merge({UPLINK_MARK: uplink.name, **note})}
     return [*model.bridge(wire.bridge, columns), *model.port(wire.bridge, port, marks, interface)]
 
 
@@ -179,7 +175,7 @@ def is_mapped(uplink: Uplink, wiring: Wiring) -> bool:
 
 def _host_row(uplink: Uplink, bridge: str | None, note: str | None, records: dict[str, str | None]) -> Row:
     """The host's row with this uplink's entries and records; those of others stay."""
-    entries = {MAPPINGS: Entries({uplink.name: bridge}), NOTES: Entries({uplink.name: note})}
+    entries = {MAPPINGS: Entries({uplink.name: bridge}), MAPPED_MARK: Entries({uplink.name: note})}
     return model.root({"external_ids": Merge({**entries, **records})})
 
 
@@ -195,6 +191,6 @@ def _foreign_ports(database: Session, bridge: str, uplink: Uplink, wiring: Wirin
     """The ports of a bridge but for its own, the parent's, and ovn-controller's patches."""
     ports = ports_of(database, bridge)
     own = {bridge, *wiring.own_ports(uplink)}
-    rest = [name for name, marks in ports.items() if name not in own and marks.get(MARK) != uplink.name]
+    rest = [name for name, marks in ports.items() if name not in own and marks.get(UPLINK_MARK) != uplink.name]
     types = database.read([op.select("Interface", [["name", "==", name]], ["type"]) for name in rest])
     return sorted(name for name, rows in zip(rest, types) if not (rows and rows[0]["type"] == "patch"))

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 from .. import values
+from ..marks import NAME_MARK
 from ..settings import flags, keys
-from ..table import NAME_MARK, Option, Table
+from ..table import Option, Table
 from .common import DATABASE, EXTERNAL_IDS
 
 

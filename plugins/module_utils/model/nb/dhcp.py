@@ -9,8 +9,9 @@ import re
 from dataclasses import dataclass, field
 
 from .. import values
+from ..marks import NAME_MARK
 from ..settings import Form, Keys, flags, keys, numbers, texts, words
-from ..table import NAME_MARK, Option, Table
+from ..table import Option, Table
 from .common import DATABASE, EXTERNAL_IDS, OPTIONS
 
 COUNT = 2**32 - 1

@@ -10,11 +10,11 @@ import ipaddress
 from ...model import northbound as nb
 from ...model import values
 from ...model.edits import Merge
+from ...model.marks import ADDRESS_SET_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ..base.addresses import Prefix, parse_range
 from ..base.memory import remembered
 from ..base.reading import Reading
-from ..base.refs import ADDRESS_SET_MARK
 from ..state.acl import AddressSet
 from ..state.world import World
 from .subjects import read_name

@@ -9,11 +9,12 @@ from collections.abc import Iterable
 
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
+from ...model.marks import ACL_MARK, ACL_NETWORK_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ..base.memory import remembered
 from ..base.names import Names
 from ..base.reading import Reading
-from ..base.refs import ACL_MARK, ACL_NETWORK_MARK, nic_marks, refs_of
+from ..base.refs import nic_marks, refs_of
 from ..state.acl import Acl
 from ..state.nic import Nic
 from ..state.world import Network, World

@@ -6,11 +6,10 @@
 from __future__ import annotations
 
 from ...model import northbound as nb
+from ...model.marks import ACL_MARK, MARK_PREFIX
 from ...model.rows import Ref, Row
-from ..base.refs import ACL_MARK
 
 MARKS = ("lxd_port_group", "incus_port_group")
-OURS = "overlay_"
 
 
 def superseded(rows: list[Row], rules: list[dict]) -> list[Row]:
@@ -33,6 +32,6 @@ def _is_group(row: Row) -> bool:
 def _their_group(rule: dict) -> str | None:
     """The group that a rule is in, when a daemon made it and nobody has taken it over yet."""
     marks = rule["external_ids"]
-    if any(key.startswith(OURS) for key in marks):
+    if any(key.startswith(MARK_PREFIX) for key in marks):
         return None
     return next((marks[mark] for mark in MARKS if mark in marks), None)

@@ -9,11 +9,9 @@ import json
 from dataclasses import dataclass
 from typing import Any
 
-from ...model.rows import OWNER_MARK
+from ...model.marks import CONFIG_MARK, KIND_MARK, OWNER_MARK
 from ...sendable import unsendable
 
-KIND_MARK = "overlay_kind"
-CONFIG_MARK = "overlay_config"
 # The types of Ansible's argument specifications.
 TYPES: dict[str, Any] = {"str": str, "bool": bool, "int": int, "float": (int, float), "dict": dict, "list": list}
 _encode = json.JSONEncoder(sort_keys=True, separators=(",", ":"), check_circular=False).encode

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from functools import cached_property
 from typing import Any
 
-from ...errors import Fault
+from ...errors import Fault, path_to
 from .memory import text
 
 
@@ -34,7 +34,7 @@ class Reading:
         return default if value is None else value
 
     def where(self, option: str) -> str:
-        return f"{self.path}.{option}" if self.path and option else self.path or option
+        return path_to(self.path, option)
 
     def fault(self, option: str, message: str) -> None:
         """Note that an option (C(option[index].suboption) too) breaks a rule; the message says which and the remedy."""

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ..base.memory import CONFIG_MARK, Remembered
-from ..base.refs import ENTRY_MARKS
+from ...model.marks import CONFIG_MARK, ENTRY_MARKS
+from ..base.memory import Remembered
 from .kinds import KINDS
 
 

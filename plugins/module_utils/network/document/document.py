@@ -12,15 +12,17 @@ from functools import partial
 from itertools import chain
 from typing import Any
 
-from ...errors import Fault, InvalidInput
+from ...errors import Fault, InvalidInput, first_few
 from ...model.edits import Merge
-from ...model.rows import OWNER_MARK, Guard, PurgeLimits, Row, Scope, Want
+from ...model.marks import CONFIG_MARK, KIND_MARK, MARKED, OWNER_MARK, USES_MARK
+from ...model.purge import PurgeLimits
+from ...model.rows import Guard, Row, Scope, Want
 from ..acl.rows import check_anchors
 from ..acl.takeover import superseded
-from ..base.memory import CONFIG_MARK, KIND_MARK, Remembered, text
+from ..base.memory import Remembered, text
 from ..base.names import PREFIX
 from ..base.reading import Reading
-from ..base.uses import MARKED, USES_MARK, Address, use_mark
+from ..base.uses import Address, use_mark
 from ..listener.rows import holders
 from ..network.allocate import outer_addresses, present_addresses, settle
 from ..network.options import ISOLATED, read_network
@@ -285,9 +287,9 @@ class _Compiler:
         leaving = sorted((address for address in leaving if address not in kept), key=lambda address: (kinds.index(address[0]), address[1]))
         most = self.change.limits.allowed(len(owned))
         if most is not None and len(leaving) > most:
-            listed = ", ".join(map(_words, leaving[:5]))
-            self.faults.append(Fault("max_deletes", f"allows {most} entries to be removed, and {len(leaving)} would be ({listed}"
-                                                    f"{', ...' if len(leaving) > 5 else ''}). Name them, or raise max_deletes."))
+            listed = first_few(map(_words, leaving))
+            self.faults.append(Fault("max_deletes", f"allows {most} entries to be removed, and {len(leaving)} would be ({listed}). "
+                                                    "Name them, or raise max_deletes."))
         for address in leaving:
             self.removed[address] = self.readings.pop(address)
 
@@ -383,10 +385,10 @@ class _Compiler:
         """Nothing goes while something that stays rests on it. What goes wrong else with that comes of it."""
         users = users_of(self.removed, self.readings, self.given, world, former)
         for address, who in users.items():
-            names = [_as_user(each) for each in who[:5]] + (["..."] if who[5:] else [])
+            names = first_few(map(_as_user, who))
             remedy = ", or say force: true (-e ovn_networks_force=true) to remove it too" if address[0] == "networks" else ""
             self.faults.append(Fault(self.removed[address].where("state"),
-                                     f"{_words(address)} is in use by {', '.join(names)}. Remove that first{remedy}."))
+                                     f"{_words(address)} is in use by {names}. Remove that first{remedy}."))
 
     def _rows(self, world: World, former: World, touched: list[Address]) -> tuple[list[Row], list[Scope]]:
         rows: list[Row] = []

@@ -22,8 +22,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from itertools import chain
 
+from ...model.marks import CONFIG_MARK, KIND_MARK
 from ...model.rows import Guard
-from ..base.memory import CONFIG_MARK, KIND_MARK, Remembered
+from ..base.memory import Remembered
 from ..base.uses import Address, use_mark
 from ..state.looks import Looks
 from ..state.world import Switch, World

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from ...errors import Fault
+from ...errors import Fault, path_to
 from ..acl.rule import DIRECTIONS, NAMED_SIDE
 from ..base.memory import Remembered
 from ..base.names import base_name
@@ -38,7 +38,7 @@ def names_to_change(entries: Iterable[tuple[str, dict, str]], gone: Iterable[tup
         old, new = options.get(OPTION), options["name"]
         wrong = _wrong(old, new, spoken, there, names) if old else None
         if wrong:
-            faults.append(Fault(f"{path}.{OPTION}" if path else OPTION, wrong))
+            faults.append(Fault(path_to(path, OPTION), wrong))
         elif old in there:
             names[old] = new
     return names, faults

@@ -11,8 +11,8 @@ from collections.abc import Callable
 from ...model import northbound as nb
 from ...model import values
 from ...model.edits import Members, Merge
+from ...model.marks import NAME_MARK
 from ...model.rows import Ref, Row
-from ...model.table import NAME_MARK
 
 DAEMONS = ("lxd", "incus")
 NAME_KEY = NAME_MARK.partition(":")[2]

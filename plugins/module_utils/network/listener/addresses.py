@@ -16,8 +16,6 @@ from .health import reserved_source
 from .uplink_use import chosen, listeners
 
 PICKED = "volatile_listen_address"
-# The uplink, or the network, that a listen address is taken on, and the address.
-LISTENER_MARK = "overlay_listener"
 
 
 def read_addresses(reading: Reading) -> tuple[Address, Address | None]:

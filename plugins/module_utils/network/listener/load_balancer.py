@@ -212,7 +212,7 @@ def _probed_elsewhere(balancer: LoadBalancer, world: World) -> dict[tuple, tuple
     """How services of instances are probed in the same family for other balancers, and for which."""
     beside = [
         each for each in world.load_balancers_of(balancer.network)
-        if each.address.version == balancer.address.version and each.identity != balancer.identity
+        if isinstance(each, LoadBalancer) and each.address.version == balancer.address.version and each.identity != balancer.identity
     ]
     return {
         (member.instance, pool.protocol, member.port): (pool.probe, each.title)

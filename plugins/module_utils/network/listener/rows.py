@@ -10,13 +10,14 @@ from collections.abc import Iterable
 from ...errors import never, sure
 from ...model import northbound as nb
 from ...model.edits import Merge
+from ...model.marks import LISTENER_MARK
 from ...model.rows import Guard, Row, row
 from ..base.addresses import Address
 from ..base.memory import Remembered, remembered
 from ..base.refs import Refs
 from ..state.listener import MARKS, Listener
 from ..state.world import Network, World
-from .addresses import LISTENER_MARK, PICKED, is_internal, listen_address
+from .addresses import PICKED, is_internal, listen_address
 from .vips import PROTOCOLS, balancer
 
 

@@ -149,7 +149,7 @@ def _choose(networks: list[Network], found: list[Use], world: World) -> dict[tup
 
 
 def _kept(listener: Listener, uplink: Uplink, found: list[Use], world: World) -> Address | None:
-    former = world.former_of(*_entry(listener))
+    former = world.former_listener(listener)
     picked = listener.picked or (former.picked if former else None)
     return picked if picked and uplink.sides[picked.version].routed(alone(picked)) else None
 

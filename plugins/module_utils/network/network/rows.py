@@ -9,11 +9,12 @@ from dataclasses import replace
 
 from ...errors import sure
 from ...model import northbound as nb
+from ...model.marks import NETWORK_MARK
 from ...model.rows import Guard, Ref, Row, Scope, row
 from ..acl.rows import acl_network_scopes, network_acl_rows
 from ..base.addresses import Prefix
 from ..base.names import Names, base_name
-from ..base.refs import NETWORK_MARK, NETWORK_TABLES, Refs, network_marks
+from ..base.refs import NETWORK_TABLES, Refs, network_marks
 from ..gateway.priorities import priorities
 from ..listener.addresses import reserved
 from ..nic.dhcp import dhcp_rows

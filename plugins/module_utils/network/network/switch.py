@@ -10,10 +10,11 @@ from collections.abc import Collection, Iterable
 from ...errors import never, sure
 from ...model import northbound as nb
 from ...model.edits import Merge
+from ...model.marks import NETWORK_MARK
 from ...model.rows import Row, row
 from ..base.addresses import Address, excluded, last_usable
 from ..base.memory import remembered
-from ..base.refs import NETWORK_MARK, Refs, flag, network_marks
+from ..base.refs import Refs, flag, network_marks
 from ..state.nic_addresses import pools
 from ..state.settings import Settings
 from ..state.world import Network

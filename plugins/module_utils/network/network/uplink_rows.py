@@ -11,9 +11,9 @@ from __future__ import annotations
 
 from ...model import northbound as nb
 from ...model.edits import Merge
+from ...model.marks import UPLINK_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ..base.memory import remembered
-from ..base.refs import UPLINK_MARK
 from ..state.uplink import Uplink
 from ..state.world import World
 

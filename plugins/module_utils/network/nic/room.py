@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from ...errors import never
+from ...errors import first_few, never
 from ..base.addresses import Address, handed_out, last_usable
 from ..base.reading import Reading
 from ..listener.addresses import reserved
@@ -63,7 +63,7 @@ def check_kept(settings: Settings, world: World, reading: Reading) -> None:
     losing = [(nic, address) for nic in world.nics_of(settings.name) for address in _lost(nic, former, settings, world)]
     if losing:
         option = "ipv4_address" if settings.sides[4].router in [address for _nic, address in losing] else "ipv4_dhcp_ranges"
-        names = ", ".join(f"{nic.instance} {nic.device} ({address})" for nic, address in losing[:5]) + (", ..." if len(losing) > 5 else "")
+        names = first_few(f"{nic.instance} {nic.device} ({address})" for nic, address in losing)
         reading.fault(option, f"takes the addresses of {len(losing)} NIC(s) that use them: {names}. OVN would give these to others at once. "
                               "Give the NICs their addresses as ipv4_address, or say force: true (-e ovn_networks_force=true).")
 

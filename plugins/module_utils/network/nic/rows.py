@@ -9,12 +9,13 @@ from collections.abc import Iterable
 
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
+from ...model.marks import NIC_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ...model.table import Table
 from ..acl.rows import nic_default_rows, nic_group_rows
 from ..base.addresses import Prefix
 from ..base.memory import remembered
-from ..base.refs import NIC_MARK, NIC_TABLES, Refs, nic_marks, refs_of
+from ..base.refs import NIC_TABLES, Refs, nic_marks, refs_of
 from ..state.nic import KIND, Bandwidth, Nic
 from ..state.nic_addresses import port_addresses
 from ..state.nic_addressing import Addressing, addressing, former_addressing

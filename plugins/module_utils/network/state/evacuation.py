@@ -12,7 +12,7 @@ import json
 from collections.abc import Collection
 from dataclasses import dataclass, field
 
-EVACUATED_MARK = "overlay_evacuated_"
+from ...model.marks import EVACUATED_MARK
 
 
 @dataclass(frozen=True)

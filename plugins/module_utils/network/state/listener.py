@@ -8,8 +8,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from ...model import values
+from ...model.marks import FORWARD_MARK, LOAD_BALANCER_MARK
 from ..base.addresses import Address
-from ..base.refs import FORWARD_MARK, LOAD_BALANCER_MARK
 from .world import Network
 
 MARKS = {"network_forwards": FORWARD_MARK, "network_load_balancers": LOAD_BALANCER_MARK}
@@ -39,6 +39,11 @@ class Listener:
     @property
     def is_automatic(self) -> bool:
         return self.address.is_unspecified
+
+    @property
+    def follows_nics(self) -> bool:
+        """Whether its rows change when a NIC of the network comes, goes or gets another address."""
+        return False
 
     @property
     def is_probed(self) -> bool:

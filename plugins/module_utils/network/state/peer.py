@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from ...model.marks import PEER_MARK
 from ..base.memory import remembered
-from ..base.refs import PEER_MARK
 from .world import World
 
 KIND = "network_peers"

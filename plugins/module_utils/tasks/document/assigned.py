@@ -9,9 +9,8 @@ import time
 from dataclasses import dataclass, replace
 
 from ...connect import Connection
-from ...errors import NotReached
-from ...network.base.memory import KIND_MARK
-from ...network.base.refs import NIC_NETWORK_MARK
+from ...errors import NotReached, first_few
+from ...model.marks import KIND_MARK, NIC_NETWORK_MARK
 from ...network.document.document import Compiled
 from ...network.state.nic import KIND
 from ...network.state.nic_addressing import Addressing, addressing, former_addressing
@@ -121,7 +120,7 @@ def _is_answered(before: Addressing, texts: dict[str, str], *, is_new: bool) -> 
 
 
 def _names(places: list[Addressing]) -> str:
-    return ", ".join(each.nic.port for each in places[:5]) + (", ..." if len(places) > 5 else "")
+    return first_few(each.nic.port for each in places)
 
 
 def _networks(places: list[Addressing]) -> str:

@@ -11,7 +11,7 @@ from itertools import count
 from ...apply import TaskOptions, after_writing, apply_northbound
 from ...errors import InvalidInput, Unreachable
 from ...model import northbound as nb
-from ...network.base.uses import MARKED
+from ...model.marks import MARKED
 from ...network.document.damage import damage
 from ...network.document.document import Change, Compiled, Entry
 from ...ovsdb import operations as op

@@ -16,16 +16,27 @@ from functools import partial
 
 from ...errors import sure
 from ...model import northbound as nb
+from ...model.marks import (
+    ACL_MARK,
+    ACL_NETWORK_MARK,
+    ADDRESS_SET_MARK,
+    CONFIG_MARK,
+    KIND_MARK,
+    LISTENER_MARK,
+    MARKED,
+    NETWORK_MARK,
+    NIC_MARK,
+    NIC_NETWORK_MARK,
+    PEER_MARK,
+)
 from ...model.rows import Ref
 from ...model.table import Table
-from ...network.base.memory import CONFIG_MARK, KIND_MARK, Remembered, recalled
-from ...network.base.refs import ACL_MARK, ACL_NETWORK_MARK, ADDRESS_SET_MARK, NETWORK_MARK, NIC_MARK, NIC_NETWORK_MARK, PEER_MARK
-from ...network.base.uses import MARKED, Address, use_mark
+from ...network.base.memory import Remembered, recalled
+from ...network.base.uses import Address, use_mark
 from ...network.document.document import Change, Compiled, compile_change
 from ...network.document.kinds import KINDS, place
 from ...network.document.made import Made
 from ...network.document.takeover import adopted
-from ...network.listener.addresses import LISTENER_MARK
 from ...network.listener.kinds import LISTENERS
 from ...network.state.evacuation import evacuated
 from ...network.state.known import Known, Missing, Needs

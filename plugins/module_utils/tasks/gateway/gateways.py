@@ -10,10 +10,10 @@ from contextlib import suppress
 from ...connect import Connection
 from ...errors import NotReached
 from ...model import northbound as nb
-from ...model.rows import OWNER_MARK, Ref
-from ...network.base.memory import KIND_MARK, recalled
+from ...model.marks import ENTRY_MARKS, KIND_MARK, NETWORK_MARK, OWNER_MARK
+from ...model.rows import Ref
+from ...network.base.memory import recalled
 from ...network.base.names import Names, base_name
-from ...network.base.refs import ENTRY_MARKS, NETWORK_MARK
 from ...network.gateway.membership import Gateways, Joining, Leaving, Place
 from ...network.state.evacuation import evacuated
 from ...network.state.world import Notes

@@ -25,7 +25,8 @@ from ...host.ovs.bridges import (
 from ...host.ovs.cards import card_faults, up_steps
 from ...model import open_vswitch as model
 from ...model.edits import Merge, Replace
-from ...model.rows import KEPT_KEYS, UNSET, Want
+from ...model.marks import OUR_KEYS
+from ...model.rows import UNSET, Want
 from ...model.table import Table
 from ...ovsdb.session import Session
 
@@ -34,7 +35,7 @@ BRIDGE_UNSET = ("datapath_type", "fail_mode", "protocols")
 PORT_UNSET = ("tag", "trunks", "vlan_mode", "mac", "mtu_request")
 BOND_UNSET = ("tag", "trunks", "vlan_mode", "bond_mode", "lacp", "bond_updelay", "bond_downdelay")
 # Notes of ovn-controller beside ours; replacing a map spares them.
-KEPT = (*KEPT_KEYS, "ovn-", "ct-zone-")
+KEPT = (*OUR_KEYS, "ovn-", "ct-zone-")
 
 
 def unset_argument(names: tuple[str, ...]) -> dict:

@@ -13,10 +13,11 @@ from ...host.chassis.identity import names, own
 from ...host.chassis.integration import leaving_bridge
 from ...host.chassis.keys import KEYS
 from ...host.chassis.southbound import at_a_glance, remove_chassis, require_endpoints
-from ...host.chassis.spec import LEFT, Chassis
+from ...host.chassis.spec import Chassis
 from ...host.ovs.apply import apply_host, joined
 from ...model import open_vswitch as model
 from ...model.edits import Entries, Merge
+from ...model.marks import LEFT_MARK
 from ...model.rows import Want
 from ...ovsdb.session import Session
 
@@ -58,7 +59,7 @@ def run_absent(session: Session, chassis: Chassis, now: dict, params: dict, chec
 def _south(chassis: Chassis, now: dict, params: dict) -> South | None:
     """None when nobody knows where the chassis could be. Raises InvalidInput when it is known and cannot be asked."""
     name = chassis.system_id or now.get("system-id")
-    noted, _space, ips = now.get(LEFT, "").partition(" ")
+    noted, _space, ips = now.get(LEFT_MARK, "").partition(" ")
     remote = [part.strip() for part in (now.get("ovn-remote") or noted).split(",") if part.strip()]
     if not params["sb_connection"] and remote:
         try:
@@ -100,7 +101,7 @@ def _remove(south: South, params: dict, check_mode: bool) -> tuple[dict, str | N
 
 def absent_want(database: Session, chassis: Chassis, note: str | None) -> Want:
     """The keys that make the host a chassis go; of maps and notes only the entries that the task names."""
-    items: dict = {**dict.fromkeys(LEAVING), LEFT: note}
+    items: dict = {**dict.fromkeys(LEAVING), LEFT_MARK: note}
     for key, value in chassis.external_ids.items():
         if isinstance(value, Entries) and key not in LEAVING:
             items[key] = Entries(dict.fromkeys(value.items), pair=value.pair)

@@ -11,7 +11,8 @@ from ...host.ovs.apply import apply_open_vswitch
 from ...host.ovs.bridges import bridges, ports_of, read_port, require
 from ...model import open_vswitch as model
 from ...model.edits import Merge
-from ...model.rows import OWNER_MARK, Row, Want
+from ...model.marks import OWNER_MARK
+from ...model.rows import Row, Want
 from ...ovsdb.session import Session
 
 ENDS = (("name", "bridge", "peer"), ("peer", "peer_bridge", "name"))
