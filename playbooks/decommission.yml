@@ -26,7 +26,7 @@
     - name: Find the hosts
       ansible.builtin.import_role:
         name: overlay.ovn.common
-        tasks_from: chosen
+        tasks_from: select_hosts
       vars:
         common_strangers_too: true
 

@@ -26,7 +26,7 @@
     - name: Read what is there
       ansible.builtin.import_role:
         name: overlay.ovn.common
-        tasks_from: asked
+        tasks_from: read_status
       vars:
         common_strangers: true
 

@@ -22,7 +22,7 @@
     - name: Find the hosts
       ansible.builtin.import_role:
         name: overlay.ovn.common
-        tasks_from: chosen
+        tasks_from: select_hosts
 
 - name: Look at the hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}:ovn_chosen"

@@ -134,7 +134,7 @@
     - name: Let the routers learn the way outside
       ansible.builtin.import_role:
         name: overlay.ovn.uplink
-        tasks_from: learn
+        tasks_from: warm_neighbours
 
 - name: NICs of the instances
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
@@ -177,7 +177,7 @@
         - name: Name the NICs of instances that could not be served
           ansible.builtin.include_role:
             name: overlay.ovn.instance_nic
-            tasks_from: told
+            tasks_from: report_unserved
           when: __instance_nic_settled is defined
 
 - name: Instances that could not be served
@@ -192,7 +192,7 @@
     - name: Name their NICs
       ansible.builtin.include_role:
         name: overlay.ovn.instance_nic
-        tasks_from: told
+        tasks_from: report_unserved
       when: __common_assigned.present
 
 - name: Expectations

@@ -39,4 +39,4 @@
     - name: Tell it
       ansible.builtin.import_role:
         name: overlay.ovn.common
-        tasks_from: tell
+        tasks_from: report_status

@@ -26,7 +26,7 @@
     - name: Look for what is there to take away
       ansible.builtin.import_role:
         name: overlay.ovn.common
-        tasks_from: look
+        tasks_from: gather
 
 - name: NICs of the instances, networks, uplinks
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"

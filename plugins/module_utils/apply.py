@@ -12,18 +12,18 @@ from dataclasses import dataclass
 from . import zipped  # noqa: F401, pylint: disable=unused-import
 from .connect import Connection
 from .errors import having_done
-from .model.document import entry_want
+from .model.builder import entry_want
 from .model.entries import EntryChange
+from .model.hint import Hint
 from .model.northbound import TABLES
 from .model.rows import Want
-from .model.spoken import Spoken
 from .model.table import Table
 from .northd import recompute
 from .ovsdb import operations as op
 from .ovsdb.session import Session
 from .ovsdb.watch import require_library, wait_for_northbound
-from .reconcile.change import Plan
 from .reconcile.engine import Counter, Outcome, reconcile
+from .reconcile.state.change import Plan
 from .reconcile.summary import NOTHING, with_entries
 from .run import Task, uncollected
 from .table_arguments import parent_rules, table_arguments
@@ -75,13 +75,13 @@ def apply_northbound(
     *,
     adopt: bool = False,
     foresee: bool = False,
-    spoken: dict[Table, Spoken] | None = None,
+    hints: dict[Table, Hint] | None = None,
     beside: Callable[[Plan], Iterable[dict]] = lambda plan: (),
     landed: Callable[[Outcome], None] | None = None,
 ) -> dict:
     """Make the northbound database hold what C(program) wants, then wait as the task says. Returns the task's result.
 
-    C(foresee) is for tasks that make one row of many: a check run takes others for made. C(spoken) is what the task speaks of, where
+    C(foresee) is for tasks that make one row of many: a check run takes others for made. C(hints) is what the task speaks of, where
     that is known before the program has run. C(beside) gives operations that go with
     its plan and are no part of its result. C(landed) is told of a change that is written, whatever is still waited for, and can ask for its
     way back.
@@ -90,7 +90,7 @@ def apply_northbound(
         wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
         outcome = reconcile(
             session, TABLES, program, owner=options.owner, adopt=adopt, strict=options.strict, check_mode=options.check_mode, foresee=foresee,
-            counter=NB_CFG if wait else None, beside=lambda plan: [*recompute(plan), *beside(plan)], spoken=spoken, keeps=landed is not None,
+            counter=NB_CFG if wait else None, beside=lambda plan: [*recompute(plan), *beside(plan)], hints=hints, keeps=landed is not None,
             shows_rows=options.shows_rows,
         )
         if landed and outcome.changed:

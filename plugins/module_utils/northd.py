@@ -9,7 +9,7 @@ import random
 from collections.abc import Iterator
 
 from .ovsdb import operations as op
-from .reconcile.change import Plan
+from .reconcile.state.change import Plan
 
 # The tables whose rows OVN calls datapaths.
 DATAPATHS = {"Logical_Router", "Logical_Switch"}

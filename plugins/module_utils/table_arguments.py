@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from .arguments import APPEND, ID, NORTHBOUND, REPLACE, STATE, WAIT, option_argument
-from .model.form import children_of
+from .model.entry_schema import children_of
 from .model.northbound import TABLES
 from .model.table import Option, Table
 

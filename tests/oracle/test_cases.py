@@ -66,8 +66,8 @@ def test_each_phase_ends_in_the_rows_that_the_daemon_writes(daemon, case, northb
         for dummy in range(2):  # the second one knows the addresses that OVN assigned
             _result, compiled = run_change(TaskOptions.of(parameters(northbound), False), replay.change())
         theirs = case.northbound(phase)
-        groups = {acl.name: acl.group for acl in compiled.world.all("network_acls")}
+        groups = {acl.name: acl.group for acl in compiled.document.all("network_acls")}
         found = lazy(unhushed(rows(northbound)), replay.acls_in_force(), replay.acls_spoken_of(), groups)
-        ours = normalise(found, our_names(daemon, compiled.world, theirs, replay))
+        ours = normalise(found, our_names(daemon, compiled.document, theirs, replay))
         assert lines(level(ours, daemon)) == lines(level(recorded(amended(theirs, daemon)), daemon)), phase
         assert not run_change(TaskOptions.of(parameters(northbound), True), replay.change())[0]["changed"], phase

@@ -103,8 +103,8 @@ def test_two_nics_on_one_network_are_compared_whatever_numbers_they_were_recorde
     replay = replayed(*TWO_NICS)
     for dummy in range(2):
         _result, compiled = run_change(TaskOptions.of(parameters(northbound), False), replay.change())
-    theirs = _recording(northbound, compiled.world, labels)
-    ours = normalise(rows(northbound), our_names("incus", compiled.world, theirs, replay))
+    theirs = _recording(northbound, compiled.document, labels)
+    ours = normalise(rows(northbound), our_names("incus", compiled.document, theirs, replay))
     assert lines(level(ours, "incus")) == lines(level(recorded(theirs), "incus"))
 
 
@@ -138,8 +138,8 @@ def test_a_nic_without_dhcpv4_is_written_as_lxd_6_does(options, given, known, no
         replay.run(command)
     for dummy in range(2):
         _result, compiled = run_change(TaskOptions.of(parameters(northbound), False), replay.change())
-    theirs = _as_lxd_5(normalise(rows(northbound), _names(northbound, compiled.world, ("INST1", "EUI1"), "lxd")))
-    ours = normalise(rows(northbound), our_names("lxd", compiled.world, theirs, replay))
+    theirs = _as_lxd_5(normalise(rows(northbound), _names(northbound, compiled.document, ("INST1", "EUI1"), "lxd")))
+    ours = normalise(rows(northbound), our_names("lxd", compiled.document, theirs, replay))
     port = next(row for row in ours["Logical_Switch_Port"] if row["name"].endswith("-INST1-eth0"))
     (names,) = ours["DNS"]
     assert port["addresses"] == given and [text for name, text in names.get("records", {}).items() if "arpa" not in name] == known

@@ -21,7 +21,7 @@ from hypothesis.configuration import set_hypothesis_home_dir
 from hypothesis.errors import Unsatisfiable
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model import values
-from ansible_collections.overlay.ovn.plugins.module_utils.model.form import children_of
+from ansible_collections.overlay.ovn.plugins.module_utils.model.entry_schema import children_of
 from ansible_collections.overlay.ovn.plugins.module_utils.model.nb import access, balancer, meter, server
 from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound import TABLES
 from ansible_collections.overlay.ovn.plugins.module_utils.model.relation import Placed, Relation
@@ -409,9 +409,9 @@ class Site:
     def wrong(self, node: Node) -> tuple[str, str] | None:
         row = self.row(node.table, node.entry, node.children)
         found = next(iter(faults(node.table, row)), None)
-        follows = (column for column, source in node.table.follows.items() if column in node.entry and source in node.entry)
+        follows = (column for column, source in node.table.copied_from.items() if column in node.entry and source in node.entry)
         found = found or next(((column, "follows from another") for column in follows), None) or self.misfit(node)
-        if found or not (node.table.apart or node.table.alone):
+        if found or not (node.table.conflicts or node.table.alone):
             return found
         beside = [each for each in self.of(node.table) if each.parent is node.parent and each is not node]
         others = [self.row(each.table, each.entry, each.children) for each in beside]
@@ -438,8 +438,8 @@ class Site:
 
     @staticmethod
     def clash(table: Table, row: dict, other: dict) -> tuple[str, str] | None:
-        if table.apart:
-            return table.apart(row, other)
+        if table.conflicts:
+            return table.conflicts(row, other)
         same = table.alone.claim(row) == table.alone.claim(other)
         return table.alone.clash(row, other) if same else None
 
@@ -524,7 +524,7 @@ def strategy(table: Table, option: Option, column: Column) -> st.SearchStrategy:
     if option.keys:
         known = samples_of(option.keys.forms, SAMPLES.get((table.name, option.target), {}))
         allowed = column.key.enum or known
-        known = {key: each for key, each in known.items() if key in allowed and not key.startswith(option.kept)}
+        known = {key: each for key, each in known.items() if key in allowed and not key.startswith(option.preserved)}
         return st.dictionaries(st.sampled_from(sorted(known)), st.integers(0, 9), min_size=1, max_size=3).map(
             lambda chosen: option.keys.tidy({key: known[key][number % len(known[key])] for key, number in chosen.items()}, {})
         )

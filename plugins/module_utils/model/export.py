@@ -10,7 +10,7 @@ from collections.abc import Callable
 from functools import cached_property
 
 from ..ovsdb.schema import Schema
-from .form import form_of
+from .entry_schema import entry_schema
 from .keys import key_of, raw_key
 from .marks import ID_MARK, NAME_MARK, OWNER_MARK
 from .northbound import TABLES
@@ -32,7 +32,7 @@ def export(schema: Schema, rows: dict[str, list[dict]], wanted: Callable[[Table,
 def columns_of(table: Table) -> set[str]:
     """The columns that an export of this table takes."""
     named = {spec.partition(":")[0] for spec in table.key} | {option.target for option in table.options}
-    return named | form_of(table).children.keys() | {"external_ids"}
+    return named | entry_schema(table).children.keys() | {"external_ids"}
 
 
 class _Export:
@@ -73,7 +73,7 @@ class _Export:
 
     def _nested(self, table: Table, row: dict, *, inside: bool) -> dict:
         result = {}
-        for column, (child, _parent) in form_of(table).children.items():
+        for column, (child, _parent) in entry_schema(table).children.items():
             held = row.get(column)
             uuids = held if isinstance(held, frozenset) else [held] if held else []
             rows = [self.by_uuid[uuid] for uuid in uuids if uuid in self.by_uuid]
@@ -88,7 +88,7 @@ class _Export:
         if not table.key:
             return True
         raw, key = raw_key(table, row), key_of(table, row)
-        options = [form_of(table).options.get(spec) for spec in table.key]
+        options = [entry_schema(table).options.get(spec) for spec in table.key]
         whole = all(value not in (None, "") for value, option in zip(raw, options) if option is None or option.required)
         if beside is not None:
             return whole and all(beside[who] == 1 for who in _names(table, row))
@@ -100,7 +100,7 @@ class _Export:
         for option in table.options:
             raw = row.get(option.target)
             spared = option.required or option.needed
-            source = table.follows.get(option.target)
+            source = table.copied_from.get(option.target)
             if source and row.get(source) != schema[source].default:
                 continue
             if option.target not in schema or (raw == schema[option.target].default and not spared):
@@ -120,7 +120,7 @@ class _Export:
             return self._names(TABLES[option.refers], value)
         if isinstance(value, dict):
             hidden = IMPLIED if option.name == "external_ids" else ()
-            return {key: value[key] for key in sorted(value) if key not in hidden and not key.startswith(option.kept or ("\0",))}
+            return {key: value[key] for key in sorted(value) if key not in hidden and not key.startswith(option.preserved or ("\0",))}
         if isinstance(value, frozenset):
             return sorted(value)
         return value

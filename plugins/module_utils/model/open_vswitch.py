@@ -170,7 +170,7 @@ def on_host(want: Want, host: str) -> Want:
     """
 
     def here(ref: Ref) -> Ref:
-        return Ref(ref.table, ref.key, ref.scope and here(ref.scope), ref.fixed, ref.id, host)
+        return Ref(ref.table, ref.key, ref.scope and here(ref.scope), ref.pinned, ref.id, host)
 
     def place(link: Link) -> Link:
         return Link(here(link.parent), link.column)

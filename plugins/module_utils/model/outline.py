@@ -5,36 +5,36 @@
 
 from __future__ import annotations
 
-from .document import ROOTS
-from .form import form_of
+from .builder import ROOTS
+from .entry_schema import entry_schema
+from .hint import Hint
 from .rows import Link, Ref
-from .spoken import Spoken
 from .table import Table
 
 # Up to so many entries of a table, it is said which rows they are.
 FEW = 50
 
 
-def outline(topology: dict) -> dict[Table, Spoken]:
+def outline(topology: dict) -> dict[Table, Hint]:
     """What a topology speaks of. Whether it is right is for others to say: what is not, is passed over."""
-    spoken: dict[Table, Spoken] = {}
+    hints: dict[Table, Hint] = {}
     for plural, entries in topology.items():
         if plural in ROOTS:
-            _look(ROOTS[plural], _maps(entries), spoken)
-    return spoken
+            _look(ROOTS[plural], _maps(entries), hints)
+    return hints
 
 
-def _look(table: Table, entries: list[dict], spoken: dict[Table, Spoken]) -> None:
-    seen = spoken.setdefault(table, Spoken())
+def _look(table: Table, entries: list[dict], hints: dict[Table, Hint]) -> None:
+    seen = hints.setdefault(table, Hint())
     keys = set().union(*entries)
     seen.count += len(entries)
     seen.keys |= keys
-    children = {column: child for column, (child, _parent) in form_of(table).children.items() if column in keys}
+    children = {column: child for column, (child, _parent) in entry_schema(table).children.items() if column in keys}
     named = _named(table, entries) if children or len(entries) <= FEW else []
     seen.refs += [ref for ref, _entry in named]
     for column, child in children.items():
-        _look(child, [each for entry in entries for each in _maps(entry.get(column))], spoken)
-        spoken[child].places += [Link(ref, column) for ref, entry in named if column in entry]
+        _look(child, [each for entry in entries for each in _maps(entry.get(column))], hints)
+        hints[child].places += [Link(ref, column) for ref, entry in named if column in entry]
 
 
 def _named(table: Table, entries: list[dict]) -> list[tuple[Ref, dict]]:

@@ -41,24 +41,24 @@ UNSET = _Unset()
 class Ref:
     """A row named by its table and its key; by C(scope), its parent, too where the key is only unique there.
 
-    C(fixed) is the UUID of a row that is meant whatever its key: one that has none, or shares it with others. With an C(id), what the
+    C(pinned) is the UUID of a row that is meant whatever its key: one that has none, or shares it with others. With an C(id), what the
     user calls the row, it is the same one whatever its key comes to be; C(who) is what tells it from others. C(host) is
     part of its UUID, where each host has such a database.
     """
 
-    __slots__ = ("_hash", "_name", "_uuid", "fixed", "host", "id", "key", "scope", "table", "who")
+    __slots__ = ("_hash", "_name", "_uuid", "host", "id", "key", "pinned", "scope", "table", "who")
 
-    def __init__(self, table: Table, key: tuple = (), scope: Ref | None = None, fixed: str | None = None, id: str | None = None, host: str = ""):
+    def __init__(self, table: Table, key: tuple = (), scope: Ref | None = None, pinned: str | None = None, id: str | None = None, host: str = ""):
         self.table = table
         self.key = key
         self.id = id
         self.who = (ID_MARK, id) if id else key
         self.scope = scope
-        self.fixed = fixed
+        self.pinned = pinned
         self.host = host
-        self._hash: int = hash((table.name, self.who, scope and scope._hash, fixed))
+        self._hash: int = hash((table.name, self.who, scope and scope._hash, pinned))
         self._name: str | None = None
-        self._uuid = fixed
+        self._uuid = pinned
 
     def __hash__(self) -> int:
         return self._hash
@@ -68,7 +68,7 @@ class Ref:
             isinstance(other, Ref)
             and self.who == other.who
             and self.table is other.table
-            and self.fixed == other.fixed
+            and self.pinned == other.pinned
             and self.scope == other.scope
         )
 
@@ -89,14 +89,14 @@ class Ref:
         if self._name is None:
             scope = "null"
             if self.scope:
-                scope = quoted(self.scope.fixed) if self.scope.fixed else self.scope._identity()
+                scope = quoted(self.scope.pinned) if self.scope.pinned else self.scope._identity()
             key = ", ".join([_NONE_TEXT if value == "None" else quoted(str(value)) for value in self.who])
             self._name = f'["{self.table.name}", [{key}], {scope}]'
         return self._name
 
     def __str__(self) -> str:
         values = [str(value) for value in self.key if value is not None and value != ""]
-        return " ".join([self.table.name, *(values or [self.fixed] if self.fixed else values)])
+        return " ".join([self.table.name, *(values or [self.pinned] if self.pinned else values)])
 
     def __repr__(self) -> str:
         return f"Ref({self})"

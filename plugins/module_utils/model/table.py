@@ -35,7 +35,7 @@ class Option:
     a key has several columns, as a map of these. With C(inline) it does not name that row but describes it, with that
     table's own options. C(check) turns a value into its canonical form or raises ValueError with the rule. C(since) is
     the OVN release that brought it. A row is of no use without an option that is C(needed), so it must be given to make
-    one. A list that C(appends) may be added to instead of given whole. Keys of a map that begin with one of C(kept) are
+    one. A list that C(appends) may be added to instead of given whole. Keys of a map that begin with one of C(preserved) are
     OVN's own: replacing the map spares them. C(entry) gives the keys and the values of a map their canonical forms;
     C(keys) says which keys OVN reads of it, and the form of each. C(several) writes a list that is given for a key as the one text that
     OVN reads.
@@ -53,7 +53,7 @@ class Option:
     column: str | None = None
     needed: bool = False
     appends: bool = False
-    kept: tuple[str, ...] = ()
+    preserved: tuple[str, ...] = ()
     entry: tuple[Callable[[str], str], Callable[[str], str]] | None = None
     keys: Keys | None = None
     several: Callable[[str, list[str]], str] | None = None
@@ -119,13 +119,13 @@ class Table:
     # Columns that follow from the keys of the parent and the row, when a row is made without them.
     derived: Callable[[tuple, tuple], dict] | None = None
     # Columns that OVN fills from another one of the row, where that one is set.
-    follows: dict[str, str] = field(default_factory=dict)
+    copied_from: dict[str, str] = field(default_factory=dict)
     # Which combinations of columns make no sense: each gets the row as it will be and says the option and the rule, or None.
     rules: tuple[Callable[[dict], tuple[str, str] | None], ...] = ()
     # Which combinations are read by OVN, and seldom meant: the same, as a warning. What a task leaves as it is, is not doubted.
     doubts: tuple[Callable[[dict], tuple[str, str] | None], ...] = ()
     # What is wrong when two rows of one parent look like this: the column and the rule, or None.
-    apart: Callable[[dict, dict], tuple[str, str] | None] | None = None
+    conflicts: Callable[[dict, dict], tuple[str, str] | None] | None = None
     # A column and its value with which OVN passes over a row, and over all that hangs there.
     unseen: tuple[str, object] | None = None
     # What columns name of other rows by a text.
@@ -168,7 +168,7 @@ class Table:
         return self.key == (NAME_MARK,)
 
     @cached_property
-    def is_judged(self) -> bool:
+    def has_rules(self) -> bool:
         """Whether there is something to say about a row as a whole."""
         return bool(self.rules or self.doubts or self.keyed or self.alone)
 

@@ -189,7 +189,7 @@ class Session:
 
         C(meanwhile) is what to do while the server works on it.
 
-        Raises Conflict when a guard did not hold, a twin was first or the connection was lost before the request was
+        Raises Conflict when a guard did not hold, a rival was first or the connection was lost before the request was
         sent, OutcomeUnknown when it was lost after that, Refused for anything that trying again does not cure.
         """
         transport = self._connected(time.monotonic() + self.timeout)

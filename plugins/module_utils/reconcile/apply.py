@@ -10,12 +10,12 @@ from collections.abc import Iterable, Iterator
 from ..model.rows import Guard
 from ..ovsdb import operations as op
 from ..ovsdb.schema import Column
-from .change import Change, Plan
-from .have import Have
+from .state.change import Plan, RowChange
+from .state.have import Have
 
 
 def operations(plan: Plan, have: Have) -> Iterator[dict]:
-    """One transaction. Every row that it changes is guarded: a twin that was first makes it fail, whole."""
+    """One transaction. Every row that it changes is guarded: a rival that was first makes it fail, whole."""
     writer = _Writer(plan, have)
     yield from writer.guards()
     yield from writer.writes()
@@ -68,14 +68,14 @@ class _Writer:
             mutations = [[column, verb, _uuid_set(some)] for verb, some in zip(("insert", "delete"), moves) if some]
             yield op.mutate(table, [op.by_uuid(uuid)], mutations)
 
-    def _create(self, change: Change) -> dict:
+    def _create(self, change: RowChange) -> dict:
         columns = self.schema[change.table].columns
         row = {name: columns[name].wire(each.new) for name, each in change.columns.items()}
         for name, uuids in self.hung[change.uuid].items():
             row[name] = columns[name].wire(frozenset(uuids) if columns[name].is_set else uuids[0])
         return op.insert(change.table, change.uuid, row)
 
-    def _guard_update(self, change: Change) -> Iterator[dict]:
+    def _guard_update(self, change: RowChange) -> Iterator[dict]:
         where = [op.by_uuid(change.uuid)]
         before = {name: self._wire(change, name, each.old) for name, each in change.columns.items() if each.members is None}
         if before:
@@ -84,7 +84,7 @@ class _Writer:
             conditions = [[column.name, verb, column.wire(some)] for verb, some in (("excludes", came), ("includes", went)) if some]
             yield op.expect(change.table, where + conditions, ["_uuid"], [{"_uuid": ["uuid", change.uuid]}])
 
-    def _update(self, change: Change) -> Iterator[dict]:
+    def _update(self, change: RowChange) -> Iterator[dict]:
         where = [op.by_uuid(change.uuid)]
         after = {name: self._wire(change, name, each.new) for name, each in change.columns.items() if each.members is None}
         if after:
@@ -93,16 +93,16 @@ class _Writer:
             mutations = [[column.name, verb, column.wire(some)] for verb, some in (("insert", came), ("delete", went)) if some]
             yield op.mutate(change.table, where, mutations)
 
-    def _edited(self, change: Change) -> Iterator[tuple[Column, frozenset, frozenset]]:
+    def _edited(self, change: RowChange) -> Iterator[tuple[Column, frozenset, frozenset]]:
         """Sets whose members come and go one by one, so that writers of other members of the same set are not disturbed."""
         for name, each in change.columns.items():
             if each.members is not None:
                 yield self.schema[change.table][name], each.new - each.old, each.old - each.new
 
-    def _wire(self, change: Change, name: str, value):
+    def _wire(self, change: RowChange, name: str, value):
         return self.schema[change.table][name].wire(value)
 
-    def _guard_delete(self, change: Change) -> Iterator[dict]:
+    def _guard_delete(self, change: RowChange) -> Iterator[dict]:
         """What came to hang at a row since it was read would vanish unseen, so nothing may."""
         held = {name: self._wire(change, name, uuids) for name, uuids in self.have.held.get(change.uuid, {}).items()}
         if held:

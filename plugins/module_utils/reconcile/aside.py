@@ -9,19 +9,19 @@ from collections.abc import Iterable, Iterator
 
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
-from .change import Change, ColumnChange, Plan
-from .have import Existing, Have, members
-from .holes import referring, weak_columns
-from .owner import foreign_sign
-from .size import PASSES
+from .planning.holes import referring, weak_columns
+from .state.change import ColumnChange, Plan, RowChange
+from .state.have import Existing, Have, members
+from .state.owner import foreign_sign
+from .state.size import PASSES
 
 
-def aside(plan: Plan, have: Have, database: Database) -> list[Change]:
+def aside(plan: Plan, have: Have, database: Database) -> list[RowChange]:
     """References to rows that go leave those that stay, and rows that live by references alone go with the last one."""
     return [*_let_go(plan, have, database), *_described(plan.changes, have, database)]
 
 
-def _let_go(plan: Plan, have: Have, database: Database) -> Iterator[Change]:
+def _let_go(plan: Plan, have: Have, database: Database) -> Iterator[RowChange]:
     """Rows that refer to others which go. Those of other systems are for these to mend."""
     going = {change.uuid: change for change in plan.changes if change.action == "delete"}
     weak = {name: weak_columns(have.schema, name) for name in have.schema.tables}
@@ -37,14 +37,14 @@ def _let_go(plan: Plan, have: Have, database: Database) -> Iterator[Change]:
         lost = {column.name: _without(each.columns[column.name], going.keys()) for column in weak[each.table]
                 if not members(each.columns[column.name]).isdisjoint(going)}
         if lost and each.uuid not in going and not foreign_sign(each):
-            yield Change("update", each.table, each.uuid, each.label, lost, implied=True)
+            yield RowChange("update", each.table, each.uuid, each.label, lost, implied=True)
 
 
 def _without(held, going: Iterable[str]) -> ColumnChange:
     return ColumnChange(held, held.difference(going) if isinstance(held, frozenset) else None)
 
 
-def _described(changes: Iterable[Change], have: Have, database: Database) -> Iterator[Change]:
+def _described(changes: Iterable[RowChange], have: Have, database: Database) -> Iterator[RowChange]:
     """What rows describe of others now, and will not: whether anybody else does, only the server knows."""
     places = {each.old: option.refers for change in changes for option in have.tables[change.table].options
               if option.inline and (each := change.columns.get(option.target)) and each.old}
@@ -53,4 +53,4 @@ def _described(changes: Iterable[Change], have: Have, database: Database) -> Ite
         for row in rows:
             defaults = have.schema[table].defaults
             columns = {name: ColumnChange(value, defaults[name]) for name, value in row.items() if value != defaults[name]}
-            yield Change("delete", table, uuid, uuid, columns, implied=True)
+            yield RowChange("delete", table, uuid, uuid, columns, implied=True)

@@ -5,15 +5,15 @@
 
 from __future__ import annotations
 
-from ..model.form import form_of
+from ..model.entry_schema import entry_schema
 from ..model.keys import canonical
 from ..model.marks import OWNER_MARK
 from ..model.table import Option, Table
-from .change import Change, ColumnChange, Plan
-from .have import Have
+from .state.change import ColumnChange, Plan, RowChange
+from .state.have import Have
 
 
-def way_back(plan: Plan, have: Have, beyond: list[Change]) -> dict[str, list[dict]]:
+def way_back(plan: Plan, have: Have, beyond: list[RowChange]) -> dict[str, list[dict]]:
     """C(beyond) is what becomes of rows with the plan and is not in it.
 
     Rows that come go, by their UUIDs; of rows that change, only what did is given; rows that go stand where they hung, whole.
@@ -22,7 +22,7 @@ def way_back(plan: Plan, have: Have, beyond: list[Change]) -> dict[str, list[dic
 
 
 class _Back:
-    def __init__(self, plan: Plan, have: Have, beyond: list[Change]):
+    def __init__(self, plan: Plan, have: Have, beyond: list[RowChange]):
         self.changes = plan.changes
         self.beyond = beyond
         self.have = have
@@ -47,7 +47,7 @@ class _Back:
                 self._change(change)
         return dict(sorted(self.result.items()))
 
-    def _table(self, change: Change) -> Table:
+    def _table(self, change: RowChange) -> Table:
         return self.have.tables[change.table]
 
     def _entry(self, table: str, uuid: str) -> dict:
@@ -57,18 +57,18 @@ class _Back:
             self.result.setdefault(table, []).append(self.entries[uuid])
         return self.entries[uuid]
 
-    def _remove(self, change: Change) -> None:
+    def _remove(self, change: RowChange) -> None:
         """A row goes that was made, unless it goes with the one at which it hangs, or with the last reference to it."""
         lives_by_itself = self.have.schema[change.table].is_root
         if lives_by_itself or change.holder and change.holder[1] not in self.made:
             self._entry(change.table, change.uuid)["state"] = "absent"
 
-    def _change(self, change: Change) -> None:
+    def _change(self, change: RowChange) -> None:
         values = self._values(change)
         if values:
             self._entry(change.table, change.uuid).update(values)
 
-    def _remake(self, change: Change) -> None:
+    def _remake(self, change: RowChange) -> None:
         """A row comes back that went, unless the one brings it at which it hung."""
         table = self._table(change)
         if self.have.schema[change.table].is_root:
@@ -81,7 +81,7 @@ class _Back:
             else:
                 entry[column] = self._whole(change)
 
-    def _whole(self, change: Change) -> dict:
+    def _whole(self, change: RowChange) -> dict:
         """A row as it was, with all that hung there."""
         table, schema = self._table(change), self.have.schema[change.table]
         # What a row cannot be made without is given, though it be 0.
@@ -93,15 +93,15 @@ class _Back:
         for column, uuids in self.have.held.get(change.uuid, {}).items():
             hung = [self._whole(self.gone[uuid]) for uuid in sorted(uuids) if uuid in self.gone]
             if hung:
-                entry[column] = hung if form_of(table).children[column][0].key else hung[0]
+                entry[column] = hung if entry_schema(table).children[column][0].key else hung[0]
         return entry
 
-    def _values(self, change: Change) -> dict:
+    def _values(self, change: RowChange) -> dict:
         """The options that lead from what a row became to what it was."""
         table = self._table(change)
         values = {option.name: self._value(table, option, each) for option in table.options
                   if (each := change.columns.get(option.target)) and _is_meant(change, option)}
-        for column, source in table.follows.items():
+        for column, source in table.copied_from.items():
             if source in change.columns:
                 self._follow(values, change, column, was_filled=change.columns[source].old is not None)
         return {name: value for name, value in values.items() if value != {}}
@@ -119,7 +119,7 @@ class _Back:
             return dict(sorted(moves.items())) if option.appends else sorted(old)
         return "" if old is None else old
 
-    def _follow(self, values: dict, change: Change, column: str, *, was_filled: bool) -> None:
+    def _follow(self, values: dict, change: RowChange, column: str, *, was_filled: bool) -> None:
         """What OVN had filled in it fills in again; else it may have done so since, and that goes."""
         if was_filled:
             values.pop(column, None)
@@ -128,6 +128,6 @@ class _Back:
             values[column] = "" if held is None else held
 
 
-def _is_meant(change: Change, option: Option) -> bool:
+def _is_meant(change: RowChange, option: Option) -> bool:
     """Any plan takes out references that lead nowhere. Those do not come back."""
     return change.action != "update" or change.implied or not option.refers or change.row is not None and option.target in change.row.columns

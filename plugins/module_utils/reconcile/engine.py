@@ -14,24 +14,24 @@ from itertools import chain
 
 from ..errors import BrokenRule, Conflict, Fault, InvalidInput, OutcomeUnknown, Refused, Unreachable
 from ..model.entries import EntryChange
+from ..model.hint import Hint
 from ..model.rows import Want
-from ..model.spoken import Spoken
 from ..model.table import Table, Tables
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.session import Session
-from .ahead import Ahead
 from .apply import emptying, operations
 from .aside import aside
 from .back import way_back
-from .change import Change, Plan
-from .check import check_plan
-from .have import Have
-from .holes import mend
-from .plan import make_plan
-from .proof import MOST_PROVEN
-from .read import read, with_full_rows
+from .checking.check import check_plan
+from .planning.holes import mend
+from .planning.plan import make_plan
+from .planning.proof import MOST_PROVEN
+from .reading.prefetch import Prefetch
+from .reading.read import read, with_full_rows
 from .result import commands, diff, summed
+from .state.change import Plan, RowChange
+from .state.have import Have
 from .summary import with_entries
 
 ATTEMPTS = 50
@@ -59,7 +59,7 @@ class Outcome:
     # What changes in the user's own words, where a task knows more of them than rows.
     entries: tuple[EntryChange, ...] | None = None
     # What the server does beside the plan, where the way back is asked for.
-    aside: list[Change] = field(default_factory=list)
+    aside: list[RowChange] = field(default_factory=list)
     # Whether somebody will see the rows: putting them into words takes a sixth of a large task.
     shows_rows: bool = True
 
@@ -107,20 +107,20 @@ def reconcile(
     foresee: bool = False,
     counter: Counter | None = None,
     beside: Callable[[Plan], Iterable[dict]] = lambda plan: (),
-    spoken: dict[Table, Spoken] | None = None,
+    hints: dict[Table, Hint] | None = None,
     keeps: bool = False,
     shows_rows: bool = True,
 ) -> Outcome:
     """Make a database with these C(tables) hold what C(program) wants of it.
 
     C(program) gets the database to read from and returns a Want; it is called again for each attempt. C(beside) says which
-    operations go into a plan's transaction beside its rows, and are no part of the result. C(spoken) is what the program
+    operations go into a plan's transaction beside its rows, and are no part of the result. C(hints) is what the program
     will speak of, where that is known before it has run: it is read while it runs. What is doubtful is a warning in
     the result, and C(strict) an error. With C(check_mode) nothing is written; with C(foresee) too, rows that are named and not there are
     warnings: earlier tasks may make them, which have only been checked. With C(keeps) the outcome will be asked for its way back. Raises
     InvalidInput before anything is written, Conflict when other writers were first in every attempt.
     """
-    run = _Run(database, tables, program, owner, adopt, strict, check_mode, foresee and check_mode, counter, beside, spoken, keeps, shows_rows)
+    run = _Run(database, tables, program, owner, adopt, strict, check_mode, foresee and check_mode, counter, beside, hints, keeps, shows_rows)
     for attempt in range(ATTEMPTS):
         if isinstance(run.trouble, (Conflict, OutcomeUnknown)):
             time.sleep(random.uniform(0, PAUSE * attempt))
@@ -144,7 +144,7 @@ class _Run:
     foresee: bool
     counter: Counter | None
     beside: Callable[[Plan], Iterable[dict]]
-    spoken: dict[Table, Spoken] | None
+    hints: dict[Table, Hint] | None
     keeps: bool
     shows_rows: bool
     trouble: Exception | None = None
@@ -176,11 +176,11 @@ class _Run:
 
     def _plan(self) -> Outcome:
         database, first = self.database, self.trouble is None
-        ahead = Ahead(database, self.tables, self.spoken, self.owner) if first and self.spoken else None
+        prefetch = Prefetch(database, self.tables, self.hints, self.owner) if first and self.hints else None
         want = self.program(database)
-        left, have = read(database, self.tables, want, owner=self.owner, adopt=self.adopt, bold=first and not self.check_mode, ahead=ahead)
+        left, have = read(database, self.tables, want, owner=self.owner, adopt=self.adopt, optimistic=first and not self.check_mode, prefetch=prefetch)
         plan = make_plan(left, have, owner=self.owner, adopt=self.adopt, foresee=self.foresee)
-        have = with_full_rows(have, plan.to_judge(), database)
+        have = with_full_rows(have, plan.to_check(), database)
         doubts = check_plan(plan, want, left, have, database, owner=self.owner, strict=self.strict)
         mend(plan, want, have, database)
         lost = aside(plan, have, database) if self.keeps else []

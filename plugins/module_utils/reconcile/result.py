@@ -10,8 +10,8 @@ from dataclasses import replace
 from json.encoder import encode_basestring
 
 from ..ovsdb.schema import TableSchema
-from .change import Change, Hole, Plan
-from .have import Have, members
+from .state.change import Hole, Plan, RowChange
+from .state.have import Have, members
 from .summary import VERBS, summary
 
 TOOLS = {"OVN_Northbound": "ovn-nbctl", "OVN_Southbound": "ovn-sbctl", "Open_vSwitch": "ovs-vsctl"}
@@ -42,7 +42,7 @@ def _emptied(hole: Hole) -> dict:
     return {**headers, "before": {hole.column: sorted(hole.held)}, "after": {hole.column: sorted(hole.held - hole.refs)}}
 
 
-def _entry(change: Change, labels: dict[str, str]) -> dict:
+def _entry(change: RowChange, labels: dict[str, str]) -> dict:
     names = sorted(change.columns)
     after = {} if change.action == "delete" else {name: _plain(change.columns[name].new, labels) for name in names}
     if change.action != "delete":
@@ -79,7 +79,7 @@ def commands(plan: Plan, have: Have) -> list[str]:
     return before + [f"{line} \\" for line in lines[:-1]] + [lines[-1]]
 
 
-def _steps(change: Change, have: Have, hung: dict[str, dict[str, list[str]]], going: set[str]) -> list[str]:
+def _steps(change: RowChange, have: Have, hung: dict[str, dict[str, list[str]]], going: set[str]) -> list[str]:
     schema = have.schema[change.table]
     if change.action == "update":
         return _update_steps(change, schema)
@@ -93,7 +93,7 @@ def _steps(change: Change, have: Have, hung: dict[str, dict[str, list[str]]], go
     return _create_steps(change, have, held, is_hung=change.holder is not None and change.holder[1] in hung)
 
 
-def _create_steps(change: Change, have: Have, held: list[str], *, is_hung: bool) -> list[str]:
+def _create_steps(change: RowChange, have: Have, held: list[str], *, is_hung: bool) -> list[str]:
     schema = have.schema[change.table]
     values = [f"{name}={_text(schema[name], each.new)}" for name, each in sorted(change.columns.items())] + held
     steps = [f"--id={change.uuid} create {change.table} {' '.join([_quoted(value) for value in values])}".rstrip()]
@@ -102,7 +102,7 @@ def _create_steps(change: Change, have: Have, held: list[str], *, is_hung: bool)
     return steps
 
 
-def _end(change: Change, have: Have, going: set[str]) -> str:
+def _end(change: RowChange, have: Have, going: set[str]) -> str:
     """Of rows that live by references the tools only let go: such a row has to let go of what goes beside it."""
     schema = have.schema[change.table]
     holding = [] if schema.is_root else [
@@ -112,7 +112,7 @@ def _end(change: Change, have: Have, going: set[str]) -> str:
     return _line("clear", change.table, change.uuid, *holding) if holding else _line("destroy", change.table, change.uuid)
 
 
-def _update_steps(change: Change, schema: TableSchema) -> list[str]:
+def _update_steps(change: RowChange, schema: TableSchema) -> list[str]:
     """Of a map only the keys that come, change or go, so that the line says what the diff says; of an edited set its members."""
     values, steps = [], []
     for name, each in sorted(change.columns.items()):

@@ -11,7 +11,7 @@ from collections.abc import Callable
 
 from ..apply import TaskOptions, after_writing, apply_northbound
 from ..connect import Connection
-from ..model.document import entry_want
+from ..model.builder import entry_want
 from ..model.nb.server import target as spelt
 from ..model.northbound import CONNECTION
 from ..model.southbound import CONNECTION as SB_CONNECTION

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
-from ..network.document.document import Change
-from ..network.state.world import Network
+from ..network.document.compiler import DocumentChange
+from ..network.state.document import Network
 from .document.change import run_one
 from .options.network import OPTIONS
 from .options.uplink import OPTIONS as UPLINK_OPTIONS
@@ -30,12 +30,12 @@ def run_network(params: dict, check_mode: bool) -> dict:
     entry = [("networks", options, "")]
     uplinks = [("uplinks", each, f"uplinks[{index}]") for index, each in enumerate(params["uplinks"] or [])]
     if params["state"] == "absent":
-        change = Change(absent=entry, unused=uplinks, force=params["force"])
+        change = DocumentChange(absent=entry, unused=uplinks, force=params["force"])
     else:
         own = [each for each in uplinks if each[1]["name"] == params["network"]]
-        change = Change(force=params["force"], present=[*(own or uplinks), *entry])
+        change = DocumentChange(force=params["force"], present=[*(own or uplinks), *entry])
     result, compiled = run_one(entry[0], params, check_mode, change)
-    network = compiled.world.networks.get(params["name"])
+    network = compiled.document.networks.get(params["name"])
     return {**result, **({"network": {**facts(network), "network": params["network"]}} if network else {})}
 
 

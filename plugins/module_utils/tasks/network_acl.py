@@ -17,5 +17,5 @@ def run_network_acl(params: dict, check_mode: bool) -> dict:
     """The result of the module: what changed, and the group of the ports that have the ACL."""
     options = {name: params[name] for name in OPTIONS}
     result, compiled = run_entry(KIND, options, params, check_mode)
-    acl = compiled.world.acls.get(params["name"])
+    acl = compiled.document.acls.get(params["name"])
     return {**result, "port_group": acl.everybody if acl else None}

@@ -25,6 +25,6 @@ def run_listener(kind: str, options: dict, params: dict, check_mode: bool) -> di
     result, compiled = run_entry(kind, entry, params, check_mode)
     if params["state"] == "absent":
         return result
-    listener = compiled.world.things[kind][identity(entry)]
-    is_open = listener.is_automatic and listener.network not in compiled.world.networks
-    return {**result, "listen_address": None if is_open else str(listen_address(listener, compiled.world))}
+    listener = compiled.document.entries[kind][identity(entry)]
+    is_open = listener.is_automatic and listener.network not in compiled.document.networks
+    return {**result, "listen_address": None if is_open else str(listen_address(listener, compiled.document))}

@@ -12,7 +12,7 @@ from ..connect import Connection
 from ..errors import InvalidInput
 from ..host.links.files import read_text, replace_text
 from ..network.base.reading import Reading
-from ..network.document.document import Change
+from ..network.document.compiler import DocumentChange
 from ..network.document.zone import check_zone, read_zone, serial_of, zone_file, zone_records
 from ..reconcile.summary import summary
 from ..run import uncollected
@@ -65,8 +65,8 @@ def _text(params: dict, before: str) -> str:
     zone = read_zone(given)
     _raise(given)
     with Connection.of(params).northbound() as session:
-        world = compiled(session, Change(), whole=True).world
-    records = zone_records(zone, world)
+        document = compiled(session, DocumentChange(), whole=True).document
+    records = zone_records(zone, document)
     check_zone(zone, records, given)
     _raise(given)
     return zone_file(zone, records, before, time.strftime("%Y%m%d", time.gmtime()))

@@ -11,7 +11,7 @@ from ..apply import TaskOptions
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
 from ..model.purge import PURGE, read_purge_limits
-from ..network.document.document import Change, Compiled, Entry
+from ..network.document.compiler import Compiled, DocumentChange, Entry
 from . import backup, network, nic
 from .backup import keep, recalled, require_folder
 from .document.change import run_change
@@ -65,25 +65,25 @@ def _taking_back(params: dict) -> dict:
 
 def _networks(params: dict, compiled: Compiled) -> list[dict]:
     """What the task's networks came to."""
-    there = compiled.world.networks
+    there = compiled.document.networks
     return [network.facts(there[options["name"]]) for options in params["networks"] or [] if options["name"] in there]
 
 
 def _nics(params: dict, compiled: Compiled) -> list[dict]:
     """What the hosts of the task's NICs need to attach them."""
-    there = compiled.world.things[nic.KIND]
+    there = compiled.document.entries[nic.KIND]
     made = [there[identity] for options in params[nic.KIND] or [] if (identity := nic.identity({"name": "eth0", **options})) in there]
     return [{"network": each.network, "instance": each.instance, "name": each.device, **nic.facts(each, compiled)} for each in made]
 
 
-def _change(params: dict) -> Change:
+def _change(params: dict) -> DocumentChange:
     present, absent = _entries(params)
     if params["state"] == "absent":
-        return Change(absent=present + absent, force=params["force"])
+        return DocumentChange(absent=present + absent, force=params["force"])
     if params["purge"] and not present and not params["allow_empty"]:
         raise InvalidInput([Fault("purge", f"with an empty document would remove everything of owner {params['owner']}. "
                                            "Say allow_empty: true if that is meant.")])
-    return Change(
+    return DocumentChange(
         present=present,
         absent=absent,
         purge=params["owner"] if params["purge"] else None,

@@ -14,12 +14,12 @@ from ..model.northbound import TABLES
 from ..model.rows import Want
 from ..network.base.memory import Remembered
 from ..network.base.uses import Address
+from ..network.document.compiler import survey
 from ..network.document.damage import damage
-from ..network.document.document import survey
 from ..network.document.kinds import KINDS
+from ..network.state.document import Document, Network
 from ..network.state.nic import Nic
 from ..network.state.nic_addressing import addressing
-from ..network.state.world import Network, World
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.session import Session
@@ -49,25 +49,25 @@ def run_networks_info(params: dict, connection: Connection) -> dict:
 
     def program(database: Database) -> Want:
         read = read_whole(database)
-        memory, live = read.remembered(), read.live()
+        memory, observed = read.remembered(), read.observed()
         seen["chosen"] = [each for each in memory if _is_chosen(each, params)]
-        seen["compiled"] = survey(dict.fromkeys(map(_address, seen["chosen"])), memory, live)
+        seen["compiled"] = survey(dict.fromkeys(map(_address, seen["chosen"])), memory, observed)
         return seen["compiled"].want
 
     drift, faults, others = _drift(params, connection, program)
-    world = seen["compiled"].world
+    document = seen["compiled"].document
     south = _southbound(connection)
     return {
         "changed": False,
         "document": _document(seen["chosen"]),
         "drift": drift,
         **({"strangers": others} if params["strangers"] else {}),
-        "findings": [*map(str, [*seen["compiled"].findings, *faults]), *map(damage, world.live.unread)],
-        "networks": [_network(network, south) for name, network in sorted(world.networks.items()) if _named(name, params)],
-        "nics": [_nic(nic, world, south) for nic in world.nics if _of_instance(nic.instance, nic.network, params)],
+        "findings": [*map(str, [*seen["compiled"].findings, *faults]), *map(damage, document.observed.unread)],
+        "networks": [_network(network, south) for name, network in sorted(document.networks.items()) if _named(name, params)],
+        "nics": [_nic(nic, document, south) for nic in document.nics if _of_instance(nic.instance, nic.network, params)],
         "health": south["health"],
         "chassis": south["chassis"],
-        "evacuated": sorted(world.live.evacuated),
+        "evacuated": sorted(document.observed.evacuated),
     }
 
 
@@ -130,7 +130,7 @@ def _network(network: Network, south: dict) -> dict:
     }
 
 
-def _nic(nic: Nic, world: World, south: dict) -> dict:
+def _nic(nic: Nic, document: Document, south: dict) -> dict:
     bound = south["bound"].get(nic.port, {})
     return {
         "network": nic.network,
@@ -138,7 +138,7 @@ def _nic(nic: Nic, world: World, south: dict) -> dict:
         "name": nic.device,
         "lsp": nic.port,
         "hwaddr": nic.mac,
-        "addresses": [str(each) for each in addressing(nic, world).known] if nic.network in world.networks else [],
+        "addresses": [str(each) for each in addressing(nic, document).known] if nic.network in document.networks else [],
         "up": bound.get("up"),
         "chassis": bound.get("chassis"),
     }

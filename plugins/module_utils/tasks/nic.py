@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..network.base.reading import Reading
-from ..network.document.document import Compiled
+from ..network.document.compiler import Compiled
 from ..network.nic.read import read_nic
 from ..network.state.nic import KIND, Nic
 from ..network.state.nic_addressing import addressing
@@ -23,7 +23,7 @@ def run_nic(params: dict, check_mode: bool) -> dict:
     result, compiled = run_entry(KIND, options, params, check_mode)
     if params["state"] == "absent":
         return {**result, "lsp": _removed(options, compiled).port}
-    return {**result, **facts(compiled.world.things[KIND][identity(options)], compiled)}
+    return {**result, **facts(compiled.document.entries[KIND][identity(options)], compiled)}
 
 
 def identity(options: dict) -> tuple:
@@ -32,12 +32,12 @@ def identity(options: dict) -> tuple:
 
 
 def _removed(options: dict, compiled: Compiled) -> Nic:
-    return compiled.world.former_nic(identity(options)) or read_nic(Reading(options), compiled.world.things)
+    return compiled.document.former_nic(identity(options)) or read_nic(Reading(options), compiled.document.entries)
 
 
 def facts(nic: Nic, compiled: Compiled) -> dict:
     """What the NIC's host needs to attach it, and its addresses as far as they are known; of a check run's network nothing may be."""
-    here = addressing(nic, compiled.world) if nic.network in compiled.world.networks else None
+    here = addressing(nic, compiled.document) if nic.network in compiled.document.networks else None
     addresses = {address.version: str(address) for address in (here.known if here else nic.fixed.values())}
     return {
         "lsp": nic.port,

@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 from ..model import northbound as nb
-from ..model.form import children_of
+from ..model.entry_schema import children_of
 from ..model.marks import ENTRY_MARKS, OWNER_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
-from ..reconcile.have import LABEL_COLUMNS, Existing
+from ..reconcile.state.have import LABEL_COLUMNS, Existing
 from .whose import whose
 
 PLACES = (nb.LOGICAL_SWITCH, nb.LOGICAL_ROUTER, nb.PORT_GROUP)

@@ -12,7 +12,7 @@ from ..arguments import CONNECTION, NORTHBOUND, WAIT, merge
 from ..connect import Connection, read_only
 from ..errors import Fault, InvalidInput
 from ..model import northbound as nb
-from ..model.document import ROOTS, topology_want
+from ..model.builder import ROOTS, topology_want
 from ..model.export import columns_of, export
 from ..model.keys import raw_key
 from ..model.marks import ENTRY_MARKS, OWNER_MARK
@@ -66,8 +66,8 @@ def run_topology(params: dict, check_mode: bool) -> dict:
         kept["backup_file"] = keep(params, outcome.back(), KIND)
 
     # Rows that may go are read whole, which an outline does not know how to do.
-    spoken = outline(params["topology"]) if params["state"] == "merged" else None
-    result = apply_northbound(TaskOptions.of(params, check_mode), cache(lambda _: _want(params)), adopt=params["adopt"], spoken=spoken,
+    hints = outline(params["topology"]) if params["state"] == "merged" else None
+    result = apply_northbound(TaskOptions.of(params, check_mode), cache(lambda _: _want(params)), adopt=params["adopt"], hints=hints,
                               landed=landed if keeps else None)
     return {**result, **kept}
 

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from ..model.marks import ENTRY_MARKS, OUR_KEYS, OWNER_MARK
 from ..reconcile.engine import Outcome
-from ..reconcile.have import Existing
-from ..reconcile.owner import foreign_sign
+from ..reconcile.state.have import Existing
+from ..reconcile.state.owner import foreign_sign
 
 SHOWN = {OWNER_MARK, *ENTRY_MARKS}
 # Who leaves the signs that foreign_sign() tells, by what is in them.

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Look at the databases
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: gather.yml
 
 - name: See what each host has to do
   ansible.builtin.set_fact:

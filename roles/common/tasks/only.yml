@@ -20,7 +20,7 @@
   ansible.builtin.import_tasks: assigned.yml
 
 - name: Look where they are by now
-  ansible.builtin.import_tasks: remembered.yml
+  ansible.builtin.import_tasks: read_document.yml
   vars:
     common_networks: "{{ __common_assigned.nics | map(attribute='named.network') | unique }}"
 

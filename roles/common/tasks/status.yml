@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Ask the databases for chassis, networks and NICs
-  ansible.builtin.import_tasks: asked.yml
+  ansible.builtin.import_tasks: read_status.yml
 
 - name: Check who reaches whom
   ansible.builtin.include_tasks: reached.yml

@@ -56,5 +56,5 @@
   always:
     # site.yml has more to do first.
     - name: Name what could not be served
-      ansible.builtin.include_tasks: told.yml
+      ansible.builtin.include_tasks: report_unserved.yml
       when: not __instance_nic_told_later | default(false)

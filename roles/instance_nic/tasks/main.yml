@@ -10,7 +10,7 @@
 - name: Look where the NICs are by now
   ansible.builtin.include_role:
     name: overlay.ovn.common
-    tasks_from: remembered
+    tasks_from: read_document
   when:
     - not __instance_nic_by_network
     - not __common_northbound_missing

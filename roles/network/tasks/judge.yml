@@ -7,7 +7,7 @@
 - name: Look whether the northbound database can be read yet, and where the NICs are by now
   ansible.builtin.include_role:
     name: overlay.ovn.common
-    tasks_from: remembered
+    tasks_from: read_document
   vars:
     common_patience: 5
 

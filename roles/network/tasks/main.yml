@@ -10,7 +10,7 @@
 - name: Look where the NICs are by now, and who else is on the uplinks
   ansible.builtin.include_role:
     name: overlay.ovn.common
-    tasks_from: remembered
+    tasks_from: read_document
   when:
     - not __network_judging
     - not __common_northbound_missing

@@ -5,7 +5,7 @@
 - name: Look where the NICs are by now
   ansible.builtin.include_role:
     name: overlay.ovn.common
-    tasks_from: remembered
+    tasks_from: read_document
 
 - name: Refuse to stop what NICs need that stay
   ansible.builtin.assert:

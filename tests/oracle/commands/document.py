@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from copy import deepcopy
 
-from ansible_collections.overlay.ovn.plugins.module_utils.network.document.document import Change
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document.compiler import DocumentChange
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import KINDS
 
 from .typed import OPTIONS, filled
@@ -23,12 +23,12 @@ class Document:
         self.entries: dict[tuple, dict] = {}
         self.removed: dict[tuple, dict] = {}
 
-    def change(self) -> Change:
+    def change(self) -> DocumentChange:
         """All that is there now, and what has gone since this was asked last."""
         present = [(kind, filled(OPTIONS[kind], entry), f"{kind} {entry}") for (kind, _identity), entry in self.entries.items()]
         absent = [(kind, filled(OPTIONS[kind], entry), kind) for (kind, _identity), entry in self.removed.items()]
         self.removed = {}
-        return Change(present, absent)
+        return DocumentChange(present, absent)
 
     def put(self, kind: str, **entry) -> None:
         address = kind, KINDS[kind].identity(entry)

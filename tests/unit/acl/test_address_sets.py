@@ -78,7 +78,7 @@ def test_two_sets_are_not_one():
     world = make_world(sets=["office"])
     reading = Reading({"name": "home", "base_name": "overlay_set_office"}, "set")
     address_set = read_address_set(reading)
-    world.things["network_address_sets"]["home",] = address_set
+    world.entries["network_address_sets"]["home",] = address_set
     check_address_set(address_set, world, reading)
     assert [str(fault) for fault in reading.faults] == ["set.base_name: overlay_set_office is that of address set office. Choose another."]
 

@@ -19,7 +19,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rows impor
     nic_group_rows,
 )
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.combine import combine
-from ansible_collections.overlay.ovn.plugins.module_utils.network.state.world import Network
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Network
 
 from .worlds import make_nic, make_settings, make_world
 

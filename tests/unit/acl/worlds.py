@@ -11,11 +11,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.acl import
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.address_set import read_address_set
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import Names
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
-from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import spoken_of
-from ansible_collections.overlay.ovn.plugins.module_utils.network.state.world import Network, World
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import references_of
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Document, Network
 
 
-def make_world(*, acls=(), sets=(), networks=(), peers=(), nics=()) -> World:
+def make_world(*, acls=(), sets=(), networks=(), peers=(), nics=()) -> Document:
     """C(networks) are names, or map them to the names of their ACLs; C(sets) are names; C(peers) pairs of names."""
     things = {
         "network_acls": {(entry["name"],): _read(read_acl, entry) for entry in acls},
@@ -25,7 +25,7 @@ def make_world(*, acls=(), sets=(), networks=(), peers=(), nics=()) -> World:
     }
     used = networks if isinstance(networks, dict) else dict.fromkeys(networks, ())
     things["networks"] = {(name,): make_settings(name, acls) for name, acls in used.items()}
-    world = World(things, spoken_of=spoken_of)
+    world = Document(things, references_of=references_of)
     world.networks.update({name: Network(settings) for (name,), settings in things["networks"].items()})
     return world
 

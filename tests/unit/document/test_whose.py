@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.model.document import ROOTS
+from ansible_collections.overlay.ovn.plugins.module_utils.model.builder import ROOTS
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import ENTRY_MARKS, OWNER_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.membership import Gateways, Joining, Leaving
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op

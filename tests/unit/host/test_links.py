@@ -99,7 +99,7 @@ def test_an_interface_that_open_vswitch_cannot_use_is_an_error_each_time(host):
     with closing(host.server.session()) as session:
         for _again in range(2):
             with pytest.raises(NotReached, match="ovs-vswitchd cannot use the interface tap1: could not open"):
-                require_interface(session, "tap1", settle=0.1)
+                require_interface(session, "tap1", patience=0.1)
 
 
 def test_a_daemon_that_does_not_run(host):

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.native imp
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.parent import find_parent
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.physical import physical_wire
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.record import read_records
-from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.rows import Wiring
+from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.rows import CurrentWiring
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.spec import Uplink
 
 from .uplinks import ALIAS, BRIDGE, INNER, OUTER
@@ -26,7 +26,7 @@ VLAN = Link(3, "card1.100", "vlan", 9000, True, "aa:00:00:00:00:02", ALIAS, None
 FILTERING = Link(4, "br0", "bridge", 1500, True, "aa:00:00:00:00:04", None, None, None, None, filters_vlans=True, default_pvid=1)
 PLAIN = replace(FILTERING, filters_vlans=False)
 WISH = Uplink("UPLINK", parent="card1", vlan=100)
-NOTHING = Wiring((), {}, None, None, frozenset())
+NOTHING = CurrentWiring((), {}, None, None, frozenset())
 
 
 class Kernel:
@@ -158,13 +158,13 @@ def test_a_bridge_that_gives_ports_no_vlan_wants_one(session):
 
 def test_a_vlan_interface_that_was_made_goes_and_its_card_stays():
     ports = {BRIDGE: {"card1.100": {"overlay_uplink": "UPLINK"}}}
-    wiring = Wiring((BRIDGE,), ports, BRIDGE, None, frozenset())
+    wiring = CurrentWiring((BRIDGE,), ports, BRIDGE, None, frozenset())
     assert commands(leaving_steps(Kernel(CARD, VLAN), WISH, wiring)) == ["ip link delete card1.100"]
 
 
 def test_a_card_that_begins_to_carry_the_vlan_stays_up():
     was = tuple(read_records({"overlay_before:card1": f"uplink=UPLINK index=2 address={CARD.address} mtu=1500 up=false"}))
-    wiring = Wiring((BRIDGE,), {BRIDGE: {"card1": {"overlay_uplink": "UPLINK"}}}, BRIDGE, None, frozenset(), was)
+    wiring = CurrentWiring((BRIDGE,), {BRIDGE: {"card1": {"overlay_uplink": "UPLINK"}}}, BRIDGE, None, frozenset(), was)
     up = replace(CARD, up=True, mtu=1500)
     assert commands(leaving_steps(Kernel(up), WISH, wiring, frozenset(["card1.100"]), "card1")) == []
     assert commands(leaving_steps(Kernel(up), WISH, wiring)) == ["ip link set card1 down"]

@@ -11,8 +11,8 @@ import pytest
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.network.document.document import Change, Compiled, compile_change
-from ansible_collections.overlay.ovn.plugins.module_utils.network.state.world import Live
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document.compiler import Compiled, DocumentChange, compile_change
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Observed
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network_forward, network_load_balancer, network_peer, networks
 
@@ -49,7 +49,7 @@ def compiled(*documents: dict, **live) -> Compiled:
             checked = ArgumentSpecValidator(options).validate(entry)
             assert not checked.error_messages
             entries.append((kind, checked.validated_parameters, f"{kind}[{index}]"))
-    return compile_change(Change(present=entries), [], Live(**live))
+    return compile_change(DocumentChange(present=entries), [], Observed(**live))
 
 
 def rows(table: str, *documents: dict, **live) -> dict[tuple, dict]:

@@ -95,7 +95,7 @@ def test_a_forward_that_goes_nowhere_yet_is_remembered_and_attached_to_nothing()
 
 def test_the_networks_own_router_may_be_listened_at():
     made = compiled(SITE, forward("198.18.1.100", ports=[PORT]))
-    assert made.world.networks["net1"].outer[4].ip.compressed in ("198.18.1.100", "198.18.1.101")
+    assert made.document.networks["net1"].outer[4].ip.compressed in ("198.18.1.100", "198.18.1.101")
 
 
 def test_an_address_of_the_subnet_may_be_listened_at_and_no_instance_gets_it():
@@ -165,7 +165,7 @@ def test_two_entries_cannot_have_one_port():
 
 
 def test_everything_cannot_go_where_the_answers_to_the_instances_go():
-    router = compiled(SITE).world.networks["net1"].outer[4].ip.compressed
+    router = compiled(SITE).document.networks["net1"].outer[4].ip.compressed
     found = faults(SITE, forward(router, target_address="10.10.1.11"))
     assert "reach the outside as" in found["network_forwards[0].target_address"]
     assert compiled(SITE, forward(router, ports=[PORT]))
@@ -187,7 +187,7 @@ def test_with_anycast_other_networks_may_have_the_address():
 
 
 def test_another_networks_router_cannot_be_listened_at():
-    router = compiled(SITE).world.networks["net2"].outer[4].ip.compressed
+    router = compiled(SITE).document.networks["net2"].outer[4].ip.compressed
     assert "which routers are given" in faults(SITE, forward(router))["network_forwards[0].listen_address"]
 
 

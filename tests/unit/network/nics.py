@@ -10,10 +10,10 @@ import ipaddress
 from ansible_collections.overlay.ovn.plugins.module_utils.model.edits import Edit
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.combine import combine
-from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import KINDS, spoken_of
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import KINDS, references_of
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.check import check_nic
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.rows import nic_rows
-from ansible_collections.overlay.ovn.plugins.module_utils.network.state.world import Live, Network, World
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Document, Network, Observed
 
 UPLINK = {
     "name": "UPLINK",
@@ -34,7 +34,7 @@ def nic(**options) -> dict:
     return {"network": "net1", "instance": "c1", "name": "eth0", "hwaddr": MAC, **options}
 
 
-def make_world(*nics: dict, network: dict | None = None, uplink: dict | None = None, dynamic: dict | None = None, **entries) -> World:
+def make_world(*nics: dict, network: dict | None = None, uplink: dict | None = None, dynamic: dict | None = None, **entries) -> Document:
     """Whatever is wrong with the entries alone is an error of the test."""
     given = {
         "uplinks": [{**UPLINK, **(uplink or {})}],
@@ -49,7 +49,7 @@ def make_world(*nics: dict, network: dict | None = None, uplink: dict | None = N
             reading = Reading(options)
             things[name][kind.identity(options)] = kind.read(reading, things)
             assert not reading.faults, reading.faults
-    world = World(things, live=Live(dynamic=dynamic or {}), spoken_of=spoken_of)
+    world = Document(things, observed=Observed(dynamic=dynamic or {}), references_of=references_of)
     for (name,), settings in things["networks"].items():
         outer = {each: ipaddress.ip_interface(f"{side.gateway.ip + 99}/24") for each, side in settings.uplink.sides.items()
                  if side.gateway} if settings.uplink else {}
@@ -57,28 +57,28 @@ def make_world(*nics: dict, network: dict | None = None, uplink: dict | None = N
     return world
 
 
-def faults(options: dict, world: World) -> dict[str, str]:
+def faults(options: dict, world: Document) -> dict[str, str]:
     """What is wrong with a NIC that comes into a world: message by option."""
     reading = Reading(options)
     kind = KINDS["network_nics"]
-    found = kind.read(reading, world.things)
+    found = kind.read(reading, world.entries)
     if not reading.faults:
-        nics = {**world.things["network_nics"], kind.identity(options): found}
-        whole = World({**world.things, "network_nics": nics}, live=world.live, networks=world.networks, spoken_of=spoken_of)
+        nics = {**world.entries["network_nics"], kind.identity(options): found}
+        whole = Document({**world.entries, "network_nics": nics}, observed=world.observed, networks=world.networks, references_of=references_of)
         check_nic(found, whole, reading)
     return {fault.path: fault.message for fault in reading.faults}
 
 
-def rows(world: World, instance: str = "c1", device: str = "eth0") -> dict[str, list[dict]]:
+def rows(world: Document, instance: str = "c1", device: str = "eth0") -> dict[str, list[dict]]:
     """The rows of a NIC by table, with their keys; edits applied to columns that hold nothing."""
     result: dict[str, list[dict]] = {}
-    for row in combine(nic_rows(world.things["network_nics"]["net1", instance, device], world)):
+    for row in combine(nic_rows(world.entries["network_nics"]["net1", instance, device], world)):
         columns = {name: _plain(value) for name, value in row.columns.items()}
         result.setdefault(row.ref.table.name, []).append({"key": row.ref.key, **columns})
     return result
 
 
-def row(world: World, table: str, *key, **which) -> dict:
+def row(world: Document, table: str, *key, **which) -> dict:
     """The only row of a table with this key."""
     found = [each for each in rows(world, **which).get(table, ()) if not key or each["key"][:len(key)] == key]
     assert len(found) == 1, found

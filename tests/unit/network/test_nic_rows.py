@@ -11,8 +11,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.edits import Mem
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.words import Words
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.bandwidth import kilobits
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.rows import nic_absent, nic_rows, nic_scopes
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Document
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.nic_addressing import addressing
-from ansible_collections.overlay.ovn.plugins.module_utils.network.state.world import World
 
 from .nics import EUI, MAC, PORT, make_world, nic, row, rows
 
@@ -24,22 +24,22 @@ ROUTED = {"ovn_ingress_mode": "routed"}
 ADDRESSES = ["10.10.1.50", EUI]
 
 
-def keys(world: World, table: str) -> list[tuple]:
+def keys(world: Document, table: str) -> list[tuple]:
     return [each["key"] for each in rows(world).get(table, ())]
 
 
-def proxied(world: World) -> str | None:
+def proxied(world: Document) -> str | None:
     ports = rows(world)["Logical_Switch_Port"]
     return next((each["options"].get("arp_proxy") for each in ports if each["key"] != (PORT,)), None)
 
 
-def after(before: World, now: World) -> World:
+def after(before: Document, now: Document) -> Document:
     """A world whose past is another one."""
-    now.former = before.things
+    now.former = before.entries
     return now
 
 
-def wishes(world: World, table: str, column: str) -> list:
+def wishes(world: Document, table: str, column: str) -> list:
     found = [each for each in nic_rows(world.nics[0], world) if each.ref.table.name == table]
     return [each.columns[column] for each in found if column in each.columns]
 

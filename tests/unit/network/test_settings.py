@@ -111,13 +111,13 @@ def test_tunnels_leave_what_they_do_not_take(underlay, encap, mtu):
 
 def test_the_mtu_follows_from_the_underlay_unless_it_is_given():
     def mtu(**options):
-        return compiled(options).world.networks["net1"].settings.mtu
+        return compiled(options).document.networks["net1"].settings.mtu
 
     assert [mtu(), mtu(encap_mtu=1400), mtu(encap_mtu=1400, bridge_mtu=9000)] == [1442, 1342, 9000]
 
 
 def test_what_is_remembered_is_what_was_given_and_not_who_joins():
-    settings = compiled({"chassis": ["host1"], "user": {"owner": "me"}, "dns_zone_forward": ["lab"]}).world.networks["net1"].settings
+    settings = compiled({"chassis": ["host1"], "user": {"owner": "me"}, "dns_zone_forward": ["lab"]}).document.networks["net1"].settings
     assert "chassis" not in settings.options
     assert settings.options["user"] == {"owner": "me"}
     assert settings.options["dns_zone_forward"] == ["lab"]

@@ -68,7 +68,7 @@ def test_an_uplink_of_one_family_leaves_the_other_alone():
 
 def test_name_servers_are_the_networks_else_the_uplinks_else_the_gateways():
     def servers(network=None, **uplink):
-        return [str(each) for each in compiled(network or {}, uplink=uplink).world.networks["net1"].settings.resolvers()]
+        return [str(each) for each in compiled(network or {}, uplink=uplink).document.networks["net1"].settings.resolvers()]
 
     assert servers() == ["198.18.1.1", "fd42:18:1::1"]
     assert servers(dns_nameservers=["198.18.1.53"]) == ["198.18.1.53"]

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.module_utils.reconcile import size
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state import size
 
 
 def at(*ips: str, mac: int = 1) -> list[str]:

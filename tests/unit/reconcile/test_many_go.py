@@ -13,9 +13,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model import northboun
 from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import Scope, Want, row
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import session as sessions
-from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.fetch import Rows
-from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.scoped import scoped
-from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.size import PASSES
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.reading.fetch import Rows
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.reading.scoped import scoped
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state.size import PASSES
 
 
 class Counting:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.size import Size
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state.size import Size
 
 
 def document(address: str = "00:16:3e:00:00:07") -> dict:

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound import TABLES
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.module_utils.reconcile import size
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state import size
 
 from ...support.long import rounds
 from ...support.samples import quiet, revisions

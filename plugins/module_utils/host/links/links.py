@@ -203,40 +203,40 @@ class Links:
             errno.ENOENT: "This kernel has no TAPs yet: load their module (modprobe tun).",
             errno.ENODEV: "This kernel has no TAPs yet: load their module (modprobe tun)."})
 
-    def add_vlan(self, wish: AddVlan) -> None:
-        flags = {"vlan_flags": [VLAN_FLAG_GVRP, VLAN_FLAG_GVRP]} if wish.gvrp else {}
-        below = {"link": self._index(wish, wish.parent), "vlan_id": wish.vlan}
-        self._do(wish, partial(self._socket.link, "add", ifname=wish.name, kind="vlan", **below, **flags), {
+    def add_vlan(self, action: AddVlan) -> None:
+        flags = {"vlan_flags": [VLAN_FLAG_GVRP, VLAN_FLAG_GVRP]} if action.gvrp else {}
+        below = {"link": self._index(action, action.parent), "vlan_id": action.vlan}
+        self._do(action, partial(self._socket.link, "add", ifname=action.name, kind="vlan", **below, **flags), {
             errno.EOPNOTSUPP: "This kernel has no VLAN interfaces yet: load their module (modprobe 8021q, and a file in "
                               "/etc/modules-load.d for the next start)."})
 
-    def set_gvrp(self, wish: SetGvrp) -> None:
-        flags = [VLAN_FLAG_GVRP if wish.gvrp else 0, VLAN_FLAG_GVRP]
-        self._do(wish, partial(self._socket.link, "set", index=self._index(wish, wish.name), kind="vlan", vlan_flags=flags))
+    def set_gvrp(self, action: SetGvrp) -> None:
+        flags = [VLAN_FLAG_GVRP if action.gvrp else 0, VLAN_FLAG_GVRP]
+        self._do(action, partial(self._socket.link, "set", index=self._index(action, action.name), kind="vlan", vlan_flags=flags))
 
-    def add_port_vlan(self, wish: AddPortVlan) -> None:
-        info = {"vid": wish.vlan, "flags": list(PVID_UNTAGGED)}
-        self._do(wish, partial(self._socket.vlan_filter, "add", index=self._index(wish, wish.name), vlan_info=info))
+    def add_port_vlan(self, action: AddPortVlan) -> None:
+        info = {"vid": action.vlan, "flags": list(PVID_UNTAGGED)}
+        self._do(action, partial(self._socket.vlan_filter, "add", index=self._index(action, action.name), vlan_info=info))
 
-    def delete_port_vlan(self, wish: DeletePortVlan) -> None:
-        info = {"vid": wish.vlan}
-        self._do(wish, partial(self._socket.vlan_filter, "del", index=self._index(wish, wish.name), vlan_info=info))
+    def delete_port_vlan(self, action: DeletePortVlan) -> None:
+        info = {"vid": action.vlan}
+        self._do(action, partial(self._socket.vlan_filter, "del", index=self._index(action, action.name), vlan_info=info))
 
-    def set(self, wish: SetLink) -> None:
-        index = self._index(wish, wish.name)
-        values = {"ifname": wish.new_name, "address": wish.address, "mtu": wish.mtu, "ifalias": wish.alias,
-                  "txqlen": wish.queue_length}
+    def set(self, action: SetLink) -> None:
+        index = self._index(action, action.name)
+        values = {"ifname": action.new_name, "address": action.address, "mtu": action.mtu, "ifalias": action.alias,
+                  "txqlen": action.queue_length}
         values = {name: value for name, value in values.items() if value is not None}
-        if wish.master is not None:
-            values["master"] = self._index(wish, wish.master) if wish.master else 0
-        if wish.up is not None:
-            values["state"] = "up" if wish.up else "down"
-        self._do(wish, partial(self._socket.link, "set", index=index, **values))
+        if action.master is not None:
+            values["master"] = self._index(action, action.master) if action.master else 0
+        if action.up is not None:
+            values["state"] = "up" if action.up else "down"
+        self._do(action, partial(self._socket.link, "set", index=index, **values))
 
-    def delete(self, wish: DeleteLink) -> None:
-        link = self.get(wish.name)
+    def delete(self, action: DeleteLink) -> None:
+        link = self.get(action.name)
         if link:
-            self._do(wish, partial(self._delete, link.index))
+            self._do(action, partial(self._delete, link.index))
 
     def _delete(self, index: int) -> None:
         """A link whose namespace is being removed may go by itself meanwhile."""

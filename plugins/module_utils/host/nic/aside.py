@@ -13,7 +13,7 @@ from ..links.actions import Netns, SetLink, Step
 from ..links.links import Link
 from ..links.names import aside_name, nic_link
 from .spec import Nic
-from .state import Room, State
+from .state import Namespace, State
 
 Nics = list[tuple[Nic, State]]
 # Steps, each with the NIC that it is done for.
@@ -47,20 +47,20 @@ def _without(state: State, moved: dict[int, Link]) -> State:
 def _guests(nics: Nics) -> tuple[Nics, Steps]:
     """Ends in instances whose names are wanted for another NIC there: those of pairs that go, and of pairs that get other names."""
     steps: Steps = []
-    rooms = {state.room.number: state.room for _nic, state in nics if state.room and state.room.number is not None}
+    namespaces = {state.namespace.number: state.namespace for _nic, state in nics if state.namespace and state.namespace.number is not None}
     going = {(link.peer_space, link.peer) for _nic, state in nics for link in state.leaving if link.is_pair}
-    moving = {(sure(state.room).number, state.peer.index) for nic, state in nics if state.peer and state.peer.name != nic.guest_name}
-    for number, room in rooms.items():
-        inside = [nic for nic, state in nics if state.room is room]
+    moving = {(sure(state.namespace).number, state.peer.index) for nic, state in nics if state.peer and state.peer.name != nic.guest_name}
+    for number, namespace in namespaces.items():
+        inside = [nic for nic, state in nics if state.namespace is namespace]
         wanted = {nic.guest_name for nic in inside}
-        ends = [link for link in room.links if link.name in wanted and (number, link.index) in going | moving]
-        steps += [(inside[0], _step(link, room.netns)) for link in ends]
-        nics = [(nic, _beside(state, room, {link.index: _moved(link) for link in ends})) for nic, state in nics]
+        ends = [link for link in namespace.links if link.name in wanted and (number, link.index) in going | moving]
+        steps += [(inside[0], _step(link, namespace.netns)) for link in ends]
+        nics = [(nic, _beside(state, namespace, {link.index: _moved(link) for link in ends})) for nic, state in nics]
     return nics, steps
 
 
-def _beside(state: State, room: Room, moved: dict[int, Link]) -> State:
-    if state.room is not room:
+def _beside(state: State, namespace: Namespace, moved: dict[int, Link]) -> State:
+    if state.namespace is not namespace:
         return state
     free = state.guest is not None and state.guest.index in moved
     peer = state.peer and moved.get(state.peer.index, state.peer)

@@ -32,7 +32,7 @@ class LinkPlan:
 
 
 @dataclass(frozen=True)
-class Case:
+class NicContext:
     """One NIC with all that its steps follow from. C(bridge) is the link of the integration bridge."""
 
     nic: Nic
@@ -56,26 +56,26 @@ class Case:
 
 
 @dataclass(frozen=True)
-class Kind:
+class LinkType:
     """A type of NIC: C(differs) says in which options the link that is there is not the wanted one, C(steps) what brings it about, and
     C(at_boot) what is to be done at each start of the host: nothing where the instance is not there before."""
 
     differs: Callable[[Nic, State], list[str]]
-    steps: Callable[[Case], list[Step] | Fault]
-    at_boot: Callable[[Case], tuple] = lambda case: ()
+    steps: Callable[[NicContext], list[Step] | Fault]
+    at_boot: Callable[[NicContext], tuple] = lambda context: ()
 
 
-def plan_links(view: View, kinds: dict[str, Kind]) -> LinkPlan:
+def plan_links(view: View, kinds: dict[str, LinkType]) -> LinkPlan:
     """Links that are in the way step aside first; what goes, goes when the rows are written: until then all can be taken back."""
     plan = LinkPlan()
     nics = [(nic, _with_leaving(nic, state, kinds)) for nic, state in view.nics]
     plan.faults = [fault for nic, state in nics if nic.has_port for fault in _in_use(nic, state, kinds)]
     nics, plan.before = step_aside(nics)
     for nic, state in nics:
-        case = Case(nic, state, view.bridge)
-        plan.at_boot.append(nic.at_boot(kinds[nic.type].at_boot(case) if nic.has_port else ()))
+        context = NicContext(nic, state, view.bridge)
+        plan.at_boot.append(nic.at_boot(kinds[nic.type].at_boot(context) if nic.has_port else ()))
         if nic.has_port:
-            found = kinds[nic.type].steps(case)
+            found = kinds[nic.type].steps(context)
             if isinstance(found, Fault):
                 plan.faults.append(found)
             else:
@@ -85,13 +85,13 @@ def plan_links(view: View, kinds: dict[str, Kind]) -> LinkPlan:
     return plan
 
 
-def _with_leaving(nic: Nic, state: State, kinds: dict[str, Kind]) -> State:
+def _with_leaving(nic: Nic, state: State, kinds: dict[str, LinkType]) -> State:
     """The links that go: earlier ones, and the one that has the name and cannot become what is wanted."""
     doomed = state.host and state.ours and (not nic.has_port or bool(kinds[nic.type].differs(nic, state)))
     return replace(state, leaving=(*state.stale, *([state.host] if doomed and state.host else [])))
 
 
-def _in_use(nic: Nic, state: State, kinds: dict[str, Kind]) -> list[Fault]:
+def _in_use(nic: Nic, state: State, kinds: dict[str, LinkType]) -> list[Fault]:
     """A TAP that a virtual machine has open is its way to the network, which it does not open again."""
     busy = next((link for link in state.leaving if link.is_tap and link.is_open), None)
     if busy is None:
@@ -106,18 +106,18 @@ def host_end(nic: Nic) -> str:
     return f"link {nic.name}"
 
 
-def taken(case: Case) -> Fault:
-    nic, host = case.nic, sure(case.state.host)
+def taken(context: NicContext) -> Fault:
+    nic, host = context.nic, sure(context.state.host)
     return nic.fault("name", f"the link {nic.name} exists on this host and is not this NIC's ({host.kind or 'a network card'}). "
                              "Choose another name, or remove it.")
 
 
-def made_host_end(case: Case, make, told: dict) -> list[Step]:
+def made_host_end(context: NicContext, make, told: dict) -> list[Step]:
     """The host's end of a new NIC, which C(make) makes. It is silenced before it is up; with a name of its own it gets that when it is
     marked, and is known as this NIC's at any time."""
-    nic = case.nic
+    nic = context.nic
     quiet = tuple(SetSysctl(family, nic.name, key, value) for (family, key), value in QUIET.items())
-    least = {"mtu": case.mtu, "queue_length": case.queue_length}
+    least = {"mtu": context.mtu, "queue_length": context.queue_length}
     least = {key: value for key, value in least.items() if value is not None}
     silent = {f"{family}.{key}": value for (family, key), value in QUIET.items()}
     dressed: dict = {"up": True, **(least if nic.type == TAP else {})}
@@ -131,63 +131,63 @@ def made_host_end(case: Case, make, told: dict) -> list[Step]:
     return [made, Step(host_end(nic), before, after, (*named, *quiet, SetLink(nic.name, **dressed)), unnamed)]
 
 
-def repaired_host_end(case: Case) -> list[Step]:
+def repaired_host_end(context: NicContext) -> list[Step]:
     """What is not as it should be of a host's end that is there."""
-    nic, host = case.nic, sure(case.state.host)
-    wanted: dict = {"mtu": case.mtu} if case.mtu and host.mtu < case.mtu else {}
+    nic, host = context.nic, sure(context.state.host)
+    wanted: dict = {"mtu": context.mtu} if context.mtu and host.mtu < context.mtu else {}
     if nic.type in (VETH, TAP):
-        wanted.update({"alias": case.mark} if case.mark != host.alias else {})
-        wanted.update({"queue_length": case.queue_length} if case.queue_length not in (None, host.queue_length) else {})
+        wanted.update({"alias": context.mark} if context.mark != host.alias else {})
+        wanted.update({"queue_length": context.queue_length} if context.queue_length not in (None, host.queue_length) else {})
     wanted.update({} if host.up else {"up": True})
     before = {key: getattr(host, key) for key in wanted}
-    if case.state.bridge:
-        wanted, before = {**wanted, "master": ""}, {**before, "master": case.state.bridge}
-    loud = {each: value for each, value in QUIET.items() if case.state.sysctls.get(each) not in (None, value)}
+    if context.state.bridge:
+        wanted, before = {**wanted, "master": ""}, {**before, "master": context.state.bridge}
+    loud = {each: value for each, value in QUIET.items() if context.state.sysctls.get(each) not in (None, value)}
     actions: tuple = tuple(SetSysctl(family, nic.name, key, value) for (family, key), value in loud.items())
-    undo: tuple = tuple(SetSysctl(family, nic.name, key, case.state.sysctls[family, key]) for family, key in loud)
+    undo: tuple = tuple(SetSysctl(family, nic.name, key, context.state.sysctls[family, key]) for family, key in loud)
     if wanted:
         actions += (SetLink(nic.name, **wanted),)
         undo += (SetLink(nic.name, **{**before, **({"alias": before["alias"] or ""} if "alias" in before else {})}),)
-    before.update({f"{family}.{key}": case.state.sysctls[family, key] for family, key in loud})
+    before.update({f"{family}.{key}": context.state.sysctls[family, key] for family, key in loud})
     wanted = {**wanted, **{f"{family}.{key}": value for (family, key), value in loud.items()}}
     return [Step(host_end(nic), before, wanted, actions, undo)] if actions else []
 
 
-def representor_steps(case: Case) -> list[Step] | Fault:
+def representor_steps(context: NicContext) -> list[Step] | Fault:
     """An interface of a card's that stands for a virtual function: it is there, and only has to be up."""
-    if case.state.host is None:
-        return case.nic.fault("name", f"this host has no interface {case.nic.name}. Name the one that stands for the virtual function.")
-    return _given_steps(case, "what stands for a virtual function")
+    if context.state.host is None:
+        return context.nic.fault("name", f"this host has no interface {context.nic.name}. Name the one that stands for the virtual function.")
+    return _given_steps(context, "what stands for a virtual function")
 
 
-def link_steps(case: Case) -> list[Step] | Fault:
+def link_steps(context: NicContext) -> list[Step] | Fault:
     """A link that comes and goes with its instance: where it is there, it has to be up."""
-    if case.state.host:
-        return _given_steps(case, "what an instance has")
-    earlier = next((link.name for link in case.state.stale), None)
-    return [] if earlier is None else case.nic.fault(
+    if context.state.host:
+        return _given_steps(context, "what an instance has")
+    earlier = next((link.name for link in context.state.stale), None)
+    return [] if earlier is None else context.nic.fault(
         "name", f"the instance still has its NIC by the link {earlier}, and would lose it. Stop the instance, and where that link stays then, "
                 f"remove it: ip link delete {earlier}.")
 
 
-def _given_steps(case: Case, what: str) -> list[Step] | Fault:
+def _given_steps(context: NicContext, what: str) -> list[Step] | Fault:
     """An interface that somebody else made, and that is C(what) only if the host does not use it."""
-    nic = case.nic
-    if case.state.addresses:
-        return nic.fault("name", f"{nic.name} has the address {', '.join(case.state.addresses)}, which this host would lose: {what} has none "
+    nic = context.nic
+    if context.state.addresses:
+        return nic.fault("name", f"{nic.name} has the address {', '.join(context.state.addresses)}, which this host would lose: {what} has none "
                                  "here. Name that one, or remove the address.")
-    if case.state.bridge:
-        return nic.fault("name", f"{nic.name} is in {case.state.bridge}, which would lose it: {what} is in no bridge and no bond. Name that "
+    if context.state.bridge:
+        return nic.fault("name", f"{nic.name} is in {context.state.bridge}, which would lose it: {what} is in no bridge and no bond. Name that "
                                  "one, or take this one out.")
-    return repaired_host_end(case)
+    return repaired_host_end(context)
 
 
-def brought_up(case: Case) -> tuple:
+def brought_up(context: NicContext) -> tuple:
     """The host's end of a NIC at a start of the host: silent, and not smaller than it was."""
-    host, nic = case.state.host, case.nic
+    host, nic = context.state.host, context.nic
     quiet = (SetSysctl(family, nic.name, key, value) for (family, key), value in QUIET.items())
-    return (*quiet, SetLink(nic.name, up=True, mtu=max(host.mtu if host else 0, case.mtu or 0) or None))
+    return (*quiet, SetLink(nic.name, up=True, mtu=max(host.mtu if host else 0, context.mtu or 0) or None))
 
 
-REPRESENTORS = Kind(lambda nic, state: [], representor_steps, brought_up)
-LINKS = Kind(lambda nic, state: [], link_steps)
+REPRESENTORS = LinkType(lambda nic, state: [], representor_steps, brought_up)
+LINKS = LinkType(lambda nic, state: [], link_steps)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from ...errors import Fault, sure
 from ..links.actions import AddNetns, AddPair, DeleteNetns, Netns, SetLink, Step
 from ..links.links import Link
-from .links import Case, Kind, brought_up, made_host_end, repaired_host_end, taken
+from .links import LinkType, NicContext, brought_up, made_host_end, repaired_host_end, taken
 from .spec import Nic
 from .state import State
 
@@ -18,25 +18,25 @@ def _differs(nic: Nic, state: State) -> list[str]:
     return [] if state.peer else ["netns"] if sure(state.host).is_pair else ["type"]
 
 
-def pair_steps(case: Case) -> list[Step] | Fault:
+def pair_steps(context: NicContext) -> list[Step] | Fault:
     """What makes the pair, or repairs what is there of it."""
-    nic, state = case.nic, case.state
+    nic, state = context.nic, context.state
     if state.host and not state.ours:
-        return taken(case)
-    netns = sure(state.room).netns
+        return taken(context)
+    netns = sure(state.namespace).netns
     if state.guest and state.guest != state.peer:
         return nic.fault("guest_name", _guest_taken(nic, netns, state.guest_of))
-    return repaired_host_end(case) + _repaired_guest_end(nic, netns, state.peer) if state.peer else _made(case, netns)
+    return repaired_host_end(context) + _repaired_guest_end(nic, netns, state.peer) if state.peer else _made(context, netns)
 
 
-def _at_boot(case: Case) -> tuple:
+def _at_boot(context: NicContext) -> tuple:
     """An instance that brings its namespace along is not there before it starts."""
-    nic = case.nic
+    nic = context.nic
     if not nic.persistent:
         return ()
-    netns = sure(case.state.room).netns
-    pair = AddPair(nic.name, None, netns, nic.guest_name, nic.mtu, nic.hwaddr, case.queue_length)
-    return (*_empty(netns), (pair, SetLink(nic.name, alias=case.mark)), *brought_up(case), SetLink(nic.guest_name, netns, up=True))
+    netns = sure(context.state.namespace).netns
+    pair = AddPair(nic.name, None, netns, nic.guest_name, nic.mtu, nic.hwaddr, context.queue_length)
+    return (*_empty(netns), (pair, SetLink(nic.name, alias=context.mark)), *brought_up(context), SetLink(nic.guest_name, netns, up=True))
 
 
 def _empty(netns: Netns) -> tuple:
@@ -44,7 +44,7 @@ def _empty(netns: Netns) -> tuple:
     return AddNetns(netns), SetLink("lo", netns, up=True)
 
 
-PAIR = Kind(_differs, pair_steps, _at_boot)
+PAIR = LinkType(_differs, pair_steps, _at_boot)
 
 
 def _guest_taken(nic: Nic, netns: Netns, other: str | None) -> str:
@@ -54,15 +54,15 @@ def _guest_taken(nic: Nic, netns: Netns, other: str | None) -> str:
             "it with state absent too (in ovn_instances: the old entry); if both are meant, choose another guest_name.")
 
 
-def _made(case: Case, netns: Netns) -> list[Step]:
-    nic = case.nic
-    pair = AddPair(nic.name, case.mtu, netns, nic.guest_name, nic.mtu, nic.hwaddr, case.queue_length)
+def _made(context: NicContext, netns: Netns) -> list[Step]:
+    nic = context.nic
+    pair = AddPair(nic.name, context.mtu, netns, nic.guest_name, nic.mtu, nic.hwaddr, context.queue_length)
     where = f"{nic.guest_name} in {netns}"
-    room = [Step(f"network namespace {netns}", {}, {"up": True}, _empty(netns), (DeleteNetns(netns),))] if sure(case.state.room).coming else []
+    namespace = [Step(f"network namespace {netns}", {}, {"up": True}, _empty(netns), (DeleteNetns(netns),))] if sure(context.state.namespace).coming else []
     guest = {"up": True, **({"mtu": nic.mtu} if nic.mtu else {}), **({"address": nic.hwaddr} if nic.hwaddr else {})}
     return [
-        *room,
-        *made_host_end(case, pair, {"peer": where}),
+        *namespace,
+        *made_host_end(context, pair, {"peer": where}),
         Step(f"link {where}", {}, guest, (SetLink(nic.guest_name, netns, up=True),), (SetLink(nic.guest_name, netns, up=False),)),
     ]
 

@@ -25,7 +25,7 @@ QUIET = {("ipv6", "disable_ipv6"): "1", ("ipv4", "forwarding"): "0"}
 
 
 @dataclass(frozen=True)
-class Room:
+class Namespace:
     """A network namespace of instances: its links, and the number under which the host's links know it. C(coming) is whether it is still
     to be made."""
 
@@ -52,7 +52,7 @@ class State:
     ours: bool = False
     stale: tuple[Link, ...] = ()
     sysctls: dict = field(default_factory=dict)
-    room: Room | None = None
+    namespace: Namespace | None = None
     peer: Link | None = None
     guest: Link | None = None
     guest_of: str | None = None
@@ -83,7 +83,7 @@ class View:
 def read_view(session: Session, links: Links, bridge: str, nics: list[Nic]) -> View:
     """Read the host. Raises InvalidInput with each NIC that asks for what is not there."""
     nics = _located(nics)
-    rooms = _rooms(links, nics)
+    namespaces = _rooms(links, nics)
     attached = read_attached(session)
     known, addresses = links.all(), links.all_global_addresses()
     names, numbers = {link.name: link for link in known}, {link.index: link for link in known}
@@ -96,9 +96,9 @@ def read_view(session: Session, links: Links, bridge: str, nics: list[Nic]) -> V
     states = []
     for nic in nics:
         stale = _stale(nic, [*marked.get(nic.word, []), *filter(None, [names.get(nic_link(nic.iface_id))])])
-        state = _state(nic, names.get(nic.name), stale, rooms.get(nic.path), attached)
+        state = _state(nic, names.get(nic.name), stale, namespaces.get(nic.path), attached)
         if state.guest:
-            state = replace(state, guest_of=ends.get((sure(state.room).number, state.guest.index)))
+            state = replace(state, guest_of=ends.get((sure(state.namespace).number, state.guest.index)))
         master = numbers.get(state.host.master) if state.host and state.host.master else None
         if master and master.kind != OVS_LINK:
             state = replace(state, bridge=master.name)
@@ -108,19 +108,19 @@ def read_view(session: Session, links: Links, bridge: str, nics: list[Nic]) -> V
     return View(names.get(bridge), attached, tuple(known), tuple(states), joined_links(links, known, {nic.name for nic in nics}))
 
 
-def _state(nic: Nic, host: Link | None, stale: tuple[Link, ...], room: Room | None, attached: Attached) -> State:
+def _state(nic: Nic, host: Link | None, stale: tuple[Link, ...], namespace: Namespace | None, attached: Attached) -> State:
     peer = None
-    if host and room and host.is_pair and host.peer_space is not None and host.peer_space == room.number:
-        peer = room.at(host.peer)
+    if host and namespace and host.is_pair and host.peer_space is not None and host.peer_space == namespace.number:
+        peer = namespace.at(host.peer)
     return State(
         host=host,
         ours=host is not None and _is_ours(nic, host, attached),
         stale=stale,
         # What an instance brings along is as its tool makes it, each time.
         sysctls={each: read_sysctl(each[0], nic.name, each[1]) for each in QUIET} if host and nic.present and nic.type != LINK else {},
-        room=room,
+        namespace=namespace,
         peer=peer,
-        guest=room.named(nic.guest_name) if room else None,
+        guest=namespace.named(nic.guest_name) if namespace else None,
     )
 
 
@@ -202,12 +202,12 @@ def _located(nics: list[Nic]) -> list[Nic]:
     return found
 
 
-def _rooms(links: Links, nics: list[Nic]) -> dict[str, Room]:
+def _rooms(links: Links, nics: list[Nic]) -> dict[str, Namespace]:
     """The namespaces of NICs, by the NICs' paths; one that several NICs are in is read once."""
     faults: list[Fault] = []
     instances = Instances()
-    rooms: dict[tuple, Room] = {}
-    found: dict[str, Room] = {}
+    namespaces: dict[tuple, Namespace] = {}
+    found: dict[str, Namespace] = {}
     taken: dict[tuple, Nic] = {}
     home = _identity("/proc/self/ns/net")
     for nic in nics:
@@ -226,15 +226,15 @@ def _rooms(links: Links, nics: list[Nic]) -> dict[str, Room]:
             continue
         if coming:
             # The first NIC has it made.
-            rooms[here] = Room(netns, None, (), coming=here not in rooms)
-        elif here not in rooms:
+            namespaces[here] = Namespace(netns, None, (), coming=here not in namespaces)
+        elif here not in namespaces:
             try:
                 with Links(netns) as guests:
-                    rooms[here] = Room(netns, links.space_of(netns), tuple(guests.all()))
+                    namespaces[here] = Namespace(netns, links.space_of(netns), tuple(guests.all()))
             except (HostError, OSError) as exc:
                 faults.append(nic.fault("netns", str(exc)))
                 continue
-        found[nic.path] = rooms[here]
+        found[nic.path] = namespaces[here]
         first = taken.setdefault((here, nic.guest_name), nic)
         if first is not nic:
             faults.append(nic.fault("guest_name", f"{nic.guest_name} in {netns} is that of {first.path} too. Give each its own."))

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ...errors import Fault, sure
 from ..links.actions import AddTap, SetLink, Step
-from .links import Case, Kind, brought_up, made_host_end, repaired_host_end, taken
+from .links import LinkType, NicContext, brought_up, made_host_end, repaired_host_end, taken
 from .spec import Nic
 from .state import State
 
@@ -22,26 +22,26 @@ def _differs(nic: Nic, state: State) -> list[str]:
     return differs + [option for option, now in owners.items() if getattr(nic, option) not in (None, now)]
 
 
-def tap_steps(case: Case) -> list[Step] | Fault:
+def tap_steps(context: NicContext) -> list[Step] | Fault:
     """What makes the TAP, or repairs it. What it is made with cannot be changed."""
-    if case.state.host and not case.state.ours:
-        return taken(case)
-    return repaired_host_end(case) if case.state.host else _made(case)
+    if context.state.host and not context.state.ours:
+        return taken(context)
+    return repaired_host_end(context) if context.state.host else _made(context)
 
 
-def _at_boot(case: Case) -> tuple:
+def _at_boot(context: NicContext) -> tuple:
     """An owner that is not named stays the one that the link has."""
-    nic, now = case.nic, dict(case.state.host.tun) if case.state.host else {}
+    nic, now = context.nic, dict(context.state.host.tun) if context.state.host else {}
     user, group = (now.get(key) if wanted is None else wanted for key, wanted in (("owner", nic.user), ("group", nic.group)))
-    mark = SetLink(nic.name, alias=case.mark, queue_length=case.queue_length)
-    return ((AddTap(nic.name, nic.multi_queue, user, group), mark), *brought_up(case))
+    mark = SetLink(nic.name, alias=context.mark, queue_length=context.queue_length)
+    return ((AddTap(nic.name, nic.multi_queue, user, group), mark), *brought_up(context))
 
 
-TAPS = Kind(_differs, tap_steps, _at_boot)
+TAPS = LinkType(_differs, tap_steps, _at_boot)
 
 
-def _made(case: Case) -> list[Step]:
-    nic = case.nic
+def _made(context: NicContext) -> list[Step]:
+    nic = context.nic
     told = {"type": "tap", "multi_queue": nic.multi_queue, "user": nic.user, "group": nic.group}
     tap = AddTap(nic.name, nic.multi_queue, nic.user, nic.group)
-    return made_host_end(case, tap, {key: value for key, value in told.items() if value is not None})
+    return made_host_end(context, tap, {key: value for key, value in told.items() if value is not None})

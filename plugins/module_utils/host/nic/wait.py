@@ -11,7 +11,7 @@ from ...errors import NotReached
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from ...ovsdb.watch import watch_until
-from ..ovs.apply import LOOK, SETTLE
+from ..ovs.apply import LINK_GRACE, LOOK
 from .reminder import reminded
 from .rows import INSTALLED
 from .spec import Nic
@@ -22,7 +22,7 @@ PATIENCE = 3
 NAMED = 10
 
 
-def unusable(session: Session, nics: list[Nic], settle: float = SETTLE) -> list[tuple[Nic, str]]:
+def unusable(session: Session, nics: list[Nic], settle: float = LINK_GRACE) -> list[tuple[Nic, str]]:
     """The NICs whose interfaces ovs-vswitchd cannot use, with what it says; it gets a while to find links that were just made."""
     deadline = time.monotonic() + settle
     while True:

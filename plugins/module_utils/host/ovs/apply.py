@@ -21,12 +21,12 @@ from ...ovsdb.watch import require_library, wait_for_vswitchd
 from ...reconcile.engine import Counter, Outcome, reconcile
 from ...reconcile.summary import summary, together
 from ..links.actions import Step
-from ..links.perform import TakenBack, carry_out
+from ..links.executor import TakenBack, carry_out
 from .reopen import closed_want
 
 NEXT_CFG = Counter("Open_vSwitch", "next_cfg")
 # How long ovs-vswitchd may take to find a link that was just made, and how often to look: seconds.
-SETTLE = 5
+LINK_GRACE = 5
 LOOK = 0.05
 STOPPED = (
     "If Open vSwitch is stopped on this host, start it: systemctl start openvswitch-switch (openvswitch on some distributions), "
@@ -207,9 +207,9 @@ def _commands(steps: list[Step]) -> list[str]:
     return [line for step in steps for line in step.commands()]
 
 
-def interface_trouble(session: Session, name: str, settle: float = SETTLE) -> str | None:
+def interface_trouble(session: Session, name: str, patience: float = LINK_GRACE) -> str | None:
     """What ovs-vswitchd says of an interface that it cannot use; it gets a while to find a link that was just made."""
-    deadline = time.monotonic() + settle
+    deadline = time.monotonic() + patience
     while True:
         rows = session.read([op.select("Interface", [["name", "==", name]], ["error"])])[0]
         error = rows[0]["error"] if rows else None
@@ -218,9 +218,9 @@ def interface_trouble(session: Session, name: str, settle: float = SETTLE) -> st
         time.sleep(LOOK)
 
 
-def require_interface(session: Session, name: str, settle: float = SETTLE) -> None:
+def require_interface(session: Session, name: str, patience: float = LINK_GRACE) -> None:
     """Raises NotReached when ovs-vswitchd cannot use an interface."""
-    error = interface_trouble(session, name, settle)
+    error = interface_trouble(session, name, patience)
     if error:
         raise NotReached(f"ovs-vswitchd cannot use the interface {name}: {error}. The rows are written; correct the cause "
                          "(ovs-vswitchd's log says more), then run the task again.")

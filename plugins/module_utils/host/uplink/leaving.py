@@ -14,7 +14,7 @@ from ..links.links import Links
 from ..links.steps import delete_step
 from ..ovs.bridges import ports_of
 from .record import find_link, restore_steps
-from .rows import Wiring, is_mapped, read_wiring
+from .rows import CurrentWiring, is_mapped, read_wiring
 from .spec import Uplink
 
 # ovn-controller's mark on both ends of the patch that binds a localnet port to its bridge.
@@ -24,7 +24,7 @@ LOOK = 0.2
 
 
 def leaving_steps(
-    links: Links, uplink: Uplink, wiring: Wiring, staying: frozenset[str] = frozenset(), below: str | None = None
+    links: Links, uplink: Uplink, wiring: CurrentWiring, staying: frozenset[str] = frozenset(), below: str | None = None
 ) -> list[Step]:
     """Links that were made for the uplink go, those that were given to it become what they were. C(below) is the card under
     a VLAN that stays."""

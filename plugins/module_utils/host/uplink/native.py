@@ -13,7 +13,7 @@ from ..links.links import Link, Links
 from ..links.names import HIGHEST, uplink_hwaddr, uplink_pair
 from ..links.steps import QUIET, delete_step, quiet_steps, set_steps
 from .parent import UplinkParent
-from .rows import Wire, Wiring
+from .rows import CurrentWiring, WiringPlan
 from .spec import Uplink
 
 NO_ADDRESS = "00:00:00:00:00:00"
@@ -21,7 +21,7 @@ NO_ADDRESS = "00:00:00:00:00:00"
 OWN_MTU = 1500
 
 
-def native_wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: Wiring) -> Wire:
+def native_wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: CurrentWiring) -> WiringPlan:
     names = uplink_pair(uplink.name)
     inner, outer = (links.get(name) for name in names)
     bridge = sure(parent.link)
@@ -32,7 +32,7 @@ def native_wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: Wiri
     if inner is None or inner.master != bridge.index:
         steps = keep_address_steps(bridge, others) + steps
     at_boot = uplink.at_boot(tuple(action for step in _new_pair(uplink, bridge, inner) for action in step.actions), parent.name)
-    return Wire(uplink.own_bridge, names[1], None, frozenset(names), steps, anew=not _is_whole(inner, outer), at_boot=at_boot)
+    return WiringPlan(uplink.own_bridge, names[1], None, frozenset(names), steps, anew=not _is_whole(inner, outer), at_boot=at_boot)
 
 
 def native_warnings(links: Links, uplink: Uplink, bridge: Link) -> list[str]:

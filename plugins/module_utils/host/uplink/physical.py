@@ -12,21 +12,21 @@ from ..links.links import Link, Links
 from ..links.steps import QUIET, link_steps, quiet_steps
 from .parent import UplinkParent
 from .record import record_of
-from .rows import Wire, Wiring
+from .rows import CurrentWiring, WiringPlan
 from .spec import Uplink
 
 
-def physical_wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: Wiring) -> Wire:
+def physical_wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: CurrentWiring) -> WiringPlan:
     link = parent.link
     if wiring.is_others(uplink, parent.name):
-        return Wire(uplink.own_bridge, parent.name)
+        return WiringPlan(uplink.own_bridge, parent.name)
     ours = link is None or link.alias == uplink.alias
     record = None if ours else record_of(links, wiring.records, uplink.name, sure(link))
     steps = [*_make_vlan(uplink, parent)] if link is None else [*_repair_vlan(uplink, link), *quiet_steps(link)]
     steps += link_steps(parent.below, None) if parent.below else []
     steps += link_steps(link, uplink.mtu) if link else [_start_vlan(uplink, parent)]
     at_boot = _at_boot(uplink, parent, made=ours)
-    return Wire(uplink.own_bridge, parent.name, record, frozenset([parent.name]), steps, anew=link is None, at_boot=at_boot)
+    return WiringPlan(uplink.own_bridge, parent.name, record, frozenset([parent.name]), steps, anew=link is None, at_boot=at_boot)
 
 
 def _at_boot(uplink: Uplink, parent: UplinkParent, *, made: bool) -> Unit:

@@ -24,7 +24,7 @@ from .spec import Uplink
 
 
 @dataclass(frozen=True)
-class Wire:
+class WiringPlan:
     """How an uplink is to be wired: the bridge, the link that is its port (none where the bridge is the host's own), what to
     remember of that link, which links stay, what is to be done to links first, whether the port's link is made anew, and the unit that
     does all this at each start of the host, which forgets its links."""
@@ -39,7 +39,7 @@ class Wire:
 
 
 @dataclass(frozen=True)
-class Wiring:
+class CurrentWiring:
     """How an uplink is wired on this host now: the bridges and the ports (by bridge) that carry its mark, its mapping, and
     the mapping that was made for it. C(records) are those of all uplinks."""
 
@@ -74,7 +74,7 @@ class Wiring:
         return held | {*self.bridges, uplink.own_bridge, uplink_bridge(uplink.name)} | {*filter(None, [self.noted])}
 
 
-def read_wiring(database: Session, uplink: Uplink) -> Wiring:
+def read_wiring(database: Session, uplink: Uplink) -> CurrentWiring:
     """What is there of an uplink, whatever the bridge is called."""
     known = bridges(database)
     notes = external_ids(database)
@@ -83,7 +83,7 @@ def read_wiring(database: Session, uplink: Uplink) -> Wiring:
     default = uplink_bridge(uplink.name)
     marked = tuple(sorted(name for name, marks in known.items() if marks.get(UPLINK_MARK, uplink.name if name == default else None) == uplink.name))
     places = dict.fromkeys([*marked, uplink.own_bridge, *filter(None, [mapped])])
-    return Wiring(
+    return CurrentWiring(
         bridges=marked,
         ports={name: ports_of(database, name) for name in places if name in known},
         mapped=mapped,
@@ -93,7 +93,7 @@ def read_wiring(database: Session, uplink: Uplink) -> Wiring:
     )
 
 
-def present_want(database: Session, uplink: Uplink, wire: Wire, restored: tuple[Record, ...] = ()) -> Want:
+def present_want(database: Session, uplink: Uplink, wire: WiringPlan, restored: tuple[Record, ...] = ()) -> Want:
     """Bridge, port and mapping in one; what an earlier wiring left goes with it, so that the gap is one transaction. Records go only
     when the links of which they tell are as they were: C(restored)."""
     wiring = read_wiring(database, uplink)
@@ -113,28 +113,28 @@ def present_want(database: Session, uplink: Uplink, wire: Wire, restored: tuple[
     return Want(rows, guards=guards)
 
 
-def noted(wire: Wire) -> dict[str, str | None]:
+def noted(wire: WiringPlan) -> dict[str, str | None]:
     """The record of the link that becomes the uplink's port."""
     return {wire.record.key: wire.record.text} if wire.record else {}
 
 
-def leaving_records(uplink: Uplink, wiring: Wiring, wire: Wire | None) -> tuple[Record, ...]:
+def leaving_records(uplink: Uplink, wiring: CurrentWiring, wire: WiringPlan | None) -> tuple[Record, ...]:
     """The records of links that are the uplink's no longer."""
     kept = noted(wire) if wire else {}
     return tuple(record for record in wiring.own_records(uplink) if record.key not in kept)
 
 
-def _forgotten(restored: tuple[Record, ...], wiring: Wiring) -> dict[str, str | None]:
+def _forgotten(restored: tuple[Record, ...], wiring: CurrentWiring) -> dict[str, str | None]:
     """Not what another task has noted meanwhile: of that nobody has put the link back."""
     return {record.key: None for record in restored if record in wiring.records}
 
 
-def _is_own(database: Session, wire: Wire, wiring: Wiring) -> bool:
+def _is_own(database: Session, wire: WiringPlan, wiring: CurrentWiring) -> bool:
     """Whether a bridge shows by itself whose it is: it was made for the uplink, or is now."""
     return bool(wire.port) and (wire.bridge in wiring.bridges or wire.bridge not in bridges(database))
 
 
-def _own_bridge(database: Session, uplink: Uplink, wire: Wire, wiring: Wiring) -> list[Row]:
+def _own_bridge(database: Session, uplink: Uplink, wire: WiringPlan, wiring: CurrentWiring) -> list[Row]:
     other = [name for name in wiring.bridges if name != wire.bridge]
     if other:
         raise InvalidInput([Fault("bridge", f"the uplink {uplink.name} has the bridge {other[0]} on this host already. "
@@ -148,7 +148,7 @@ def _own_bridge(database: Session, uplink: Uplink, wire: Wire, wiring: Wiring) -
     return [*model.bridge(wire.bridge, columns), *model.port(wire.bridge, port, marks, interface)]
 
 
-def _leaving_ports(uplink: Uplink, wiring: Wiring, port: str | None, bridge: str | None) -> list[Row]:
+def _leaving_ports(uplink: Uplink, wiring: CurrentWiring, port: str | None, bridge: str | None) -> list[Row]:
     """Our ports in bridges that stay; those of bridges that go, go with them."""
     staying = {name: inside for name, (inside, _marks) in wiring.own_ports(uplink).items() if inside not in wiring.bridges or inside == bridge}
     return [model.absent_port(name) for name in sorted(staying) if name != port]
@@ -168,7 +168,7 @@ def absent_want(database: Session, uplink: Uplink, restored: tuple[Record, ...] 
     return Want(rows, guards=guards)
 
 
-def is_mapped(uplink: Uplink, wiring: Wiring) -> bool:
+def is_mapped(uplink: Uplink, wiring: CurrentWiring) -> bool:
     """Whether the mapping is this uplink's: made here, or to the very bridge that the task names."""
     return wiring.mapped is not None and wiring.mapped in {uplink.parent, *wiring.own_mappings(uplink)}
 
@@ -179,7 +179,7 @@ def _host_row(uplink: Uplink, bridge: str | None, note: str | None, records: dic
     return model.root({"external_ids": Merge({**entries, **records})})
 
 
-def _nothing_foreign(database: Session, bridge: str, uplink: Uplink, wiring: Wiring) -> list[Guard]:
+def _nothing_foreign(database: Session, bridge: str, uplink: Uplink, wiring: CurrentWiring) -> list[Guard]:
     foreign = _foreign_ports(database, bridge, uplink, wiring)
     if foreign:
         raise InvalidInput([Fault("name", f"the uplink's bridge {bridge} holds ports that are not the uplink's: "
@@ -187,7 +187,7 @@ def _nothing_foreign(database: Session, bridge: str, uplink: Uplink, wiring: Wir
     return unchanged_ports(database, bridge)
 
 
-def _foreign_ports(database: Session, bridge: str, uplink: Uplink, wiring: Wiring) -> list[str]:
+def _foreign_ports(database: Session, bridge: str, uplink: Uplink, wiring: CurrentWiring) -> list[str]:
     """The ports of a bridge but for its own, the parent's, and ovn-controller's patches."""
     ports = ports_of(database, bridge)
     own = {bridge, *wiring.own_ports(uplink)}

@@ -231,7 +231,7 @@ LOGICAL_ROUTER_PORT = Table(
     DATABASE,
     parents=(Parent("Logical_Router", "ports", "router"),),
     volatile=frozenset({"ipv6_prefix", "status"}),
-    apart=_subnets_are_apart,
+    conflicts=_subnets_are_apart,
     options=(
         Option("name", required=True, check=values.filled),
         Option("mac", check=values.unicast_mac, needed=True),

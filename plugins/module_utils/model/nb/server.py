@@ -105,7 +105,7 @@ NB_GLOBAL = Table(
     volatile=frozenset({"nb_cfg", "nb_cfg_timestamp", "sb_cfg", "sb_cfg_timestamp", "hv_cfg", "hv_cfg_timestamp"}),
     options=(
         Option("name"),
-        Option("options", "dict", kept=NORTHD_KEYS, keys=GLOBAL_KEYS),
+        Option("options", "dict", preserved=NORTHD_KEYS, keys=GLOBAL_KEYS),
         Option("ipsec", "bool"),
         EXTERNAL_IDS,
     ),

@@ -186,7 +186,7 @@ LOGICAL_SWITCH_PORT = Table(
     contains=("health_checks",),
     volatile=frozenset({"up", "dynamic_addresses"}),
     # ovn-northd copies a request, or chooses for one that is 0. It never takes a tag back.
-    follows={"tag": "tag_request"},
+    copied_from={"tag": "tag_request"},
     options=(
         Option("name", required=True, check=values.filled),
         Option("type", choices=PORT_TYPES),

@@ -12,7 +12,7 @@ from ...model import values
 from ..base.flavors import FLAVORS
 from ..base.reading import Reading
 from ..state.acl import Acl, Rule, Subject
-from ..state.world import Network, World
+from ..state.document import Document, Network
 from .rule import DIRECTIONS, read_rule
 from .subjects import read_name
 
@@ -34,11 +34,11 @@ def read_acl(reading: Reading, _things: dict | None = None) -> Acl:
         for index, each in enumerate(reading.each(direction))
         if (rule := read_rule(each, direction, index))
     ]
-    _check_twins(rules, reading)
+    _check_duplicates(rules, reading)
     return Acl(name, group, FLAVORS[reading.get("flavor", "lxd")], tuple(rules), reading.options)
 
 
-def _check_twins(rules: list[Rule], reading: Reading) -> None:
+def _check_duplicates(rules: list[Rule], reading: Reading) -> None:
     """Two rules that would be one row."""
     seen: dict[tuple, Rule] = {}
     for rule in rules:
@@ -49,47 +49,47 @@ def _check_twins(rules: list[Rule], reading: Reading) -> None:
             reading.fault(rule.where, f"matches what {other.where} matches, with the same precedence. Leave one of them out.")
 
 
-def check_acl(acl: Acl, world: World, reading: Reading) -> None:
+def check_acl(acl: Acl, document: Document, reading: Reading) -> None:
     """What its rules speak of exists, and means something in each network that it is in force on."""
-    for other in world.acls.known():
+    for other in document.acls.known():
         if other.name != acl.name and other.group == acl.group:
             reading.fault("base_name", f"{acl.group} is that of ACL {other.name}. Choose another.")
     for where, subject in acl.subjects():
-        if problem := _problem(subject, world):
+        if problem := _problem(subject, document):
             reading.fault(where, problem)
-    for network in world.users_of(acl.name) if concerns_networks(acl, world) else ():
+    for network in document.users_of(acl.name) if concerns_networks(acl, document) else ():
         for where, problem in _unfit(acl, network):
             reading.fault(where, problem)
 
 
-def concerns_networks(acl: Acl, world: World) -> bool:
+def concerns_networks(acl: Acl, document: Document) -> bool:
     """Whether it matters where an ACL is in force: it comes, goes or gets other groups, or has or had rules that depend on the network.
     Else its groups there are without rules, and their networks' to make."""
-    former = world.former_acl(acl.identity)
-    if former is None or acl.name not in world.acls or (former.flavor, former.group) != (acl.flavor, acl.group):
+    former = document.former_acl(acl.identity)
+    if former is None or acl.name not in document.acls or (former.flavor, former.group) != (acl.flavor, acl.group):
         return True
     return any(subject.in_network or subject.kind == "peer" for each in (acl, former) for _where, subject in each.subjects())
 
 
-def check_acls(names: Iterable[str], option: str, network: str, world: World, reading: Reading) -> None:
+def check_acls(names: Iterable[str], option: str, network: str, document: Document, reading: Reading) -> None:
     """ACLs that a network, or a NIC of it, names: that they exist, and that their rules can hold in that network."""
     for index, name in enumerate(names):
-        acl = world.acls.get(name)
+        acl = document.acls.get(name)
         where = f"{option}[{index}]"
         if acl is None:
             reading.fault(where, _missing("ACL", name))
             continue
-        for rule, problem in _problems(acl, network, world):
+        for rule, problem in _problems(acl, network, document):
             reading.fault(where, f"ACL {name}, {rule}: {problem}")
 
 
-def _problems(acl: Acl, network: str, world: World) -> list[tuple[str, str]]:
+def _problems(acl: Acl, network: str, document: Document) -> list[tuple[str, str]]:
     """Why an ACL cannot be in force on a network; found out once for all its NICs."""
     key = "problems of an ACL", acl.name, network
-    if key not in world.memo:
-        unfit = _unfit(acl, world.networks[network]) if network in world.networks else []
-        world.memo[key] = unfit + [(rule, problem) for rule, subject in acl.subjects() if (problem := _problem(subject, world))]
-    return world.memo[key]
+    if key not in document.cache:
+        unfit = _unfit(acl, document.networks[network]) if network in document.networks else []
+        document.cache[key] = unfit + [(rule, problem) for rule, subject in acl.subjects() if (problem := _problem(subject, document))]
+    return document.cache[key]
 
 
 def _unfit(acl: Acl, network: Network) -> list[tuple[str, str]]:
@@ -104,13 +104,13 @@ def _unfit(acl: Acl, network: Network) -> list[tuple[str, str]]:
     ]
 
 
-def _problem(subject: Subject, world: World) -> str | None:
+def _problem(subject: Subject, document: Document) -> str | None:
     """Why nobody can be meant."""
-    if subject.kind == "acl" and subject.words[0] not in world.acls:
+    if subject.kind == "acl" and subject.words[0] not in document.acls:
         return _missing("ACL", *subject.words)
-    if subject.kind == "set" and subject.words[0] not in world.address_sets:
+    if subject.kind == "set" and subject.words[0] not in document.address_sets:
         return _missing("address set", *subject.words)
-    if subject.kind == "peer" and not _is_peered(subject.words[0], subject.words[1], world):
+    if subject.kind == "peer" and not _is_peered(subject.words[0], subject.words[1], document):
         return _missing(f"peer of network {subject.words[0]}", subject.words[1])
     return None
 
@@ -119,6 +119,6 @@ def _missing(what: str, name: str) -> str:
     return Lack(f"there is no {what} named {name!r}. Make it in this task or before, or correct the name.")
 
 
-def _is_peered(network: str, target: str, world: World) -> bool:
+def _is_peered(network: str, target: str, document: Document) -> bool:
     sides = tuple(sorted((network, target)))
-    return all(name in world.networks for name in sides) and sides in world.things.get("network_peers", {})
+    return all(name in document.networks for name in sides) and sides in document.entries.get("network_peers", {})

@@ -16,7 +16,7 @@ from ..base.addresses import Prefix, parse_range
 from ..base.memory import remembered
 from ..base.reading import Reading
 from ..state.acl import AddressSet
-from ..state.world import World
+from ..state.document import Document
 from .subjects import read_name
 
 PREFIX = "overlay_set_"
@@ -65,8 +65,8 @@ def _expanded(text: str) -> list[Prefix]:
     return [ipaddress.ip_network(found.first + offset) for offset in range(count)]
 
 
-def check_address_set(address_set: AddressSet, world: World, reading: Reading) -> None:
-    for other in world.address_sets.known():
+def check_address_set(address_set: AddressSet, document: Document, reading: Reading) -> None:
+    for other in document.address_sets.known():
         if other.name != address_set.name and other.base == address_set.base:
             reading.fault("base_name", f"{address_set.base} is that of address set {other.name}. Choose another.")
 
@@ -76,7 +76,7 @@ def address_set_home(options: dict) -> Ref:
     return Ref(nb.ADDRESS_SET, (set_name(read_address_set(Reading({name: options.get(name) for name in ("name", "base_name")})).base, HOME),))
 
 
-def address_set_rows(address_set: AddressSet, world: World) -> list[Row]:
+def address_set_rows(address_set: AddressSet, document: Document) -> list[Row]:
     """Both rows are there even when one is empty: a match that names a set which is not there is no match."""
     marks = {ADDRESS_SET_MARK: address_set.name}
     home = {**marks, **remembered("network_address_sets", address_set.options)}
@@ -89,9 +89,9 @@ def address_set_rows(address_set: AddressSet, world: World) -> list[Row]:
     ]
 
 
-def address_set_scopes(address_set: AddressSet, world: World) -> list[Scope]:
+def address_set_scopes(address_set: AddressSet, document: Document) -> list[Scope]:
     return [Scope(nb.ADDRESS_SET, ((ADDRESS_SET_MARK, address_set.name),))]
 
 
-def address_set_absent(address_set: AddressSet, world: World) -> list[Row]:
+def address_set_absent(address_set: AddressSet, document: Document) -> list[Row]:
     return [Row(Ref(nb.ADDRESS_SET, (set_name(address_set.base, version),)), state="absent") for version in (4, 6)]

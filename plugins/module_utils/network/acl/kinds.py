@@ -10,31 +10,31 @@ from typing import Any
 
 from ...model import northbound as nb
 from ..base.uses import Address
+from ..state.document import Document
 from ..state.kind import Kind, by_name, is_same
-from ..state.world import World
 from .acl import check_acl, read_acl
 from .address_set import address_set_absent, address_set_home, address_set_rows, address_set_scopes, check_address_set, read_address_set
 from .rows import acl_absent, acl_home, acl_rows, acl_scopes
 
 
-def _of_acl(identity: tuple, world: World, former: World) -> list[Address]:
+def _of_acl(identity: tuple, document: Document, former: Document) -> list[Address]:
     """The networks that it is in force on, and the ACLs that speak of it. While its groups stay, its rules concern nobody else: those that
     are others in each network it makes itself."""
-    if is_same("network_acls", identity, world, former, lambda acl: (acl.flavor, acl.group)):
+    if is_same("network_acls", identity, document, former, lambda acl: (acl.flavor, acl.group)):
         return []
-    networks = [("networks", (network.name,)) for side in (world, former) for network in side.users_of(identity[0])]
-    return [*networks, *_acls_naming(("network_acls", identity), world)]
+    networks = [("networks", (network.name,)) for side in (document, former) for network in side.users_of(identity[0])]
+    return [*networks, *_acls_naming(("network_acls", identity), document)]
 
 
-def _of_address_set(identity: tuple, world: World, former: World) -> list[Address]:
+def _of_address_set(identity: tuple, document: Document, former: Document) -> list[Address]:
     """The ACLs that name it, by what it is called."""
-    if is_same("network_address_sets", identity, world, former, lambda each: each.base):
+    if is_same("network_address_sets", identity, document, former, lambda each: each.base):
         return []
-    return _acls_naming(("network_address_sets", identity), world)
+    return _acls_naming(("network_address_sets", identity), document)
 
 
-def _acls_naming(address: Address, world: World) -> list[Address]:
-    return [("network_acls", each) for each in world.using("network_acls", address)]
+def _acls_naming(address: Address, document: Document) -> list[Address]:
+    return [("network_acls", each) for each in document.using("network_acls", address)]
 
 
 def _subjects_of(kind: str) -> Callable[[Any], list[tuple]]:
@@ -69,7 +69,7 @@ ACLS = Kind(
     followers=_of_acl,
     as_user="a rule of ACL {}".format,
     found_at=acl_home,
-    speaks_of={
+    references={
         "network_acls": _subjects_of("acl"),
         "network_address_sets": _subjects_of("set"),
         "network_peers": _subjects_of("peer"),

@@ -14,7 +14,7 @@ from ...model.rows import Ref, Row, row
 from ..base.flavors import Lxd, Variant
 from ..base.names import Names
 from ..state.acl import Acl, Rule, Subject
-from ..state.world import World
+from ..state.document import Document
 from .address_set import set_name
 from .rule import ICMP
 
@@ -43,10 +43,10 @@ def failsafe_row(group: str, flavor: Lxd, marks: Merge) -> Row:
     return acl_row(Ref(nb.PORT_GROUP, (group,)), FAILSAFE_PRIORITY, match, "drop", marks)
 
 
-def rule_row(acl: Acl, rule: Rule, variant: Variant, world: World, marks: Merge, network: Names | None = None) -> Row:
+def rule_row(acl: Acl, rule: Rule, variant: Variant, document: Document, marks: Merge, network: Names | None = None) -> Row:
     """A rule as one variant of its direction has it, in the group where OVN must look for it."""
     log_name = f"{variant.group}-{rule.direction}-{rule.index}" if rule.state == "logged" else None
-    match = " && ".join(f"({part})" for part in _parts(acl, rule, variant, world, network))
+    match = " && ".join(f"({part})" for part in _parts(acl, rule, variant, document, network))
     home = Ref(nb.PORT_GROUP, (_home(acl, rule, variant, network),))
     return acl_row(home, variant.priorities[rule.action], match, rule.action, marks, log_name)
 
@@ -67,13 +67,13 @@ def _home(acl: Acl, rule: Rule, variant: Variant, network: Names | None) -> str:
     return acl.everybody if rule.names_acls else variant.group
 
 
-def _parts(acl: Acl, rule: Rule, variant: Variant, world: World, network: Names | None) -> list[str]:
+def _parts(acl: Acl, rule: Rule, variant: Variant, document: Document, network: Names | None) -> list[str]:
     flavor = acl.flavor
     parts = [flavor.receiver(variant.group) if rule.direction == "ingress" else flavor.sender(variant.group)]
     for option, field in FIELDS.items():
         subjects = getattr(rule, option)
         if subjects:
-            parts.append(" || ".join(_subject(each, field, flavor, world, network) for each in subjects))
+            parts.append(" || ".join(_subject(each, field, flavor, document, network) for each in subjects))
     if rule.protocol:
         parts.append(rule.protocol)
     for ports, field in ((rule.source_ports, "src"), (rule.destination_ports, "dst")):
@@ -85,23 +85,23 @@ def _parts(acl: Acl, rule: Rule, variant: Variant, world: World, network: Names 
     return parts
 
 
-def _subject(subject: Subject, field: str, flavor: Lxd, world: World, network: Names | None) -> str:
+def _subject(subject: Subject, field: str, flavor: Lxd, document: Document, network: Names | None) -> str:
     if subject.version:
         return _within(f"ip{subject.version}.{field}", *subject.words)
     if subject.kind == "acl":
-        return flavor.member(world.acls[subject.words[0]].everybody, field)
+        return flavor.member(document.acls[subject.words[0]].everybody, field)
     if subject.kind == "internal":
         return flavor.internal(sure(network), field)
     if subject.kind == "external":
         return flavor.external(sure(network), field)
-    six, four = (_set_of(subject, version, world) for version in (6, 4))
+    six, four = (_set_of(subject, version, document) for version in (6, 4))
     return f"ip6.{field} == ${six} || ip4.{field} == ${four}"
 
 
-def _set_of(subject: Subject, version: int, world: World) -> str:
+def _set_of(subject: Subject, version: int, document: Document) -> str:
     if subject.kind == "set":
-        return set_name(world.address_sets[subject.words[0]].base, version)
-    return world.networks[subject.words[1]].names.routes(version)
+        return set_name(document.address_sets[subject.words[0]].base, version)
+    return document.networks[subject.words[1]].names.routes(version)
 
 
 def _within(field: str, first: str, last: str | None = None) -> str:

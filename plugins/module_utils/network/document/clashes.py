@@ -14,9 +14,9 @@ from ..acl.rows import known_acls
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..state.acl import AddressSet
+from ..state.document import Document
 from ..state.peer import Peer
 from ..state.settings import Settings
-from ..state.world import World
 from .kinds import KINDS
 
 SET, SWITCH_PORT, ROUTER_PORT = "an address set", "a switch port", "a router port"
@@ -24,20 +24,20 @@ Name = tuple[str, str]
 TABLES = {SET: (nb.ADDRESS_SET, nb.PORT_GROUP), SWITCH_PORT: (nb.LOGICAL_SWITCH_PORT,), ROUTER_PORT: (nb.LOGICAL_ROUTER_PORT,)}
 
 
-def look_at_names(touched: Iterable[Address], world: World, former: World) -> None:
+def look_at_names(touched: Iterable[Address], document: Document, former: Document) -> None:
     """At the entries that have names which others would get."""
     for address in touched:
         if address[0] == "networks":
-            world.looks.at_users("network_nics", address)
-        for what, name in _new_names(address, world, former):
-            _look(what, name, world)
+            document.looks.at_users("network_nics", address)
+        for what, name in _new_names(address, document, former):
+            _look(what, name, document)
 
 
-def check_leaving(touched: Iterable[Address], removed: Iterable[Address], readings: dict[Address, Reading], world: World,
-                  former: World) -> None:
+def check_leaving(touched: Iterable[Address], removed: Iterable[Address], readings: dict[Address, Reading], document: Document,
+                  former: Document) -> None:
     """Note each entry that would get a name of one that goes: the row of that name cannot both go and come."""
-    coming = {address: _new_names(address, world, former) for address in touched} if removed else {}
-    leaving = {name: address for address in removed if any(coming.values()) and former.things[address[0]].get(address[1])
+    coming = {address: _new_names(address, document, former) for address in touched} if removed else {}
+    leaving = {name: address for address in removed if any(coming.values()) and former.entries[address[0]].get(address[1])
                for name in _names(address, former)}
     for address, names in coming.items():
         taken = next((each for each in names if each in leaving), None)
@@ -48,14 +48,14 @@ def check_leaving(touched: Iterable[Address], removed: Iterable[Address], readin
                                     "choose another name.")
 
 
-def check_names(touched: Iterable[Address], readings: dict[Address, Reading], world: World) -> None:
+def check_names(touched: Iterable[Address], readings: dict[Address, Reading], document: Document) -> None:
     """Note each entry that would have a name of another one."""
     holders: dict[Name, list[Address]] = {}
     for address in readings:
-        for each in _names(address, world):
+        for each in _names(address, document):
             holders.setdefault(each, []).append(address)
     for address in touched:
-        for what, name in _names(address, world):
+        for what, name in _names(address, document):
             other = next((each for each in holders[what, name] if each != address), None)
             if other:
                 reading = readings[address]
@@ -64,20 +64,20 @@ def check_names(touched: Iterable[Address], readings: dict[Address, Reading], wo
                 break
 
 
-def _look(what: str, name: str, world: World) -> None:
+def _look(what: str, name: str, document: Document) -> None:
     """At the entry that has a name, where it has a row already."""
     for table in TABLES[what]:
-        world.looks.at_name(table.name, name if table is not nb.PORT_GROUP else name.rpartition("_")[0])
+        document.looks.at_name(table.name, name if table is not nb.PORT_GROUP else name.rpartition("_")[0])
 
 
-def check_bases(given: Iterable[Address], removed: Iterable[Address], readings: dict[Address, Reading], world: World) -> None:
+def check_bases(given: Iterable[Address], removed: Iterable[Address], readings: dict[Address, Reading], document: Document) -> None:
     """Note each network that would get other names than it has: rows are known by their names, so the old ones would stay. And each
     new one that would have the names of one that goes: its rows cannot both go and come."""
-    leaving = {there.names.base: there.name for address in removed if (there := _former_network(address, world))}
+    leaving = {there.names.base: there.name for address in removed if (there := _former_network(address, document))}
     for address in given:
         if address[0] != "networks":
             continue
-        former, base = _former_network(address, world), world.things["networks"][address[1]].names.base
+        former, base = _former_network(address, document), document.entries["networks"][address[1]].names.base
         if former and former.names.base != base:
             readings[address].fault("base_name", f"network {former.name} is there as {former.names.base!r}, and its rows cannot be renamed to "
                                     f"{base!r}. Remove the network first, or keep base_name {former.names.base!r}.")
@@ -87,8 +87,8 @@ def check_bases(given: Iterable[Address], removed: Iterable[Address], readings: 
                                     f"with its rows (renamed_from: {old}), remove it in a task before, or choose another base_name.")
 
 
-def _former_network(address: Address, world: World) -> Settings | None:
-    return world.former_network(address[1]) if address[0] == "networks" else None
+def _former_network(address: Address, document: Document) -> Settings | None:
+    return document.former_network(address[1]) if address[0] == "networks" else None
 
 
 def _option(address: Address, reading: Reading) -> str:
@@ -98,15 +98,15 @@ def _option(address: Address, reading: Reading) -> str:
     return {"network_nics": "instance", "network_peers": "target_network"}.get(address[0], "name")
 
 
-def _new_names(address: Address, world: World, former: World) -> list[Name]:
+def _new_names(address: Address, document: Document, former: Document) -> list[Name]:
     """The names that an entry did not have before."""
-    kept = set(_names(address, former)) if former.things[address[0]].get(address[1]) else set()
-    return [name for name in _names(address, world) if name not in kept]
+    kept = set(_names(address, former)) if former.entries[address[0]].get(address[1]) else set()
+    return [name for name in _names(address, document) if name not in kept]
 
 
-def _names(address: Address, world: World) -> Iterator[Name]:
+def _names(address: Address, document: Document) -> Iterator[Name]:
     kind, identity = address
-    yield from NAMES[kind](world.things[kind][identity], world) if kind in NAMES else ()
+    yield from NAMES[kind](document.entries[kind][identity], document) if kind in NAMES else ()
 
 
 def _of_groups(groups: Iterable[str]) -> Iterator[Name]:
@@ -114,29 +114,29 @@ def _of_groups(groups: Iterable[str]) -> Iterator[Name]:
     return ((SET, set_name(group, version)) for group in groups for version in (4, 6))
 
 
-def _of_network(settings: Settings, world: World) -> Iterator[Name]:
+def _of_network(settings: Settings, document: Document) -> Iterator[Name]:
     """With the groups of its NICs' ACLs, as far as they were read: who would get one of these names looks whose it is."""
-    names, network = settings.names, world.networks[settings.name]
+    names, network = settings.names, document.networks[settings.name]
     yield from ((SET, names.routes(version)) for version in (4, 6))
-    yield from _of_groups([names.port_group, *(world.acls[acl].network_group(names) for acl in known_acls(network, world))])
+    yield from _of_groups([names.port_group, *(document.acls[acl].network_group(names) for acl in known_acls(network, document))])
     yield from ((SWITCH_PORT, name) for name in (names.internal_switch_port, names.external_switch_port, names.provider_port))
     yield from ((SWITCH_PORT, names.external_port(each.chassis, each.name)) for each in settings.external_ports)
     yield from ((ROUTER_PORT, name) for name in (names.internal_router_port, names.external_router_port))
 
 
-def _of_set(address_set: AddressSet, world: World) -> Iterator[Name]:
+def _of_set(address_set: AddressSet, document: Document) -> Iterator[Name]:
     return ((SET, set_name(address_set.base, version)) for version in (4, 6))
 
 
-def _of_peer(peer: Peer, world: World) -> Iterator[Name]:
-    both = [world.networks[name].names for name in peer.identity if name in world.networks]
+def _of_peer(peer: Peer, document: Document) -> Iterator[Name]:
+    both = [document.networks[name].names for name in peer.identity if name in document.networks]
     return iter([(ROUTER_PORT, one.peer_port(two)) for one, two in permutations(both, 2)])
 
 
 NAMES: dict[str, Callable[..., Iterator[Name]]] = {
     "networks": _of_network,
-    "network_acls": lambda acl, world: _of_groups(acl.groups),
+    "network_acls": lambda acl, document: _of_groups(acl.groups),
     "network_address_sets": _of_set,
-    "network_nics": lambda nic, world: iter([(SWITCH_PORT, nic.port)]),
+    "network_nics": lambda nic, document: iter([(SWITCH_PORT, nic.port)]),
     "network_peers": _of_peer,
 }

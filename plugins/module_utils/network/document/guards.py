@@ -11,7 +11,7 @@ which tasks land is the order that explains the end. A task whose proof fails wr
 
 An entry is proven by the text that its home row holds; the users of an entry, whoever they are, by the rows that bear its
 use mark, which every home row has for each entry that it speaks of. A new kind of entry gets all this from having its
-entries in Entries and saying whom they speak of (Kind.speaks_of).
+entries in Entries and saying whom they speak of (Kind.references).
 """
 
 from __future__ import annotations
@@ -26,9 +26,9 @@ from ...model.marks import CONFIG_MARK, KIND_MARK
 from ...model.rows import Guard
 from ..base.memory import Remembered
 from ..base.uses import Address, use_mark
+from ..state.document import Document, Switch
 from ..state.looks import Looks
-from ..state.world import Switch, World
-from .kinds import KINDS, spoken_of
+from .kinds import KINDS, references_of
 
 # From this many on, it costs the server less to prove that a kind is the same than each of the sets that were looked through.
 MANY = 50
@@ -41,8 +41,8 @@ NETWORKS, NICS = "networks", "network_nics"
 class Guards:
     """The guards of one change: the entries whose rows it makes, what was looked at, and where entries are remembered."""
 
-    world: World
-    former: World
+    document: Document
+    former: Document
     homes: dict[Address, list[Remembered]]
     touched: Iterable[Address]
     looks: Looks
@@ -74,31 +74,31 @@ class Guards:
     def _switch(self, kind: str, of: Address | None) -> Switch | None:
         """The switch whose ports prove that the NICs of a network are the same, each of which is proven by itself then. Of many, a
         pass over the table is cheaper."""
-        switch = self.world.live.switches.get(of[1][0]) if kind == NICS and of and of[0] == NETWORKS else None
+        switch = self.document.observed.switches.get(of[1][0]) if kind == NICS and of and of[0] == NETWORKS else None
         return switch if switch and len(switch.ports) <= FEW_PORTS else None
 
     def _claims(self) -> Iterator[Guard]:
         """What nobody else may have taken."""
         for name, identity in self.touched:
-            yield from KINDS[name].guards(self.world.things[name][identity], self.world)
+            yield from KINDS[name].guards(self.document.entries[name][identity], self.document)
 
     def _with_theirs(self) -> Iterable[Address]:
         """The entries that were looked at, and those that these speak of, without which they could not be read."""
         found: dict[Address, None] = {}
         left = list(self.looks.entries)
-        left += [(kind, each) for kind, of in self.looks.users for side in (self.world, self.former) for each in side.using(kind, of)]
+        left += [(kind, each) for kind, of in self.looks.users for side in (self.document, self.former) for each in side.using(kind, of)]
         while left:
             address = left.pop()
             if address not in found:
                 found[address] = None
-                left += self._spoken_of(address)
+                left += self._references_of(address)
         return found
 
-    def _spoken_of(self, address: Address) -> Iterator[Address]:
+    def _references_of(self, address: Address) -> Iterator[Address]:
         kind, identity = address
-        for side in (self.world, self.former):
-            thing = side.things.get(kind, {}).get(identity)
-            yield from spoken_of(kind, thing) if thing else ()
+        for side in (self.document, self.former):
+            entry = side.entries.get(kind, {}).get(identity)
+            yield from references_of(kind, entry) if entry else ()
 
     def _same(self, kind: str, of: Address | None) -> Guard:
         """Of the rows that bear the marks there are no more and no less, and each as it was."""
@@ -112,7 +112,7 @@ class Guards:
     def _marked(self) -> dict[tuple, list[Remembered]]:
         """The rows in which entries are remembered, by their kind's mark, and by that and each of their use marks."""
         found: dict[tuple, list[Remembered]] = {}
-        for home in (*chain.from_iterable(self.homes.values()), *self.world.live.unread):
+        for home in (*chain.from_iterable(self.homes.values()), *self.document.observed.unread):
             own = (KIND_MARK, home.marks.get(KIND_MARK))
             found.setdefault((own,), []).append(home)
             for key, value in home.marks.items():

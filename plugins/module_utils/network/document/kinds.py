@@ -13,7 +13,7 @@ from ..nic.kinds import NICS
 
 KINDS = {kind.plural: kind for kind in (UPLINKS, NETWORKS, ADDRESS_SETS, ACLS, FORWARDS, LOAD_BALANCERS, PEERS, NICS)}
 # Those whose entries are in a network.
-INSIDE = tuple(name for name, kind in KINDS.items() if "networks" in kind.speaks_of)
+INSIDE = tuple(name for name, kind in KINDS.items() if "networks" in kind.references)
 
 
 def place(address: Address) -> Address | None:
@@ -22,8 +22,8 @@ def place(address: Address) -> Address | None:
     return ("networks", names[:1]) if names else None
 
 
-def spoken_of(kind: str, thing: object) -> list[Address]:
+def references_of(kind: str, entry: object) -> list[Address]:
     """The entries that an entry speaks of, and the uplinks on which it publishes a prefix."""
-    named = KINDS[kind].speaks_of.items()
-    found = [(other, each) for other, names in named for each in dict.fromkeys(names(thing))]
-    return found + [(PUBLISHED, each) for each in KINDS[kind].publishes_on(thing)]
+    named = KINDS[kind].references.items()
+    found = [(other, each) for other, names in named for each in dict.fromkeys(names(entry))]
+    return found + [(PUBLISHED, each) for each in KINDS[kind].publishes_on(entry)]

@@ -19,15 +19,15 @@ class Made:
     def __init__(self) -> None:
         self._known: dict[tuple, tuple[object, tuple[Fault, ...]]] = {}
 
-    def of(self, kind: Kind, reading: Reading, things: Mapping[str, Mapping]) -> object:
+    def of(self, kind: Kind, reading: Reading, entries: Mapping[str, Mapping]) -> object:
         """The entry of a Reading, which gets its faults. Who gives an entry comes before who remembers the same: more is judged of it."""
-        around = kind.around(reading, things)
+        around = kind.around(reading, entries)
         key = kind.plural, reading.text, around
         if around is not None and key in self._known:
-            thing, faults = self._known[key]
+            entry, faults = self._known[key]
             reading.faults += faults
-            return thing
-        thing = kind.read(reading, things)
+            return entry
+        entry = kind.read(reading, entries)
         if around is not None:
-            self._known[key] = thing, tuple(reading.faults)
-        return thing
+            self._known[key] = entry, tuple(reading.faults)
+        return entry

@@ -26,11 +26,11 @@ def adopted(dhcp: list[dict], dns: list[dict]) -> dict[Ref, Ref]:
         if switch and NAME_KEY not in row["external_ids"] and is_interface(row["cidr"]):
             version = ipaddress.ip_interface(row["cidr"]).version
             ref = Ref(nb.DHCP_OPTIONS, (f"{switch}-ip{version}",))
-            found[ref] = Ref(nb.DHCP_OPTIONS, ref.key, fixed=row["_uuid"])
+            found[ref] = Ref(nb.DHCP_OPTIONS, ref.key, pinned=row["_uuid"])
     for row in dns:
         port = _mark(row, "switch_port")
         if port and NAME_KEY not in row["external_ids"]:
-            found[Ref(nb.DNS, (port,))] = Ref(nb.DNS, (port,), fixed=row["_uuid"])
+            found[Ref(nb.DNS, (port,))] = Ref(nb.DNS, (port,), pinned=row["_uuid"])
     return found
 
 

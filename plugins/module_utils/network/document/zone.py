@@ -13,8 +13,8 @@ from ...model import values
 from ..base import forms
 from ..base.addresses import Address
 from ..base.reading import Reading
+from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
-from ..state.world import Network, World
 
 TTL = 300
 TTL_RANGE = range(2**31)
@@ -141,12 +141,12 @@ def _check_aliases(zone: Zone, reading: Reading) -> None:
             reading.fault("records", f"{each.name} is a CNAME and has other records too, which DNS does not allow. Keep one.")
 
 
-def zone_records(zone: Zone, world: World) -> list[Record]:
+def zone_records(zone: Zone, document: Document) -> list[Record]:
     """All records but those of the zone itself, in order."""
     found = set(zone.extra)
-    for network in world.networks.values():
+    for network in document.networks.values():
         if _is_in(zone, network):
-            found.update(_of_network(zone, network, world))
+            found.update(_of_network(zone, network, document))
     return sorted(found)
 
 
@@ -156,12 +156,12 @@ def _is_in(zone: Zone, network: Network) -> bool:
     return zone.name in [name.rstrip(".").lower() for name in names if name]
 
 
-def _of_network(zone: Zone, network: Network, world: World) -> Iterator[Record]:
+def _of_network(zone: Zone, network: Network, document: Document) -> Iterator[Record]:
     """The instances' names, and the router's: C(NETWORK.gw)."""
     settings = network.settings
     named = [(f"{network.name}.gw", [side.router for side in settings.sides.values() if side.router])]
     if settings.dns_mode != "none":
-        named += [(nic.instance, addressing(nic, world).known) for nic in world.nics_of(network.name)]
+        named += [(nic.instance, addressing(nic, document).known) for nic in document.nics_of(network.name)]
     for name, addresses in named:
         for address in addresses:
             record = _record(zone, network, name.lower(), address)

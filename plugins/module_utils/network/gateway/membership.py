@@ -12,13 +12,13 @@ from ...errors import Fault
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Guard, Ref, Row, Want, row
+from ..state.document import Notes
 from ..state.evacuation import Left, mark
-from ..state.world import Notes
 from .priorities import priorities
 
 
 @dataclass(frozen=True)
-class Place:
+class GatewayGroup:
     """Where chassis stand by to be a gateway: an HA chassis group, or a router port, which may have rows of Gateway_Chassis.
 
     C(ports) are the ports whose traffic the gateway carries, as the southbound database names them. C(network) is set, and
@@ -77,7 +77,7 @@ class Place:
 class Gateways:
     """All places of a database, who was evacuated, and which chassis the southbound database knows."""
 
-    places: tuple[Place, ...]
+    places: tuple[GatewayGroup, ...]
     evacuated: dict[str, Left]
     registered: frozenset[str]
     notes: Notes | None = None
@@ -88,10 +88,10 @@ class Gateways:
         """Every chassis that is spoken of anywhere."""
         return sorted({*self.registered, *self.evacuated, *(name for place in self.places for name in place.members)})
 
-    def of(self, name: str) -> list[Place]:
+    def of(self, name: str) -> list[GatewayGroup]:
         return [place for place in self.places if name in place.members]
 
-    def unchanged(self, name: str, places: Iterable[Place]) -> list[Guard]:
+    def unchanged(self, name: str, places: Iterable[GatewayGroup]) -> list[Guard]:
         """Meanwhile the chassis joins or leaves nothing, nobody else C(places), and who is evacuated stays so."""
         standing = [
             Guard(table, (("chassis_name", "==", name),), frozenset(uuid for uuid, chassis in rows.items() if chassis == name))
@@ -112,7 +112,7 @@ class Leaving:
     force: bool = False
     networks: tuple[str, ...] | None = None
 
-    def is_meant(self, place: Place) -> bool:
+    def is_meant(self, place: GatewayGroup) -> bool:
         ours = place.is_ours if self.networks is None else place.network in self.networks
         return ours or place.name in (self.groups if place.is_group else self.router_ports)
 
@@ -135,13 +135,13 @@ class Leaving:
             return None
         return before.without({place.name for place in gateways.places if place.is_group and self.is_meant(place)}).text()
 
-    def places(self, before: Gateways, after: Gateways) -> list[Place]:
+    def places(self, before: Gateways, after: Gateways) -> list[GatewayGroup]:
         """What it left, now or earlier, as it is now."""
         noted = after.evacuated.get(self.name, Left())
         left = {place.ref for place in before.of(self.name)}
         return [place for place in after.places if self.is_meant(place) and (place.ref in left or noted.has(place.is_group, place.name))]
 
-    def is_done(self, place: Place, chassis: str | None) -> bool:
+    def is_done(self, place: GatewayGroup, chassis: str | None) -> bool:
         """Whether the gateway of a place is where it should be, when it is on C(chassis)."""
         return chassis != self.name and (chassis in place.members or not place.members)
 
@@ -149,7 +149,7 @@ class Leaving:
     def goal(self) -> str:
         return f"still on {self.name}, or on no chassis of their group"
 
-    def _last(self, place: Place, gateways: Gateways) -> Fault | None:
+    def _last(self, place: GatewayGroup, gateways: Gateways) -> Fault | None:
         """Nobody else could carry the traffic, which this chassis may be carrying now."""
         others = sorted(set(place.members) - {self.name})
         if self.name not in gateways.registered or not place.ports or gateways.registered & set(others):
@@ -185,11 +185,11 @@ class Joining:
         notes = [] if before is None else [_note(self.name, None)]
         return Want([*rows, *notes], guards=gateways.unchanged(self.name, joined)), faults
 
-    def places(self, before: Gateways, after: Gateways) -> list[Place]:
+    def places(self, before: Gateways, after: Gateways) -> list[GatewayGroup]:
         """Where it is a member now."""
         return after.of(self.name)
 
-    def is_done(self, place: Place, chassis: str | None) -> bool:
+    def is_done(self, place: GatewayGroup, chassis: str | None) -> bool:
         """Whether the gateway of a place is where it should be, when it is on C(chassis)."""
         return chassis == self.name if place.leader() == self.name else chassis in place.members
 
@@ -197,7 +197,7 @@ class Joining:
     def goal(self) -> str:
         return f"not where they should be, now that {self.name} is back"
 
-    def _number(self, place: Place, left: Left) -> int:
+    def _number(self, place: GatewayGroup, left: Left) -> int:
         if place.network:
             return priorities(place.name, [self.name], place.members, place.order)[self.name]
         return left.of(place.is_group)[place.name]

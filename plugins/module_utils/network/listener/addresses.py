@@ -10,8 +10,8 @@ import ipaddress
 from ..base import forms
 from ..base.addresses import Address
 from ..base.reading import Reading
+from ..state.document import Document, Network
 from ..state.listener import Listener
-from ..state.world import Network, World
 from .health import reserved_source
 from .uplink_use import chosen, listeners
 
@@ -25,9 +25,9 @@ def read_addresses(reading: Reading) -> tuple[Address, Address | None]:
     return address, reading.checked(PICKED, forms.address, picked, address.version) if picked else None
 
 
-def listen_address(listener: Listener, world: World) -> Address | None:
+def listen_address(listener: Listener, document: Document) -> Address | None:
     """The address that a listener has; None when none is left for it."""
-    return chosen(listener, world) if listener.is_automatic else listener.address
+    return chosen(listener, document) if listener.is_automatic else listener.address
 
 
 def is_internal(address: Address, network: Network) -> bool:
@@ -36,10 +36,10 @@ def is_internal(address: Address, network: Network) -> bool:
     return subnet is not None and address in subnet
 
 
-def reserved(name: str, world: World) -> set[Address]:
+def reserved(name: str, document: Document) -> set[Address]:
     """The addresses in a network's subnets that instances cannot have: what is listened on, and where probes come from."""
-    network = world.networks[name]
-    own = listeners(name, world)
+    network = document.networks[name]
+    own = listeners(name, document)
     found = {each.address for each in own if is_internal(each.address, network)}
-    sources = {reserved_source(network, each.address.version, world) for each in own if each.is_probed}
+    sources = {reserved_source(network, each.address.version, document) for each in own if each.is_probed}
     return found | {source for source in sources if source}

@@ -8,17 +8,17 @@ from __future__ import annotations
 from ...errors import Lack, sure
 from ..base.addresses import Address, is_host
 from ..base.reading import Reading
+from ..state.document import Document, Network
 from ..state.listener import Listener
 from ..state.nic_addressing import addressing
 from ..state.uplink import UplinkSide
-from ..state.world import Network, World
 from .addresses import is_internal, listen_address
 from .uplink_use import Use, alone, listeners, uses
 
 
-def check_listener(listener: Listener, world: World, reading: Reading) -> Network | None:
+def check_listener(listener: Listener, document: Document, reading: Reading) -> Network | None:
     """Whether its address may be had; its network, if there is one that can have it."""
-    network = world.networks.get(listener.network)
+    network = document.networks.get(listener.network)
     if network is None:
         reading.fault("network", Lack(f"there is no network {listener.network}. Make it first, or correct the name."))
         return None
@@ -28,18 +28,18 @@ def check_listener(listener: Listener, world: World, reading: Reading) -> Networ
                                         "Choose an address of the other family.")
         return None
     if listener.is_automatic:
-        _check_picked(listener, network, world, reading)
+        _check_picked(listener, network, document, reading)
     elif is_internal(listener.address, network):
-        _check_internal(listener, network, world, reading)
+        _check_internal(listener, network, document, reading)
     else:
-        _check_external(listener, listener.address, network, world, reading)
+        _check_external(listener, listener.address, network, document, reading)
     return network
 
 
-def _check_picked(listener: Listener, network: Network, world: World, reading: Reading) -> None:
-    address = listen_address(listener, world)
+def _check_picked(listener: Listener, network: Network, document: Document, reading: Reading) -> None:
+    address = listen_address(listener, document)
     if address:
-        _check_external(listener, address, network, world, reading)
+        _check_external(listener, address, network, document, reading)
         return
     version, uplink = listener.address.version, network.settings.uplink
     if uplink is None:
@@ -49,19 +49,19 @@ def _check_picked(listener: Listener, network: Network, world: World, reading: R
                                         "what you can do without.")
 
 
-def _check_internal(listener: Listener, network: Network, world: World, reading: Reading) -> None:
+def _check_internal(listener: Listener, network: Network, document: Document, reading: Reading) -> None:
     address, side = listener.address, network.settings.sides[listener.address.version]
     users = {side.router: "the router"}
     if side.subnet and not is_host(address, side.subnet):
         users[address] = "the subnet itself" if address == side.subnet.network_address else "broadcasts"
-    users |= {each: f"NIC {nic.instance} {nic.device}" for nic in world.nics_of(network.name) for each in addressing(nic, world).known}
-    beside = [each for each in listeners(network.name, world) if (each.kind, each.identity) != (listener.kind, listener.identity)]
+    users |= {each: f"NIC {nic.instance} {nic.device}" for nic in document.nics_of(network.name) for each in addressing(nic, document).known}
+    beside = [each for each in listeners(network.name, document) if (each.kind, each.identity) != (listener.kind, listener.identity)]
     users |= {each.address: each.title for each in beside}
     if address in users:
         reading.fault("listen_address", f"{address} is in use in network {network.name}, by {users[address]}. Choose another.")
 
 
-def _check_external(listener: Listener, address: Address, network: Network, world: World, reading: Reading) -> None:
+def _check_external(listener: Listener, address: Address, network: Network, document: Document, reading: Reading) -> None:
     uplink, version = network.settings.uplink, address.version
     if uplink is None:
         subnet = network.settings.sides[version].subnet
@@ -77,7 +77,7 @@ def _check_external(listener: Listener, address: Address, network: Network, worl
         reading.fault("listen_address", f"{address} lies in none of {_routes(network, version)}, so it does not come to the routers. "
                                         "Choose one of these, or add its route to the uplink.")
     else:
-        _refuse_taken(listener, address, world, reading)
+        _refuse_taken(listener, address, document, reading)
 
 
 def _given_out(address: Address, side: UplinkSide) -> str | None:
@@ -99,9 +99,9 @@ def _routes(network: Network, version: int) -> str:
     return f"ipv{version}_routes of uplink {uplink.name} ({listed})"
 
 
-def _refuse_taken(listener: Listener, address: Address, world: World, reading: Reading) -> None:
-    uplink = sure(world.networks[listener.network].settings.uplink)
-    for use in uses(uplink, alone(address), world):
+def _refuse_taken(listener: Listener, address: Address, document: Document, reading: Reading) -> None:
+    uplink = sure(document.networks[listener.network].settings.uplink)
+    for use in uses(uplink, alone(address), document):
         if not _is_own(use, listener, uplink.anycast(address.version)):
             reading.fault("listen_address", f"{address} is in use on uplink {uplink.name}, by {use.who}. Choose another.")
             return

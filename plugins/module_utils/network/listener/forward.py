@@ -16,8 +16,8 @@ from ..base.addresses import Address
 from ..base.ports import paired, read_listen, read_ports
 from ..base.reading import Reading
 from ..base.refs import Refs
+from ..state.document import Document, Network
 from ..state.listener import Listener, identity
-from ..state.world import Network, World
 from .addresses import listen_address, read_addresses
 from .check import check_listener, check_targets
 from .rows import marks, memory, responder, route_rows
@@ -69,17 +69,17 @@ def refuse_twice(port: Reading, listen: tuple[int, ...], seen: dict[tuple[str, i
         seen.setdefault((protocol, number), where)
 
 
-def check_forward(forward: Forward, world: World, reading: Reading) -> None:
+def check_forward(forward: Forward, document: Document, reading: Reading) -> None:
     """The rules that need the others."""
-    network = check_listener(forward, world, reading)
+    network = check_listener(forward, document, reading)
     if network:
         check_targets(forward, list(forward.targets), network, reading)
-        _check_replies(forward, network, world, reading)
+        _check_replies(forward, network, document, reading)
 
 
-def _check_replies(forward: Forward, network: Network, world: World, reading: Reading) -> None:
+def _check_replies(forward: Forward, network: Network, document: Document, reading: Reading) -> None:
     """A target for all ports takes the answers to what the network's instances ask under the same address."""
-    address, side = listen_address(forward, world), network.settings.sides[forward.address.version]
+    address, side = listen_address(forward, document), network.settings.sides[forward.address.version]
     if address is None or not side.nat or not forward.default or _by_translation(network):
         return
     hidden = side.nat_address or (network.outer[side.version].ip if side.version in network.outer else None)
@@ -88,10 +88,10 @@ def _check_replies(forward: Forward, network: Network, world: World, reading: Re
                                         f"(ipv{side.version}_nat). Give ports, or another listen_address.")
 
 
-def forward_rows(forward: Forward, world: World) -> list[Row]:
+def forward_rows(forward: Forward, document: Document) -> list[Row]:
     """Its load balancers; where Incus is followed, its route, and a translation for the default target."""
-    network = world.networks[forward.network]
-    address = listen_address(forward, world) or never()
+    network = document.networks[forward.network]
+    address = listen_address(forward, document) or never()
     every = () if forward.default is None or _by_translation(network) else (Vip("tcp", None, ((forward.default, None),)),)
     who = marks(forward, network), memory(forward, address, network)
     balancers = Balancers(network.names, address, (*every, *forward.vips), *who, responder(address, network))
@@ -111,23 +111,23 @@ def _translation(forward: Forward, address: Address, network: Network) -> list[R
     }, parent=Refs(network.names).router)]
 
 
-def forward_scopes(forward: Forward, world: World) -> list[Scope]:
-    return listener_scopes(forward, world, TABLES)
+def forward_scopes(forward: Forward, document: Document) -> list[Scope]:
+    return listener_scopes(forward, document, TABLES)
 
 
-def listener_scopes(listener: Listener, world: World, tables: tuple) -> list[Scope]:
-    network = world.networks.get(listener.network)
+def listener_scopes(listener: Listener, document: Document, tables: tuple) -> list[Scope]:
+    network = document.networks.get(listener.network)
     return [Scope(table, (listener.mark(network),)) for table in tables] if network else []
 
 
-def forward_absent(forward: Forward, world: World) -> list[Row]:
-    return listener_absent(forward, world)
+def forward_absent(forward: Forward, document: Document) -> list[Row]:
+    return listener_absent(forward, document)
 
 
-def listener_absent(listener: Listener, world: World) -> list[Row]:
+def listener_absent(listener: Listener, document: Document) -> list[Row]:
     """The load balancers by name, should they lack the mark; the rest goes by it. What another listener takes over stays."""
-    network = world.networks.get(listener.network)
+    network = document.networks.get(listener.network)
     address = listener.picked if listener.is_automatic else listener.address
-    if not (network and address) or any(listen_address(each, world) == address for each in listeners(network.name, world)):
+    if not (network and address) or any(listen_address(each, document) == address for each in listeners(network.name, document)):
         return []
     return balancers_absent(network.names, address)

@@ -11,7 +11,7 @@ from ...model import values
 from ..base import forms
 from ..base.addresses import Address, last_usable
 from ..base.reading import Reading
-from ..state.world import Network, World
+from ..state.document import Document, Network
 
 COUNT = range(1, 2**31)
 # From this release on northd probes from an address that a router has.
@@ -40,23 +40,23 @@ def read_probe(reading: Reading) -> Probe | None:
     return Probe(*numbers)
 
 
-def probe_source(network: Network, version: int, world: World) -> Address | None:
+def probe_source(network: Network, version: int, document: Document) -> Address | None:
     """The address that probes come from: the router's as LXD has it, where northd can, else the last that a host could have, which
     is Incus' choice."""
     side = network.settings.sides[version]
     if side.subnet is None:
         return None
-    return side.router if _from_router(network, world) else last_usable(side.subnet)
+    return side.router if _from_router(network, document) else last_usable(side.subnet)
 
 
-def reserved_source(network: Network, version: int, world: World) -> Address | None:
+def reserved_source(network: Network, version: int, document: Document) -> Address | None:
     """The same, where no host may have it."""
-    source = probe_source(network, version, world)
+    source = probe_source(network, version, document)
     return None if source == network.settings.sides[version].router else source
 
 
-def _from_router(network: Network, world: World) -> bool:
-    return not network.settings.is_incus and _release(world.live.northd) >= FROM_ROUTER
+def _from_router(network: Network, document: Document) -> bool:
+    return not network.settings.is_incus and _release(document.observed.northd) >= FROM_ROUTER
 
 
 def _release(text: str) -> tuple[int, ...]:

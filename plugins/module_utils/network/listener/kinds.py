@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from ...model import northbound as nb
 from ..base.uses import Address
+from ..state.document import Document
 from ..state.kind import Kind, its_network, network_of
 from ..state.listener import identity as listener_identity
-from ..state.world import World
 from .addresses import reserved
 from .forward import check_forward, forward_absent, forward_rows, forward_scopes, read_forward
 from .load_balancer import check_load_balancer, load_balancer_absent, load_balancer_rows, load_balancer_scopes, read_load_balancer
@@ -18,9 +18,9 @@ from .rows import guards as listener_guards
 LISTENERS = ("network_forwards", "network_load_balancers")
 
 
-def _of_listener(identity: tuple, world: World, former: World) -> list[Address]:
+def _of_listener(identity: tuple, document: Document, former: Document) -> list[Address]:
     """The network, where other addresses must be kept from its NICs."""
-    kept, was = (reserved(identity[0], side) if identity[0] in side.networks else set() for side in (world, former))
+    kept, was = (reserved(identity[0], side) if identity[0] in side.networks else set() for side in (document, former))
     return [("networks", identity[:1])] if kept != was else []
 
 
@@ -38,7 +38,7 @@ FORWARDS = Kind(
     guards=listener_guards,
     networks=its_network,
     as_user="forward {1} of network {0}".format,
-    speaks_of={"networks": network_of},
+    references={"networks": network_of},
     replaced_by=LISTENERS,
 )
 
@@ -56,6 +56,6 @@ LOAD_BALANCERS = Kind(
     guards=listener_guards,
     networks=its_network,
     as_user="load balancer {1} of network {0}".format,
-    speaks_of={"networks": network_of},
+    references={"networks": network_of},
     replaced_by=LISTENERS,
 )

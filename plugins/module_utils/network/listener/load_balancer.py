@@ -15,9 +15,9 @@ from ..base import forms
 from ..base.addresses import Address
 from ..base.ports import HIGHEST, paired, read_listen, read_ports
 from ..base.reading import Reading
+from ..state.document import Document, Network
 from ..state.listener import Listener, identity
 from ..state.nic_addressing import addressing
-from ..state.world import Network, World
 from .addresses import listen_address, read_addresses
 from .check import check_listener, check_targets
 from .forward import listener_absent, listener_scopes, refuse_twice
@@ -180,23 +180,23 @@ def _listed(names: dict) -> str:
     return ", ".join(sorted(map(str, names))) or "none"
 
 
-def check_load_balancer(balancer: LoadBalancer, world: World, reading: Reading) -> None:
+def check_load_balancer(balancer: LoadBalancer, document: Document, reading: Reading) -> None:
     """The rules that need the others."""
-    network = check_listener(balancer, world, reading)
+    network = check_listener(balancer, document, reading)
     if network is None:
         return
     check_targets(balancer, [(each.where, each.address) for each in balancer.backends], network, reading)
-    _check_instances(balancer, world, reading)
-    if balancer.is_probed and probe_source(network, balancer.address.version, world) is None:
+    _check_instances(balancer, document, reading)
+    if balancer.is_probed and probe_source(network, balancer.address.version, document) is None:
         subnet = network.settings.sides[balancer.address.version].subnet
         reading.fault("healthcheck", f"{subnet} has no address left to probe from. Choose a larger subnet, or do without.")
 
 
-def _check_instances(balancer: LoadBalancer, world: World, reading: Reading) -> None:
+def _check_instances(balancer: LoadBalancer, document: Document, reading: Reading) -> None:
     """New instances in pools are there. One that has gone since leaves its pool without a word."""
-    former = world.former_listener(balancer)
-    known = {nic.instance for nic in world.nics_of(balancer.network)} | (former.instances() if former else set())
-    others = _probed_elsewhere(balancer, world)
+    former = document.former_listener(balancer)
+    known = {nic.instance for nic in document.nics_of(balancer.network)} | (former.instances() if former else set())
+    others = _probed_elsewhere(balancer, document)
     for pool in balancer.pools:
         for member in pool.members:
             if member.instance not in known:
@@ -208,10 +208,10 @@ def _check_instances(balancer: LoadBalancer, world: World, reading: Reading) -> 
                                                       f"another way by {title}, and OVN probes it in one. Give both the same healthcheck.")
 
 
-def _probed_elsewhere(balancer: LoadBalancer, world: World) -> dict[tuple, tuple[Probe, str]]:
+def _probed_elsewhere(balancer: LoadBalancer, document: Document) -> dict[tuple, tuple[Probe, str]]:
     """How services of instances are probed in the same family for other balancers, and for which."""
     beside = [
-        each for each in world.load_balancers_of(balancer.network)
+        each for each in document.load_balancers_of(balancer.network)
         if isinstance(each, LoadBalancer) and each.address.version == balancer.address.version and each.identity != balancer.identity
     ]
     return {
@@ -220,44 +220,44 @@ def _probed_elsewhere(balancer: LoadBalancer, world: World) -> dict[tuple, tuple
     }
 
 
-def load_balancer_rows(balancer: LoadBalancer, world: World) -> list[Row]:
+def load_balancer_rows(balancer: LoadBalancer, document: Document) -> list[Row]:
     """Its load balancers with their health checks, and the route of Incus."""
-    network = world.networks[balancer.network]
-    address = listen_address(balancer, world) or never()
-    mappings = _mappings(network, address.version, world) if balancer.is_probed else {}
-    vips = tuple(vip for port in balancer.ports for vip in _vips(port, balancer, world) if vip.targets)
+    network = document.networks[balancer.network]
+    address = listen_address(balancer, document) or never()
+    mappings = _mappings(network, address.version, document) if balancer.is_probed else {}
+    vips = tuple(vip for port in balancer.ports for vip in _vips(port, balancer, document) if vip.targets)
     who = marks(balancer, network), memory(balancer, address, network)
     rows = Balancers(network.names, address, vips, *who, responder(address, network), mappings).rows()
     return [*rows, *route_rows(balancer, address, network)]
 
 
-def _vips(port: Port, balancer: LoadBalancer, world: World) -> list[Vip]:
+def _vips(port: Port, balancer: LoadBalancer, document: Document) -> list[Vip]:
     if port.pool is None:
         return [Vip(port.protocol, each, tuple((address, pairs[each]) for address, pairs in port.targets), balancer.probe)
                 for each in port.listen]
-    targets = tuple((address, member.port) for member in port.pool.members for address in _addresses(member.instance, balancer, world))
+    targets = tuple((address, member.port) for member in port.pool.members for address in _addresses(member.instance, balancer, document))
     return [Vip(port.protocol, each, targets, port.pool.probe) for each in port.listen]
 
 
-def _addresses(instance: str, balancer: LoadBalancer, world: World) -> list[Address]:
+def _addresses(instance: str, balancer: LoadBalancer, document: Document) -> list[Address]:
     """The addresses of an instance in the network, of the balancer's family. OVN takes one that was stopped for one that answers."""
-    nics = sorted((nic for nic in world.nics_of(balancer.network) if nic.instance == instance and nic.enabled), key=lambda nic: nic.device)
-    return [each for nic in nics for each in addressing(nic, world).known if each.version == balancer.address.version]
+    nics = sorted((nic for nic in document.nics_of(balancer.network) if nic.instance == instance and nic.enabled), key=lambda nic: nic.device)
+    return [each for nic in nics for each in addressing(nic, document).known if each.version == balancer.address.version]
 
 
-def _mappings(network: Network, version: int, world: World) -> dict[str, str]:
+def _mappings(network: Network, version: int, document: Document) -> dict[str, str]:
     """The port of each address in the network, and where probes come from."""
-    source = written(probe_source(network, version, world) or never())
+    source = written(probe_source(network, version, document) or never())
     return {
         written(address): f"{nic.port}:{source}"
-        for nic in world.nics_of(network.name)
-        for address in addressing(nic, world).known if address.version == version
+        for nic in document.nics_of(network.name)
+        for address in addressing(nic, document).known if address.version == version
     }
 
 
-def load_balancer_scopes(balancer: LoadBalancer, world: World) -> list[Scope]:
-    return listener_scopes(balancer, world, TABLES)
+def load_balancer_scopes(balancer: LoadBalancer, document: Document) -> list[Scope]:
+    return listener_scopes(balancer, document, TABLES)
 
 
-def load_balancer_absent(balancer: LoadBalancer, world: World) -> list[Row]:
-    return listener_absent(balancer, world)
+def load_balancer_absent(balancer: LoadBalancer, document: Document) -> list[Row]:
+    return listener_absent(balancer, document)

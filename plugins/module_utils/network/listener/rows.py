@@ -15,8 +15,8 @@ from ...model.rows import Guard, Row, row
 from ..base.addresses import Address
 from ..base.memory import Remembered, remembered
 from ..base.refs import Refs
+from ..state.document import Document, Network
 from ..state.listener import MARKS, Listener
-from ..state.world import Network, World
 from .addresses import PICKED, is_internal, listen_address
 from .vips import PROTOCOLS, balancer
 
@@ -41,12 +41,12 @@ def _taken(address: Address, network: Network) -> dict[str, str]:
     return {LISTENER_MARK: f"{network.names.base if inside else sure(uplink).name}/{address}"}
 
 
-def guards(listener: Listener, world: World) -> list[Guard]:
+def guards(listener: Listener, document: Document) -> list[Guard]:
     """Nobody else takes the address meanwhile, but for those that this task takes it from: uses() has looked who that is."""
-    network, address = world.networks[listener.network], listen_address(listener, world) or never()
+    network, address = document.networks[listener.network], listen_address(listener, document) or never()
     taken = _taken(address, network)
     own = {("name", "!=", balancer(network.names, address, protocol).key[0]) for protocol in PROTOCOLS}
-    known = own | world.holders.get(taken[LISTENER_MARK], set())
+    known = own | document.holders.get(taken[LISTENER_MARK], set())
     return [Guard(nb.LOAD_BALANCER.name, (("external_ids", "includes", ("map", tuple(taken.items()))), *sorted(known)))]
 
 

@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from ...errors import sure
 from ..base.addresses import Address, Prefix, last_usable
 from ..base.uses import PUBLISHED
+from ..state.document import Document, Network
 from ..state.listener import Listener
 from ..state.uplink import Uplink, UplinkSide
-from ..state.world import Network, World
 
 
 @dataclass(frozen=True)
@@ -31,42 +31,42 @@ class Use:
     is_source: bool = False
 
 
-def uses(uplink: Uplink, prefix: Prefix, world: World, *, publishes: bool = False) -> list[Use]:
+def uses(uplink: Uplink, prefix: Prefix, document: Document, *, publishes: bool = False) -> list[Use]:
     """What is in use on an uplink and overlaps an address, or a prefix that the outside has, with C(publishes).
 
     Of two that want one address, the guards of listeners and of routers let one through. Who publishes a prefix is proven to
     be the same, and who publishes proves who listens.
     """
     for kind in ("networks", "network_nics"):
-        world.looks.at_users(kind, (PUBLISHED, (uplink.name,)))
+        document.looks.at_users(kind, (PUBLISHED, (uplink.name,)))
     if publishes:
         for kind in ("network_forwards", "network_load_balancers"):
-            world.looks.at_all(kind)
-        _look_at_all(uplink.name, world)
+            document.looks.at_all(kind)
+        _look_at_all(uplink.name, document)
     else:
         gateway = uplink.sides[prefix.version].gateway
         length = gateway.network.prefixlen if gateway else prefix.prefixlen
-        world.looks.at_holder(uplink.name, f"{prefix.network_address}/{length}")
-    return [use for use in _book(uplink.name, world)[0] if use.prefix.version == prefix.version and use.prefix.overlaps(prefix)]
+        document.looks.at_holder(uplink.name, f"{prefix.network_address}/{length}")
+    return [use for use in _book(uplink.name, document)[0] if use.prefix.version == prefix.version and use.prefix.overlaps(prefix)]
 
 
-def chosen(listener: Listener, world: World) -> Address | None:
+def chosen(listener: Listener, document: Document) -> Address | None:
     """The address of a listener that leaves the choice to us; None when none is left."""
-    uplink = world.networks[listener.network].settings.uplink
+    uplink = document.networks[listener.network].settings.uplink
     if uplink is None:
         return None
-    _look_at_all(uplink.name, world)
-    return _book(uplink.name, world)[1].get(_entry(listener))
+    _look_at_all(uplink.name, document)
+    return _book(uplink.name, document)[1].get(_entry(listener))
 
 
-def _look_at_all(uplink: str, world: World) -> None:
+def _look_at_all(uplink: str, document: Document) -> None:
     """At everybody who can have an address there."""
-    with world.looks.aside():
+    with document.looks.aside():
         for kind in ("networks", "network_nics"):
-            world.looks.at_users(kind, (PUBLISHED, (uplink,)))
+            document.looks.at_users(kind, (PUBLISHED, (uplink,)))
         for kind in ("network_forwards", "network_load_balancers"):
-            world.looks.at_all(kind)
-        world.looks.at_users("networks", ("uplinks", (uplink,)))
+            document.looks.at_all(kind)
+        document.looks.at_users("networks", ("uplinks", (uplink,)))
 
 
 def alone(address: Address) -> Prefix:
@@ -74,16 +74,16 @@ def alone(address: Address) -> Prefix:
     return ipaddress.ip_network(address)
 
 
-def _book(uplink: str, world: World) -> tuple[list[Use], dict]:
+def _book(uplink: str, document: Document) -> tuple[list[Use], dict]:
     """The uses of an uplink as far as they were looked at, and what was chosen: made once, for every entry is checked against all
     others."""
     key = "uplink_use", uplink
-    if key not in world.memo:
-        with world.looks.aside():
-            networks = [world.networks[name] for name, in world.known_users("networks", ("uplinks", (uplink,)))]
-            found = [*_of_uplink(networks), *(use for network in networks for use in _of_network(network, world))]
-            world.memo[key] = found, _choose(networks, found, world)
-    return world.memo[key]
+    if key not in document.cache:
+        with document.looks.aside():
+            networks = [document.networks[name] for name, in document.known_users("networks", ("uplinks", (uplink,)))]
+            found = [*_of_uplink(networks), *(use for network in networks for use in _of_network(network, document))]
+            document.cache[key] = found, _choose(networks, found, document)
+    return document.cache[key]
 
 
 def _of_uplink(networks: list[Network]) -> Iterator[Use]:
@@ -94,7 +94,7 @@ def _of_uplink(networks: list[Network]) -> Iterator[Use]:
                 yield Use(alone(side.gateway.ip), "the gateway", "", ("uplinks", uplink.identity))
 
 
-def _of_network(network: Network, world: World) -> Iterator[Use]:
+def _of_network(network: Network, document: Document) -> Iterator[Use]:
     name = network.name
     entry = "networks", (name,)
     for version, side in network.settings.sides.items():
@@ -104,57 +104,57 @@ def _of_network(network: Network, world: World) -> Iterator[Use]:
             yield Use(alone(side.nat_address), f"ipv{version}_nat_address of network {name}", name, entry, is_source=True)
         if side.subnet and not side.nat:
             yield Use(side.subnet, f"the subnet of network {name}", name, entry)
-    for nic in _parts("network_nics", name, world):
+    for nic in _parts("network_nics", name, document):
         for prefix in nic.published:
             yield Use(prefix, f"NIC {nic.instance} {nic.device} of network {name}", name, ("network_nics", nic.identity))
-    for listener in _known_listeners(name, world):
+    for listener in _known_listeners(name, document):
         if not listener.is_automatic:
             yield Use(alone(listener.address), listener.title, name, _entry(listener))
 
 
-def listeners(network: str, world: World) -> list[Listener]:
+def listeners(network: str, document: Document) -> list[Listener]:
     """The forwards and load balancers of a network."""
-    return [*world.forwards_of(network), *world.load_balancers_of(network)]
+    return [*document.forwards_of(network), *document.load_balancers_of(network)]
 
 
-def _known_listeners(network: str, world: World) -> list[Listener]:
-    return [*_parts("network_forwards", network, world), *_parts("network_load_balancers", network, world)]
+def _known_listeners(network: str, document: Document) -> list[Listener]:
+    return [*_parts("network_forwards", network, document), *_parts("network_load_balancers", network, document)]
 
 
-def _parts(kind: str, network: str, world: World) -> list:
+def _parts(kind: str, network: str, document: Document) -> list:
     """What is in a network, as far as it was read."""
-    things = world.things.get(kind, {})
-    return [dict.__getitem__(things, identity) for identity in world.known_users(kind, ("networks", (network,)))]
+    entries = document.entries.get(kind, {})
+    return [dict.__getitem__(entries, identity) for identity in document.known_users(kind, ("networks", (network,)))]
 
 
 def _entry(listener: Listener) -> tuple[str, tuple]:
     return listener.kind, listener.identity
 
 
-def _choose(networks: list[Network], found: list[Use], world: World) -> dict[tuple, Address]:
+def _choose(networks: list[Network], found: list[Use], document: Document) -> dict[tuple, Address]:
     """What was chosen before is kept while it is routed to the uplink; the others choose after that, in the order of their names.
 
     What they get is added to the uses found.
     """
-    automatic = [(each, sure(network.settings.uplink)) for network in networks for each in _known_listeners(network.name, world)
+    automatic = [(each, sure(network.settings.uplink)) for network in networks for each in _known_listeners(network.name, document)
                  if each.is_automatic]
     result: dict[tuple, Address] = {}
     for choose in (_kept, _first_free):
         for listener, uplink in sorted(automatic, key=lambda each: _entry(each[0])):
-            address = None if _entry(listener) in result else choose(listener, uplink, found, world)
+            address = None if _entry(listener) in result else choose(listener, uplink, found, document)
             if address:
                 result[_entry(listener)] = address
                 found.append(Use(alone(address), listener.title, listener.network, _entry(listener)))
     return result
 
 
-def _kept(listener: Listener, uplink: Uplink, found: list[Use], world: World) -> Address | None:
-    former = world.former_listener(listener)
+def _kept(listener: Listener, uplink: Uplink, found: list[Use], document: Document) -> Address | None:
+    former = document.former_listener(listener)
     picked = listener.picked or (former.picked if former else None)
     return picked if picked and uplink.sides[picked.version].routed(alone(picked)) else None
 
 
-def _first_free(listener: Listener, uplink: Uplink, found: list[Use], world: World) -> Address | None:
+def _first_free(listener: Listener, uplink: Uplink, found: list[Use], document: Document) -> Address | None:
     side = uplink.sides[listener.address.version]
     taken = [use.prefix for use in found if use.prefix.version == listener.address.version]
     return next((free for route in side.routes if (free := _free_in(route, [*taken, *_given_out(side)]))), None)

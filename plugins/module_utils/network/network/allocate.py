@@ -15,18 +15,18 @@ from ...model import northbound as nb
 from ...model.rows import Guard
 from ..base.addresses import Address, Interface, Prefix, eui64, free, free_subnet, is_host
 from ..base.reading import Reading
+from ..state.document import Document, Network, Observed
 from ..state.looks import Looks
 from ..state.settings import Settings
-from ..state.world import Live, Network, World
 from .options import read_network
 
 # What the hosts said of the tunnels counts until they say something else.
 UNDERLAY = ("encap_mtu", "encap_ip")
 
 
-def settle(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, live: Live) -> Settings:
+def allocate(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, observed: Observed) -> Settings:
     """The network with what it left open decided, and the decision among its options. C(taken) gives others' subnets."""
-    decided = {**_subnets(settings, taken, former, live), **_hwaddr(settings, former, live), **_underlay(settings, former)}
+    decided = {**_subnets(settings, taken, former, observed), **_hwaddr(settings, former, observed), **_underlay(settings, former)}
     if not decided:
         return settings
     options = {**settings.options, **decided, "chassis": list(settings.chassis)}
@@ -34,36 +34,36 @@ def settle(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Se
     return read_network(Reading(options), {"uplinks": {uplink.identity: uplink} if uplink else {}})
 
 
-def _subnets(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, live: Live) -> dict:
+def _subnets(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, observed: Observed) -> dict:
     found: dict = {}
     for version in sorted(settings.auto):
-        interface = _kept(settings, version, former, live) or _free(settings, version, list(taken()), live)
+        interface = _kept(settings, version, former, observed) or _free(settings, version, list(taken()), observed)
         found[f"ipv{version}_address"] = str(interface)
         found[f"ipv{version}_nat"] = settings.sides[version].nat
     return found
 
 
-def _kept(settings: Settings, version: int, former: Settings | None, live: Live) -> Interface | None:
+def _kept(settings: Settings, version: int, former: Settings | None, observed: Observed) -> Interface | None:
     """The subnet that the network has; from its router where nothing is remembered."""
     known = [former.sides[version].interface] if former else []
-    known += map(ipaddress.ip_interface, live.ports.get(settings.names.internal_router_port, ()))
+    known += map(ipaddress.ip_interface, observed.ports.get(settings.names.internal_router_port, ()))
     for each in known:
         if each and each.version == version and each.network.prefixlen < each.max_prefixlen:
             return each
     return None
 
 
-def _free(settings: Settings, version: int, taken: list[Prefix], live: Live) -> Interface:
+def _free(settings: Settings, version: int, taken: list[Prefix], observed: Observed) -> Interface:
     own = settings.names.internal_router_port
-    there = [ipaddress.ip_interface(text).network for name, texts in live.ports.items() if name != own for text in texts]
+    there = [ipaddress.ip_interface(text).network for name, texts in observed.ports.items() if name != own for text in texts]
     outer = settings.uplink.sides[version].gateway if settings.uplink else None
     return free_subnet(version, settings.names.base, [*taken, *there, *([outer.network] if outer else [])])
 
 
-def _hwaddr(settings: Settings, former: Settings | None, live: Live) -> dict:
+def _hwaddr(settings: Settings, former: Settings | None, observed: Observed) -> dict:
     """A router that is taken over keeps its Ethernet address, by which its neighbours know it."""
     option = "volatile_bridge_hwaddr"
-    kept = former.options.get(option) if former else live.macs.get(settings.names.internal_router_port)
+    kept = former.options.get(option) if former else observed.macs.get(settings.names.internal_router_port)
     given = settings.options.get(option) or (former is None and settings.options.get("bridge_hwaddr"))
     return {option: kept} if kept and kept != settings.mac and not given else {}
 
@@ -75,25 +75,25 @@ def _underlay(settings: Settings, former: Settings | None) -> dict:
     return {option: known[option] for option in UNDERLAY if known.get(option)}
 
 
-def present_addresses(settings: Settings, live: Live) -> dict[int, Interface]:
+def present_addresses(settings: Settings, observed: Observed) -> dict[int, Interface]:
     """The addresses that a network's router has on its uplink."""
-    texts = live.ports.get(settings.names.external_router_port, ()) if settings.uplink else ()
+    texts = observed.ports.get(settings.names.external_router_port, ()) if settings.uplink else ()
     return {each.version: each for each in map(ipaddress.ip_interface, texts)}
 
 
 def outer_addresses(
-    networks: dict[str, Settings], gone: Iterable[Settings], live: Live, readings: dict[str, Reading], looks: Looks
+    networks: dict[str, Settings], gone: Iterable[Settings], observed: Observed, readings: dict[str, Reading], looks: Looks
 ) -> dict[str, dict[int, Interface]]:
     """The addresses that routers shall have on their uplinks, by network. C(gone) are networks whose routers go.
 
     What a router has and what users chose is settled before the rest gets what is left, whatever the names of the networks.
     """
     sides = [(name, version) for name, version in product(sorted(networks), (4, 6)) if gateway_of(networks[name], version)]
-    found = {(name, version): address for name, version in sides if (address := _unasked(networks[name], version, live))}
+    found = {(name, version): address for name, version in sides if (address := _unasked(networks[name], version, observed))}
     left = [side for side in sides if side not in found]
     if left:
         looks.at_addresses()
-    used = _used([*networks.values(), *gone], live).union(found.values()) if left else set()
+    used = _used([*networks.values(), *gone], observed).union(found.values()) if left else set()
     pools: dict[tuple[str, int], Iterator[Address]] = {}
     for decide in (_chosen, partial(_allocated, pools)):
         for name, version in (side for side in left if side not in found):
@@ -112,27 +112,27 @@ def gateway_of(settings: Settings, version: int) -> Interface | None:
     return settings.uplink.sides[version].gateway if settings.uplink else None
 
 
-def outer_guards(network: Network, world: World) -> list[Guard]:
+def outer_guards(network: Network, document: Document) -> list[Guard]:
     """Nobody takes meanwhile the addresses that a router did not have before, but for those that this task takes them from."""
-    kept = present_addresses(network.settings, world.live)
+    kept = present_addresses(network.settings, document.observed)
     new = [each for version, each in network.outer.items() if version not in kept or kept[version].ip != each.ip]
     if new:
-        world.looks.at_addresses()
+        document.looks.at_addresses()
     return [
         Guard(nb.LOGICAL_ROUTER_PORT.name, (
             ("networks", "includes", ("set", (text,))),
-            *(("name", "!=", port) for port in world.live.ports_with.get(text, ())),
+            *(("name", "!=", port) for port in document.observed.ports_with.get(text, ())),
         ))
         for text in map(str, new)
     ]
 
 
-def _used(settled: Iterable[Settings], live: Live) -> set[Address]:
+def _used(settled: Iterable[Settings], observed: Observed) -> set[Address]:
     """The addresses that are in use but for those of the routers that this task settles, or that go."""
     own = {settings.names.external_router_port for settings in settled}
-    ports = [(name in own, ipaddress.ip_interface(text).ip) for name, texts in live.ports.items() for text in texts]
+    ports = [(name in own, ipaddress.ip_interface(text).ip) for name, texts in observed.ports.items() for text in texts]
     freed = {address for is_own, address in ports if is_own}
-    translated = {address for text in live.translated if (address := _address(text))} - freed
+    translated = {address for text in observed.translated if (address := _address(text))} - freed
     return translated | {address for is_own, address in ports if not is_own}
 
 
@@ -143,14 +143,14 @@ def _address(text: str) -> Address | None:
         return None
 
 
-def _unasked(settings: Settings, version: int, live: Live) -> Address | None:
+def _unasked(settings: Settings, version: int, observed: Observed) -> Address | None:
     """An address that the router has already is kept while it may be given out. IPv6 without ranges is EUI-64."""
     side, gateway = sure(settings.uplink).sides[version], gateway_of(settings, version) or never()
     if version in settings.fixed:
         return None
     if version == 6 and not side.ranges:
         return eui64(settings.mac, gateway.network) if gateway.network.prefixlen <= 64 else None
-    kept = present_addresses(settings, live).get(version)
+    kept = present_addresses(settings, observed).get(version)
     return kept.ip if kept and any(kept.ip in each for each in side.ranges) and is_host(kept.ip, gateway.network) else None
 
 

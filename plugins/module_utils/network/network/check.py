@@ -12,49 +12,49 @@ from ..acl.acl import check_acls
 from ..base.addresses import Prefix, is_host
 from ..base.reading import Reading
 from ..listener.uplink_use import uses
-from ..nic.room import check_kept, check_room_of
+from ..nic.capacity import check_capacity_of, check_kept
+from ..state.document import Document, Network
 from ..state.settings import Settings, Side
-from ..state.world import Network, World
 from .options import check_addresses, require_own_addresses
 
 
-def check_network(settings: Settings, world: World, reading: Reading) -> None:
+def check_network(settings: Settings, document: Document, reading: Reading) -> None:
     """Note every rule that a network breaks beside the others."""
     check_addresses(settings, reading)
-    check_room_of(settings, world, reading)
-    check_kept(settings, world, reading)
+    check_capacity_of(settings, document, reading)
+    check_kept(settings, document, reading)
     reading.judged("ipv6_dhcp", require_own_addresses, settings)
-    _check_names(settings, world, reading)
-    check_acls(settings.acls, "security_acls", settings.name, world, reading)
-    _check_external_ports(settings, world, reading)
+    _check_names(settings, document, reading)
+    check_acls(settings.acls, "security_acls", settings.name, document, reading)
+    _check_external_ports(settings, document, reading)
     for version, side in settings.sides.items():
         if settings.uplink is None:
             _check_isolated(version, side, reading)
         else:
-            _check_at_uplink(settings, version, side, world, reading)
+            _check_at_uplink(settings, version, side, document, reading)
 
 
-def _check_names(settings: Settings, world: World, reading: Reading) -> None:
+def _check_names(settings: Settings, document: Document, reading: Reading) -> None:
     """Dashes do not stand in the names of port groups, so two base names can come to one. The server has each such name once
     (clashes.py looks whose it is)."""
     key = "networks by their groups"
-    if key not in world.memo:
+    if key not in document.cache:
         groups: dict[str, list[Network]] = {}
-        world.memo[key] = groups
-        for each in dict.values(world.networks):
+        document.cache[key] = groups
+        for each in dict.values(document.networks):
             groups.setdefault(each.names.port_group, []).append(each)
-    for other in world.memo[key].get(settings.names.port_group, ()):
+    for other in document.cache[key].get(settings.names.port_group, ()):
         if other.name != settings.name:
             reading.fault("base_name", f"{settings.names.base!r} names the same rows as {other.names.base!r} of network "
                                        f"{other.name}. Choose another name.")
 
 
-def _check_external_ports(settings: Settings, world: World, reading: Reading) -> None:
+def _check_external_ports(settings: Settings, document: Document, reading: Reading) -> None:
     if not settings.external_ports:
         return
     taken = {
         (each.chassis, each.name): name
-        for name, network in world.networks.items() if name != settings.name for each in network.settings.external_ports
+        for name, network in document.networks.items() if name != settings.name for each in network.settings.external_ports
     }
     for index, each in enumerate(settings.external_ports):
         if (each.chassis, each.name) in taken:
@@ -67,14 +67,14 @@ def _check_isolated(version: int, side: Side, reading: Reading) -> None:
         reading.fault(f"ipv{version}_nat", f"needs an uplink with ipv{version}_gateway to translate to.")
 
 
-def _check_at_uplink(settings: Settings, version: int, side: Side, world: World, reading: Reading) -> None:
+def _check_at_uplink(settings: Settings, version: int, side: Side, document: Document, reading: Reading) -> None:
     uplink = sure(settings.uplink)
     outer = uplink.sides[version].gateway
     if side.subnet and outer and side.subnet.overlaps(outer.network):
         reading.fault(f"ipv{version}_address", f"{side.subnet} overlaps {outer.network}, the subnet of uplink {uplink.name}, "
                                                "on the same router. Choose another subnet.")
     elif side.subnet and not side.nat:
-        _check_published(settings, f"ipv{version}_address", side.subnet, world, reading, what="without translation")
+        _check_published(settings, f"ipv{version}_address", side.subnet, document, reading, what="without translation")
     if side.nat_address and not uplink.is_routed:
         reading.fault(f"ipv{version}_nat_address", f"needs an uplink whose ovn_ingress_mode is routed, and that of {uplink.name} "
                                                    f"is {uplink.ingress_mode}: nobody would answer for it.")
@@ -82,11 +82,11 @@ def _check_at_uplink(settings: Settings, version: int, side: Side, world: World,
         reading.fault(f"ipv{version}_nat_address", f"{outer.ip} is the gateway of uplink {uplink.name}. Choose another.")
     elif side.nat_address:
         prefix = ipaddress.ip_network(side.nat_address)
-        _check_published(settings, f"ipv{version}_nat_address", prefix, world, reading, what="to translate to")
+        _check_published(settings, f"ipv{version}_nat_address", prefix, document, reading, what="to translate to")
     _check_fixed(settings, version, reading)
 
 
-def _check_published(settings: Settings, option: str, prefix: Prefix, world: World, reading: Reading, *, what: str) -> None:
+def _check_published(settings: Settings, option: str, prefix: Prefix, document: Document, reading: Reading, *, what: str) -> None:
     """A prefix that the outside sees must be routed to the uplink, and to one network of it only."""
     uplink = sure(settings.uplink)
     routes = uplink.sides[prefix.version].routes
@@ -95,7 +95,7 @@ def _check_published(settings: Settings, option: str, prefix: Prefix, world: Wor
                               f"{', '.join(map(str, routes))}), as it must {what}. Choose another, or add it to the routes.")
     if uplink.anycast(prefix.version):
         return
-    for use in uses(uplink, prefix, world, publishes=True):
+    for use in uses(uplink, prefix, document, publishes=True):
         # It may translate to an address that one of its NICs has too.
         own = use.network == settings.name and (use.entry[0] != "network_nics" or prefix.prefixlen == prefix.max_prefixlen)
         if not own:

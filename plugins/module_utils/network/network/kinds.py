@@ -12,10 +12,10 @@ from ...model.rows import Guard
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..state import peer
+from ..state.document import Document
 from ..state.kind import Kind, acls_of, by_name, is_same
 from ..state.settings import Settings
 from ..state.uplink import read_uplink
-from ..state.world import World
 from .allocate import outer_guards
 from .check import check_network
 from .options import ISOLATED, read_network, uplink_of
@@ -24,33 +24,33 @@ from .rows import gateway_guards, network_absent, network_home, network_rows, ne
 from .uplink_rows import uplink_absent, uplink_home, uplink_rows, uplink_scopes
 
 
-def _uplink_around(reading: Reading, things: Mapping) -> Hashable:
+def _uplink_around(reading: Reading, entries: Mapping) -> Hashable:
     """The uplink itself: each is made once, and kept."""
     name = uplink_of(reading)
-    uplink = things["uplinks"].get((name,)) if name else ()
+    uplink = entries["uplinks"].get((name,)) if name else ()
     return uplink if uplink is None else id(uplink)
 
 
-def _of_uplink(identity: tuple, world: World, former: World) -> list[Address]:
+def _of_uplink(identity: tuple, document: Document, former: Document) -> list[Address]:
     """The networks on it, and what is in them."""
-    if _only_tells(identity, world, former):
+    if _only_tells(identity, document, former):
         return []
-    networks = [name for side in (world, former) for name, in side.using("networks", ("uplinks", identity))]
-    return [follower for name in networks for follower in [("networks", (name,)), *_of_network((name,), world, former)]]
+    networks = [name for side in (document, former) for name, in side.using("networks", ("uplinks", identity))]
+    return [follower for name in networks for follower in [("networks", (name,)), *_of_network((name,), document, former)]]
 
 
-def _told_by_uplink(identity: tuple, world: World, former: World) -> list[Address]:
-    return [("networks", each) for each in world.using("networks", ("uplinks", identity))] if _only_tells(identity, world, former) else []
+def _told_by_uplink(identity: tuple, document: Document, former: Document) -> list[Address]:
+    return [("networks", each) for each in document.using("networks", ("uplinks", identity))] if _only_tells(identity, document, former) else []
 
 
-def _only_tells(identity: tuple, world: World, former: World) -> bool:
+def _only_tells(identity: tuple, document: Document, former: Document) -> bool:
     """Whether an uplink at most has other name servers, of which its networks tell their instances."""
-    return is_same("uplinks", identity, world, former, lambda uplink: (uplink.sides, uplink.ingress_mode, uplink.is_unattached))
+    return is_same("uplinks", identity, document, former, lambda uplink: (uplink.sides, uplink.ingress_mode, uplink.is_unattached))
 
 
-def _of_network(identity: tuple, world: World, former: World) -> list[Address]:
+def _of_network(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Everything that is in a network follows from it."""
-    return [(plural, each) for plural in world.inside for side in (world, former) for each in side.using(plural, ("networks", identity))]
+    return [(plural, each) for plural in document.inside for side in (document, former) for each in side.using(plural, ("networks", identity))]
 
 
 def _uplink_of(settings: Settings) -> list[tuple]:
@@ -63,8 +63,8 @@ def _published_by_network(settings: Settings) -> list[tuple]:
     return _uplink_of(settings) if plain else []
 
 
-def _network_guards(settings: Settings, world: World) -> list[Guard]:
-    return [*outer_guards(world.networks[settings.name], world), *gateway_guards(settings, world.live)]
+def _network_guards(settings: Settings, document: Document) -> list[Guard]:
+    return [*outer_guards(document.networks[settings.name], document), *gateway_guards(settings, document.observed)]
 
 
 UPLINKS = Kind(
@@ -97,7 +97,7 @@ NETWORKS = Kind(
     told_rows=network_told_rows,
     guards=_network_guards,
     publishes_on=_published_by_network,
-    speaks_of={"uplinks": _uplink_of, "network_acls": acls_of},
+    references={"uplinks": _uplink_of, "network_acls": acls_of},
     found_at=network_home,
 )
 
@@ -113,5 +113,5 @@ PEERS = Kind(
     absent=peer_absent,
     networks=lambda identity: identity,
     as_user="the peering of {} and {}".format,
-    speaks_of={"networks": lambda peer: [(name,) for name in peer.identity]},
+    references={"networks": lambda peer: [(name,) for name in peer.identity]},
 )

@@ -39,9 +39,9 @@ TUNNEL_RANGES = {"port": range(65536), "id": range(2**24), "ttl": range(256)}
 PASSING = ("chassis",)
 
 
-def read_network(reading: Reading, things: dict | None = None) -> Settings:
-    """The network of an entry; what is wrong with it goes to the reading. C(things) holds the uplinks, by identity."""
-    return _NetworkReader(reading, (things or {}).get("uplinks", {})).read()
+def read_network(reading: Reading, entries: dict | None = None) -> Settings:
+    """The network of an entry; what is wrong with it goes to the reading. C(entries) holds the uplinks, by identity."""
+    return _NetworkReader(reading, (entries or {}).get("uplinks", {})).read()
 
 
 def uplink_of(reading: Reading) -> str | None:

@@ -16,9 +16,9 @@ from ...model.rows import Row, Scope, row
 from ..base.addresses import Prefix
 from ..base.reading import Reading
 from ..base.refs import Refs
+from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
 from ..state.peer import Peer
-from ..state.world import Network, World
 from .router import DROP_PRIORITY
 
 TABLES = (nb.LOGICAL_ROUTER_PORT, nb.STATIC_ROUTE, nb.ROUTER_POLICY)
@@ -32,20 +32,20 @@ def read_peer(reading: Reading, _things: dict | None = None) -> Peer:
     return peer
 
 
-def check_peer(peer: Peer, world: World, reading: Reading) -> None:
+def check_peer(peer: Peer, document: Document, reading: Reading) -> None:
     """The rules that need the others: both networks are there, have routers and are told apart by their addresses."""
     both = [(option, getattr(peer, option)) for option in ("network", "target_network")]
     for option, name in both:
-        if name not in world.networks:
+        if name not in document.networks:
             reading.fault(option, Lack(f"there is no network {name}. Make it first, or correct the name."))
-    if any(name not in world.networks for _option, name in both):
+    if any(name not in document.networks for _option, name in both):
         return
-    one, two = (world.networks[name] for _option, name in both)
+    one, two = (document.networks[name] for _option, name in both)
     if not _families(one, two):
         reading.fault("target_network", f"{one.name} and {two.name} have subnets of no common family. Give both IPv4 or IPv6.")
     _check_apart(two, one, one.name, reading)
     for network, other in ((one, two), (two, one)):
-        for _peer, third in world.peers_of(network.name):
+        for _peer, third in document.peers_of(network.name):
             if third.name != other.name:
                 _check_apart(other, third, f"{third.name}, another peer of {network.name}", reading)
 
@@ -64,23 +64,23 @@ def _families(one: Network, two: Network) -> list[int]:
     return [version for version in (4, 6) if one.settings.sides[version].subnet and two.settings.sides[version].subnet]
 
 
-def peer_rows(peer: Peer, world: World) -> list[Row]:
+def peer_rows(peer: Peer, document: Document) -> list[Row]:
     """Both sides."""
-    one, two = world.networks[peer.network], world.networks[peer.target_network]
-    return [row for local, remote in ((one, two), (two, one)) for row in _side(peer, local, remote, world)]
+    one, two = document.networks[peer.network], document.networks[peer.target_network]
+    return [row for local, remote in ((one, two), (two, one)) for row in _side(peer, local, remote, document)]
 
 
-def _side(peer: Peer, local: Network, remote: Network, world: World) -> Iterator[Row]:
+def _side(peer: Peer, local: Network, remote: Network, document: Document) -> Iterator[Row]:
     """A router's port to the other router, its routes to what is there, and no way in for those who pretend to be from there."""
     router, port = Refs(local.names).router, local.names.peer_port(remote.names)
-    mark = peer.mark(world)
+    mark = peer.mark(document)
     yield row(nb.LOGICAL_ROUTER_PORT, (port,), {
         "mac": local.settings.mac,
         "networks": [str(ipaddress.ip_network(side.router)) for side in local.settings.sides.values() if side.router],
         "peer": remote.names.peer_port(local.names),
         "external_ids": Merge({**mark, **peer.memory()}),
     }, parent=router)
-    for prefix in dict.fromkeys(_behind(remote, _families(local, remote), world)):
+    for prefix in dict.fromkeys(_behind(remote, _families(local, remote), document)):
         yield row(nb.STATIC_ROUTE, (values.prefix(str(prefix)), str(remote.settings.sides[prefix.version].router)), {
             "output_port": port,
             "external_ids": Merge(mark),
@@ -89,9 +89,9 @@ def _side(peer: Peer, local: Network, remote: Network, world: World) -> Iterator
         yield row(nb.ROUTER_POLICY, (DROP_PRIORITY, match), {"action": "drop", "external_ids": Merge(mark)}, parent=router)
 
 
-def _behind(network: Network, families: list[int], world: World) -> Iterator[Prefix]:
+def _behind(network: Network, families: list[int], document: Document) -> Iterator[Prefix]:
     """The subnets of a network and what lies behind its NICs."""
-    prefixes = [*network.settings.subnets(), *(prefix for nic in world.nics_of(network.name) for prefix in addressing(nic, world).prefixes)]
+    prefixes = [*network.settings.subnets(), *(prefix for nic in document.nics_of(network.name) for prefix in addressing(nic, document).prefixes)]
     return (prefix for prefix in prefixes if prefix.version in families)
 
 
@@ -101,15 +101,15 @@ def _spoofed(local: Network, remote: Network, port: str) -> list[str]:
     return [f"({outside} && ip{v} && ip{v}.src == ${remote.names.routes(v)}) // {port}" for v in (6, 4)]
 
 
-def peer_scopes(peer: Peer, world: World) -> list[Scope]:
-    if any(name not in world.networks for name in peer.identity):
+def peer_scopes(peer: Peer, document: Document) -> list[Scope]:
+    if any(name not in document.networks for name in peer.identity):
         return []
-    return [Scope(table, tuple(peer.mark(world).items())) for table in TABLES]
+    return [Scope(table, tuple(peer.mark(document).items())) for table in TABLES]
 
 
-def peer_absent(peer: Peer, world: World) -> list[Row]:
+def peer_absent(peer: Peer, document: Document) -> list[Row]:
     """Both ports by name, should they lack the mark; the rest goes by it."""
-    both = [world.networks[name].names for name in (peer.network, peer.target_network) if name in world.networks]
+    both = [document.networks[name].names for name in (peer.network, peer.target_network) if name in document.networks]
     if len(both) < 2:
         return []
     one, two = both

@@ -18,43 +18,43 @@ from ..base.refs import NETWORK_TABLES, Refs, network_marks
 from ..gateway.priorities import priorities
 from ..listener.addresses import reserved
 from ..nic.dhcp import dhcp_rows
+from ..state.document import Document, Network, Observed
 from ..state.evacuation import Left
 from ..state.nic_addressing import addressing
 from ..state.settings import Settings
-from ..state.world import Live, Network, World
 from .baseline import baseline_rows
 from .router import address_set_rows, binding_absent_rows, internal_port, router_rows
 from .switch import external_switch, switch_rows
 
 
-def network_rows(settings: Settings, world: World) -> list[Row]:
+def network_rows(settings: Settings, document: Document) -> list[Row]:
     """The rows of a network as it shall be; rows of its that do not follow from the settings any more go with its scopes."""
-    network, refs = world.networks[settings.name], Refs(settings.names)
-    former = world.former_network(settings.identity)
-    rows = [*_chassis_group(network, refs, former, world.live.evacuated), *switch_rows(network, refs, reserved(settings.name, world))]
+    network, refs = document.networks[settings.name], Refs(settings.names)
+    former = document.former_network(settings.identity)
+    rows = [*_chassis_group(network, refs, former, document.observed.evacuated), *switch_rows(network, refs, reserved(settings.name, document))]
     if settings.has_router:
         rows += [*router_rows(settings, refs, network.outer), *dhcp_rows(settings, refs)]
     return [
         *rows,
-        *address_set_rows(settings, refs, _behind(settings, world)),
+        *address_set_rows(settings, refs, _behind(settings, document)),
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
-        *network_acl_rows(network, world),
+        *network_acl_rows(network, document),
         *binding_absent_rows(former, settings),
     ]
 
 
-def network_told_rows(settings: Settings, world: World) -> list[Row]:
+def network_told_rows(settings: Settings, document: Document) -> list[Row]:
     """The rows that are others than before by what the uplink tells."""
-    now, before = (_telling(each, world) for each in (settings, sure(world.former_network(settings.identity))))
+    now, before = (_telling(each, document) for each in (settings, sure(document.former_network(settings.identity))))
     gone = [replace(each, columns={}, state="absent") for ref, each in before.items() if ref not in now]
     return [*(each for ref, each in now.items() if each != before.get(ref)), *gone]
 
 
-def _telling(settings: Settings, world: World) -> dict[Ref, Row]:
+def _telling(settings: Settings, document: Document) -> dict[Ref, Row]:
     """The rows in which an uplink's name servers stand, and the uplink itself."""
     refs = Refs(settings.names)
     rows = [internal_port(settings, refs), *dhcp_rows(settings, refs), *baseline_rows(settings, refs)]
-    return {each.ref: each for each in [*rows, *([external_switch(settings, refs)] if world.networks[settings.name].outer else [])]}
+    return {each.ref: each for each in [*rows, *([external_switch(settings, refs)] if document.networks[settings.name].outer else [])]}
 
 
 def network_home(options: dict) -> Ref:
@@ -66,7 +66,7 @@ def network_home(options: dict) -> Ref:
     return Ref(nb.LOGICAL_SWITCH, (Names(base).internal_switch,))
 
 
-def network_absent(settings: Settings, world: World) -> list[Row]:
+def network_absent(settings: Settings, document: Document) -> list[Row]:
     """What is named after a network gone; what only carries its mark goes with its scopes."""
     refs = Refs(settings.names)
     named = [refs.router, refs.internal_switch, refs.external_switch, refs.port_group, refs.chassis_group]
@@ -74,13 +74,13 @@ def network_absent(settings: Settings, world: World) -> list[Row]:
     return [*(Row(ref, state="absent") for ref in named), *binding_absent_rows(settings, None)]
 
 
-def network_scopes(settings: Settings, world: World) -> list[Scope]:
+def network_scopes(settings: Settings, document: Document) -> list[Scope]:
     own = [Scope(table, ((NETWORK_MARK, settings.names.base),)) for table in NETWORK_TABLES]
     return [*own, *acl_network_scopes(settings.names)]
 
 
-def _behind(settings: Settings, world: World) -> list[Prefix]:
-    return [prefix for nic in world.nics_of(settings.name) for prefix in addressing(nic, world).prefixes]
+def _behind(settings: Settings, document: Document) -> list[Prefix]:
+    return [prefix for nic in document.nics_of(settings.name) for prefix in addressing(nic, document).prefixes]
 
 
 def _chassis_group(network: Network, refs: Refs, former: Settings | None, evacuated: dict[str, Left]) -> list[Row]:
@@ -104,10 +104,10 @@ def _chassis_group(network: Network, refs: Refs, former: Settings | None, evacua
     ]
 
 
-def gateway_guards(settings: Settings, live: Live) -> list[Guard]:
+def gateway_guards(settings: Settings, observed: Observed) -> list[Guard]:
     """Nobody joins or leaves meanwhile, as the rows of all who are in are wanted; nor is evacuated or back who shall join."""
-    group = live.groups.get(settings.names.chassis_group)
-    notes = live.notes if settings.chassis else None
+    group = observed.groups.get(settings.names.chassis_group)
+    notes = observed.notes if settings.chassis else None
     return [each.unchanged() for each in (group, notes) if each]
 
 

@@ -15,9 +15,9 @@ from ...model.rows import Row, row
 from ..base.addresses import Address, excluded, last_usable
 from ..base.memory import remembered
 from ..base.refs import Refs, flag, network_marks
+from ..state.document import Network
 from ..state.nic_addresses import pools
 from ..state.settings import Settings
-from ..state.world import Network
 from .baseline import baseline_rows, hushed_rows
 
 

@@ -14,23 +14,23 @@ from ...model.edits import Merge
 from ...model.marks import UPLINK_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ..base.memory import remembered
+from ..state.document import Document
 from ..state.uplink import Uplink
-from ..state.world import World
 
 KIND = "uplinks"
 
 
-def uplink_rows(uplink: Uplink, world: World) -> list[Row]:
+def uplink_rows(uplink: Uplink, document: Document) -> list[Row]:
     marks = {UPLINK_MARK: uplink.name, **remembered(KIND, uplink.options)}
     return [row(nb.COPP, uplink_home(uplink.options).key, {"external_ids": Merge(marks)})]
 
 
-def uplink_scopes(uplink: Uplink, world: World) -> list[Scope]:
+def uplink_scopes(uplink: Uplink, document: Document) -> list[Scope]:
     """All is named."""
     return []
 
 
-def uplink_absent(uplink: Uplink, world: World) -> list[Row]:
+def uplink_absent(uplink: Uplink, document: Document) -> list[Row]:
     return [Row(uplink_home(uplink.options), state="absent")]
 
 

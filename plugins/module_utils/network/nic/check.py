@@ -11,12 +11,12 @@ from ..base.addresses import Address, Prefix, is_host, lies_in
 from ..base.reading import Reading
 from ..listener.addresses import listen_address, reserved
 from ..listener.uplink_use import listeners, uses
+from ..state.document import Document
 from ..state.nic import Nic
 from ..state.nic_addresses import unserved
 from ..state.settings import Settings
-from ..state.world import World
+from .capacity import check_capacity_for
 from .neighbours import Neighbours, neighbours
-from .room import check_room_for
 
 VERSIONS = (4, 6)
 # What needs an address of the NIC.
@@ -25,26 +25,26 @@ BEHIND = ("ipv{}_routes", "ipv{}_routes_external", "ipv{}_address_external")
 MOST_PUBLISHED_BITS = 6
 
 
-def check_nic(nic: Nic, world: World, reading: Reading) -> None:
-    network = world.networks.get(nic.network)
+def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
+    network = document.networks.get(nic.network)
     if network is None:
         reading.fault("network", Lack(f"there is no network {nic.network}. Make it first, or correct the name."))
         return
-    others = neighbours(nic.network, world)
+    others = neighbours(nic.network, document)
     _check_base(nic, reading)
     _check_identity(nic, others, reading)
     _check_mac(nic, network.settings, others, reading)
     _check_denied(nic, network.settings, reading)
     for version, address in nic.fixed.items():
-        reading.checked(f"ipv{version}_address", _fixed, nic, version, address, world)
+        reading.checked(f"ipv{version}_address", _fixed, nic, version, address, document)
     _check_families(nic, network.settings, reading)
     _check_unserved(nic, network.settings, reading)
-    check_room_for(nic, world, reading)
+    check_capacity_for(nic, document, reading)
     _check_nesting(nic, others, reading)
-    _check_routes(nic, network.settings, others, world, reading)
-    _check_external(nic, network.settings, world, reading)
-    _check_egress(nic, network.settings, world, reading)
-    check_acls(nic.acls, "security_acls", nic.network, world, reading)
+    _check_routes(nic, network.settings, others, document, reading)
+    _check_external(nic, network.settings, document, reading)
+    _check_egress(nic, network.settings, document, reading)
+    check_acls(nic.acls, "security_acls", nic.network, document, reading)
 
 
 def _check_base(nic: Nic, reading: Reading) -> None:
@@ -100,9 +100,9 @@ def _check_unserved(nic: Nic, settings: Settings, reading: Reading) -> None:
                               f"{settings.sides[version].subnet}. Give ipv{version}_address, or leave this out.")
 
 
-def _fixed(nic: Nic, version: int, address: Address, world: World) -> None:
+def _fixed(nic: Nic, version: int, address: Address, document: Document) -> None:
     """Raises ValueError with the rule that a fixed address breaks. Incus looks at neither switch of DHCP."""
-    settings = world.networks[nic.network].settings
+    settings = document.networks[nic.network].settings
     side = settings.sides[version]
     subnet = side.subnet
     if subnet is None:
@@ -115,9 +115,9 @@ def _fixed(nic: Nic, version: int, address: Address, world: World) -> None:
         raise ValueError(f"{address} would be handed out by DHCP, which is off: set the network's ipv4_dhcp.")
     if version == 6 and not settings.stateful and not settings.is_incus:
         raise ValueError(f"{address} would be handed out by DHCPv6: set the network's ipv6_dhcp_stateful.")
-    if address in reserved(nic.network, world):
+    if address in reserved(nic.network, document):
         raise ValueError(f"{address} is kept for a forward or a load balancer of network {nic.network}. Choose another.")
-    others = neighbours(nic.network, world)
+    others = neighbours(nic.network, document)
     holder = others.other(others.addresses, str(address), nic)
     if holder:
         raise ValueError(f"{address} is in use by NIC {holder.instance} {holder.device}. Choose another.")
@@ -147,10 +147,10 @@ def _check_nesting(nic: Nic, others: Neighbours, reading: Reading) -> None:
             reading.fault("vlan", f"{nic.vlan} is the VLAN of {each.device} inside {nic.nested} already. Choose another.")
 
 
-def _check_routes(nic: Nic, settings: Settings, others: Neighbours, world: World, reading: Reading) -> None:
+def _check_routes(nic: Nic, settings: Settings, others: Neighbours, document: Document, reading: Reading) -> None:
     if nic.all_routes:
         taken = [(subnet, "the network's subnet") for subnet in settings.subnets()]
-        for _peer, other in world.peers_of(nic.network):
+        for _peer, other in document.peers_of(nic.network):
             taken += [(subnet, f"the subnet of its peer {other.name}") for subnet in other.settings.subnets()]
         for version in VERSIONS:
             for option, prefixes in ((f"ipv{version}_routes", nic.routes), (f"ipv{version}_routes_external", nic.external)):
@@ -178,7 +178,7 @@ def _route(prefix: Prefix, settings: Settings, taken: list[tuple[Prefix, str]]) 
         raise ValueError(f"{prefix} holds {gateway.ip}, the uplink's gateway, which is not behind the NIC. Choose a prefix without it.")
 
 
-def _check_external(nic: Nic, settings: Settings, world: World, reading: Reading) -> None:
+def _check_external(nic: Nic, settings: Settings, document: Document, reading: Reading) -> None:
     for version in VERSIONS:
         for index, prefix in enumerate(nic.external[version]):
             where = f"ipv{version}_routes_external[{index}]"
@@ -186,10 +186,10 @@ def _check_external(nic: Nic, settings: Settings, world: World, reading: Reading
                 reading.fault(where, f"{prefix} can be reached through an uplink only, and network {nic.network} has none. "
                                      f"Write it to ipv{version}_routes.")
             else:
-                reading.checked(where, _external, nic, prefix, settings, world)
+                reading.checked(where, _external, nic, prefix, settings, document)
 
 
-def _external(nic: Nic, prefix: Prefix, settings: Settings, world: World) -> None:
+def _external(nic: Nic, prefix: Prefix, settings: Settings, document: Document) -> None:
     """Raises ValueError with the rule that a route known outside breaks."""
     uplink, version = sure(settings.uplink), prefix.version
     side = uplink.sides[version]
@@ -204,16 +204,16 @@ def _external(nic: Nic, prefix: Prefix, settings: Settings, world: World) -> Non
     if not uplink.is_routed and prefix.max_prefixlen - prefix.prefixlen > MOST_PUBLISHED_BITS:
         raise ValueError(f"{prefix} is too large: with ovn_ingress_mode l2proxy the router answers for each address, for a "
                          f"/{prefix.max_prefixlen - MOST_PUBLISHED_BITS} at most.")
-    for use in uses(uplink, prefix, world, publishes=True):
+    for use in uses(uplink, prefix, document, publishes=True):
         own = use.entry == ("network_nics", nic.identity) or use.network == nic.network and use.is_source
         if not own and not uplink.anycast(version):
             raise ValueError(f"{prefix} overlaps {use.prefix} of {use.who}. Choose another.")
 
 
-def _check_egress(nic: Nic, settings: Settings, world: World, reading: Reading) -> None:
+def _check_egress(nic: Nic, settings: Settings, document: Document, reading: Reading) -> None:
     for version, address in nic.egress.items():
         option = f"ipv{version}_address_external"
-        heard = [listen_address(each, world) for each in listeners(nic.network, world)]
+        heard = [listen_address(each, document) for each in listeners(nic.network, document)]
         if settings.uplink is None:
             reading.fault(option, f"{address} is an address on an uplink, and network {nic.network} has none. Leave it out.")
         elif settings.sides[version].subnet is None:

@@ -14,9 +14,9 @@ from ..base.uses import Address
 from ..listener.addresses import listen_address
 from ..listener.kinds import LISTENERS
 from ..listener.uplink_use import listeners
+from ..state.document import Document
 from ..state.kind import Kind, acls_of, its_network, network_of
 from ..state.nic import Nic
-from ..state.world import World
 from .check import check_nic
 from .read import network_around, read_nic
 from .rows import nic_absent, nic_rows, nic_scopes
@@ -26,22 +26,22 @@ def _nic(options: dict) -> tuple:
     return options["network"], options["instance"], options.get("name") or "eth0"
 
 
-def _network_around(reading: Reading, things: Mapping) -> Hashable:
-    settings = things["networks"].get((reading.get("network"),))
+def _network_around(reading: Reading, entries: Mapping) -> Hashable:
+    settings = entries["networks"].get((reading.get("network"),))
     return network_around(settings) if settings else None
 
 
-def _of_nic(identity: tuple, world: World, former: World) -> list[Address]:
+def _of_nic(identity: tuple, document: Document, former: Document) -> list[Address]:
     """The network, where an ACL comes into force on it or goes out of it; the peers that have routes to what is behind the NIC."""
-    nics = [side.things["network_nics"].get(identity) for side in (world, former)]
+    nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
     network = identity[0]
     names = {acl for nic in nics if nic for acl in nic.acls}
     found: list[Address] = []
-    if any(world.is_in_force(acl, network) != former.is_in_force(acl, network) for acl in names):
+    if any(document.is_in_force(acl, network) != former.is_in_force(acl, network) for acl in names):
         found.append(("networks", (network,)))
     if any(nic and nic.has_prefixes for nic in nics):
-        found += [("network_peers", each.identity) for each, _other in world.peers_of(network)]
-    return found + [("network_load_balancers", each.identity) for each in world.load_balancers_of(network) if each.follows_nics]
+        found += [("network_peers", each.identity) for each, _other in document.peers_of(network)]
+    return found + [("network_load_balancers", each.identity) for each in document.load_balancers_of(network) if each.follows_nics]
 
 
 def _published_by_nic(nic: Nic) -> list[tuple]:
@@ -52,11 +52,11 @@ def _nic_around(nic: Nic) -> list[tuple]:
     return [(nic.network, nic.instance, nic.nested)] if nic.nested else []
 
 
-def _sources_of(kind: str) -> Callable[[Any, World], list[tuple]]:
+def _sources_of(kind: str) -> Callable[[Any, Document], list[tuple]]:
     """The listeners whose addresses a NIC's connections come from."""
-    return lambda nic, world: [
-        each.identity for each in (listeners(nic.network, world) if nic.egress else ())
-        if each.kind == kind and listen_address(each, world) in nic.egress.values()
+    return lambda nic, document: [
+        each.identity for each in (listeners(nic.network, document) if nic.egress else ())
+        if each.kind == kind and listen_address(each, document) in nic.egress.values()
     ]
 
 
@@ -75,6 +75,6 @@ NICS = Kind(
     networks=its_network,
     publishes_on=_published_by_nic,
     as_user="NIC {1} {2} of network {0}".format,
-    speaks_of={"networks": network_of, "network_acls": acls_of, "network_nics": _nic_around},
+    references={"networks": network_of, "network_acls": acls_of, "network_nics": _nic_around},
     draws_on={kind: _sources_of(kind) for kind in LISTENERS},
 )

@@ -9,9 +9,9 @@ from collections.abc import Mapping
 from typing import TypeVar
 
 from ..base.addresses import Prefix
+from ..state.document import Document
 from ..state.nic import Nic
 from ..state.nic_addressing import addressing
-from ..state.world import World
 
 Key = TypeVar("Key")
 
@@ -19,7 +19,7 @@ Key = TypeVar("Key")
 class Neighbours:
     """Who has what."""
 
-    def __init__(self, nics: list[Nic], world: World):
+    def __init__(self, nics: list[Nic], document: Document):
         self.macs: dict[str, list[Nic]] = {}
         self.addresses: dict[str, list[Nic]] = {}
         self.labels: dict[str, list[Nic]] = {}
@@ -28,15 +28,15 @@ class Neighbours:
         self.routes: dict[Prefix, list[Nic]] = {}
         self.prefixes: dict[Prefix, list[Nic]] = {}
         for nic in nics:
-            self._enter(nic, world)
+            self._enter(nic, document)
 
-    def _enter(self, nic: Nic, world: World) -> None:
-        assigned = world.dynamic.get(nic.port, "").split()[1:]
+    def _enter(self, nic: Nic, document: Document) -> None:
+        assigned = document.dynamic.get(nic.port, "").split()[1:]
         for address in {*map(str, nic.fixed.values()), *assigned}:
             self.addresses.setdefault(address, []).append(nic)
         for prefix in nic.all_routes:
             self.routes.setdefault(prefix, []).append(nic)
-        for prefix in addressing(nic, world).prefixes if nic.has_prefixes else ():
+        for prefix in addressing(nic, document).prefixes if nic.has_prefixes else ():
             self.prefixes.setdefault(prefix, []).append(nic)
         self.macs.setdefault(nic.mac, []).append(nic)
         self.labels.setdefault(nic.instance.lower(), []).append(nic)
@@ -49,10 +49,10 @@ class Neighbours:
         return next((each for each in index.get(key, ()) if each.identity != nic.identity), None)
 
 
-def neighbours(network: str, world: World) -> Neighbours:
-    """The NICs of a network, as the world has them now."""
-    settings = world.networks[network].settings
-    known = world.memo.get(("neighbours", network))
+def neighbours(network: str, document: Document) -> Neighbours:
+    """The NICs of a network, as the document has them now."""
+    settings = document.networks[network].settings
+    known = document.cache.get(("neighbours", network))
     if known is None or known[0] is not settings:
-        known = world.memo["neighbours", network] = settings, Neighbours(world.nics_of(network), world)
+        known = document.cache["neighbours", network] = settings, Neighbours(document.nics_of(network), document)
     return known[1]

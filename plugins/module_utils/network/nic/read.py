@@ -21,10 +21,10 @@ NO_ADDRESS = "none"
 VLANS = range(1, 4096)
 
 
-def read_nic(reading: Reading, things: dict | None = None) -> Nic:
+def read_nic(reading: Reading, entries: dict | None = None) -> Nic:
     """The NIC of an entry; what is wrong with it goes to the reading."""
     network, instance, device = reading.get("network"), reading.get("instance"), reading.get("name", "eth0")
-    settings = (things or {}).get("networks", {}).get((network,))
+    settings = (entries or {}).get("networks", {}).get((network,))
     if settings:
         names, is_incus, has_hosts, uplink = network_around(settings)
     else:

@@ -16,11 +16,11 @@ from ..acl.rows import nic_default_rows, nic_group_rows
 from ..base.addresses import Prefix
 from ..base.memory import remembered
 from ..base.refs import NIC_TABLES, Refs, nic_marks, refs_of
+from ..state.document import Document, Network
 from ..state.nic import KIND, Bandwidth, Nic
 from ..state.nic_addresses import port_addresses
 from ..state.nic_addressing import Addressing, addressing, former_addressing
 from ..state.settings import served
-from ..state.world import Network, World
 from .bandwidth import limit_rows
 from .dns import dns_rows
 from .neighbours import neighbours
@@ -28,24 +28,24 @@ from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
 
 
-def nic_rows(nic: Nic, world: World) -> list[Row]:
+def nic_rows(nic: Nic, document: Document) -> list[Row]:
     """The rows of a NIC. What needs addresses that OVN has not assigned yet is made when it has."""
-    network = world.networks[nic.network]
-    refs, here, before = refs_of(nic.names), addressing(nic, world), former_addressing(nic, world)
+    network = document.networks[nic.network]
+    refs, here, before = refs_of(nic.names), addressing(nic, document), former_addressing(nic, document)
     return [
-        _port(nic, here, refs, world),
+        _port(nic, here, refs, document),
         *dns_rows(here, refs),
-        *_groups(nic, network, refs, world),
+        *_groups(nic, network, refs, document),
         *route_rows(here, refs),
-        *source_rows(here.prefixes, _left(before, here.prefixes, world), refs),
+        *source_rows(here.prefixes, _left(before, here.prefixes, document), refs),
         *publication_rows(here, before, refs),
         *(limit_rows(nic, refs) if nic.is_known else []),
     ]
 
 
-def _port(nic: Nic, here: Addressing, refs: Refs, world: World) -> Row:
+def _port(nic: Nic, here: Addressing, refs: Refs, document: Document) -> Row:
     families = served(here.settings)
-    parent = world.things[KIND].get((nic.network, nic.instance, nic.nested)) if nic.nested else None
+    parent = document.entries[KIND].get((nic.network, nic.instance, nic.nested)) if nic.nested else None
     return row(nb.LOGICAL_SWITCH_PORT, (nic.port,), {
         "addresses": port_addresses(nic, here.settings),
         "dhcpv4_options": refs.dhcp[4] if 4 in families else None,
@@ -59,35 +59,35 @@ def _port(nic: Nic, here: Addressing, refs: Refs, world: World) -> Row:
     }, parent=refs.internal_switch)
 
 
-def _groups(nic: Nic, network: Network, refs: Refs, world: World) -> list[Row]:
+def _groups(nic: Nic, network: Network, refs: Refs, document: Document) -> list[Row]:
     port = frozenset([Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,))])
     if not nic.is_known:
-        return [Row(refs.port_group, {"ports": Members(remove=port)}), *nic_group_rows(nic, world, ())]
-    return [Row(refs.port_group, {"ports": Members(add=port)}), *nic_group_rows(nic, world), *nic_default_rows(nic, network, world)]
+        return [Row(refs.port_group, {"ports": Members(remove=port)}), *nic_group_rows(nic, document, ())]
+    return [Row(refs.port_group, {"ports": Members(add=port)}), *nic_group_rows(nic, document), *nic_default_rows(nic, network, document)]
 
 
-def _left(before: Addressing | None, kept: list[Prefix], world: World) -> list[Prefix]:
+def _left(before: Addressing | None, kept: list[Prefix], document: Document) -> list[Prefix]:
     """What was behind the NIC, is not any more, and is not what the network has otherwise."""
     gone = set(before.prefixes if before else ()) - set(kept)
     if before is None or not gone:
         return []
     nic = before.nic
-    index = neighbours(nic.network, world)
-    subnets = world.networks[nic.network].settings.subnets()
+    index = neighbours(nic.network, document)
+    subnets = document.networks[nic.network].settings.subnets()
     return [each for each in gone if each not in subnets and not index.other(index.prefixes, each, nic)]
 
 
-def nic_scopes(nic: Nic, world: World) -> list[Scope]:
+def nic_scopes(nic: Nic, document: Document) -> list[Scope]:
     """Where rows of the NIC may be left over. A scope is a pass over its table, so only those that can hold some."""
-    before = former_addressing(nic, world)
+    before = former_addressing(nic, document)
     tables: Iterable[Table]
-    if nic.identity not in world.things.get(KIND, {}):
+    if nic.identity not in document.entries.get(KIND, {}):
         tables = _tables(before) if before else NIC_TABLES
     elif before is None:
         tables = ()
     else:
         moved = before.nic.port != nic.port
-        tables = NIC_TABLES if moved else dict.fromkeys([*_tables(before), *_tables(addressing(nic, world))])
+        tables = NIC_TABLES if moved else dict.fromkeys([*_tables(before), *_tables(addressing(nic, document))])
     port = before.nic.port if before else nic.port
     return [Scope(table, ((NIC_MARK, port),)) for table in tables]
 
@@ -103,11 +103,11 @@ def _tables(here: Addressing) -> list[Table]:
     ]
 
 
-def nic_absent(nic: Nic, world: World) -> list[Row]:
+def nic_absent(nic: Nic, document: Document) -> list[Row]:
     """What goes with a NIC, beside the scopes; its places in groups go with its port."""
     rows = [Row(Ref(table, (nic.port,)), state="absent") for table in (nb.LOGICAL_SWITCH_PORT, nb.DNS)]
-    before = former_addressing(nic, world)
-    if before is None or (nic.network,) not in world.things.get("networks", {}):
+    before = former_addressing(nic, document)
+    if before is None or (nic.network,) not in document.entries.get("networks", {}):
         return rows
-    rows += source_rows((), _left(before, [], world), refs_of(nic.names))
-    return [*rows, *withdrawal_rows(before, world.networks[nic.network].settings)]
+    rows += source_rows((), _left(before, [], document), refs_of(nic.names))
+    return [*rows, *withdrawal_rows(before, document.networks[nic.network].settings)]

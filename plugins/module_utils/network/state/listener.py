@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from ...model import values
 from ...model.marks import FORWARD_MARK, LOAD_BALANCER_MARK
 from ..base.addresses import Address
-from .world import Network
+from .document import Network
 
 MARKS = {"network_forwards": FORWARD_MARK, "network_load_balancers": LOAD_BALANCER_MARK}
 TITLES = {"network_forwards": "forward", "network_load_balancers": "load balancer"}

@@ -10,10 +10,10 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ..base.addresses import Address, Prefix
+from .document import Document
 from .nic import Nic
 from .nic_addresses import assigned, is_refused
 from .settings import Settings
-from .world import World
 
 
 @dataclass(frozen=True)
@@ -55,22 +55,22 @@ class Addressing:
         return list(dict.fromkeys([*plain, *self.nic.published]))
 
 
-def addressing(nic: Nic, world: World) -> Addressing:
+def addressing(nic: Nic, document: Document) -> Addressing:
     """Where the NIC is now."""
-    return _known(nic, world.networks[nic.network].settings, world)
+    return _known(nic, document.networks[nic.network].settings, document)
 
 
-def former_addressing(nic: Nic, world: World) -> Addressing | None:
+def former_addressing(nic: Nic, document: Document) -> Addressing | None:
     """Where the NIC was when the task began; None when it is new."""
-    former = world.former_nic(nic.identity)
-    settings = world.former_network((nic.network,))
-    return _known(former, settings, world) if former and settings else None
+    former = document.former_nic(nic.identity)
+    settings = document.former_network((nic.network,))
+    return _known(former, settings, document) if former and settings else None
 
 
-def _known(nic: Nic, settings: Settings, world: World) -> Addressing:
+def _known(nic: Nic, settings: Settings, document: Document) -> Addressing:
     """The same each time, for it is asked often; and the same before and after, where nothing changes."""
     key = "addressing", id(nic), id(settings)
-    known = world.memo.get(key)
+    known = document.cache.get(key)
     if known is None:
-        known = world.memo[key] = Addressing(nic, settings, world.dynamic.get(nic.port))
+        known = document.cache[key] = Addressing(nic, settings, document.dynamic.get(nic.port))
     return known

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 
 from ...model.marks import PEER_MARK
 from ..base.memory import remembered
-from .world import World
+from .document import Document
 
 KIND = "network_peers"
 
@@ -34,5 +34,5 @@ class Peer:
         """The entry, the same whichever network is named first."""
         return remembered(KIND, {**self.options, **dict(zip(("network", "target_network"), self.identity))})
 
-    def mark(self, world: World) -> dict[str, str]:
-        return {PEER_MARK: "/".join(sorted(world.networks[name].names.base for name in self.identity))}
+    def mark(self, document: Document) -> dict[str, str]:
+        return {PEER_MARK: "/".join(sorted(document.networks[name].names.base for name in self.identity))}

@@ -71,7 +71,7 @@ class Uplink:
         return list(self.nameservers) or gateways
 
 
-def read_uplink(reading: Reading, things: dict | None = None) -> Uplink:
+def read_uplink(reading: Reading, entries: dict | None = None) -> Uplink:
     """The uplink of an entry; what is wrong with it goes to the reading."""
     reading.judged("name", forms.physical_network, reading.get("name"))
     _read_link(reading)

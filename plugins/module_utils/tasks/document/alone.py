@@ -7,16 +7,16 @@ from __future__ import annotations
 
 from ...errors import InvalidInput
 from ...network.base.uses import Address
-from ...network.document.document import Change, compile_change
+from ...network.document.compiler import DocumentChange, compile_change
 from ...network.document.kinds import KINDS
+from ...network.state.document import Observed
 from ...network.state.known import Known
-from ...network.state.world import Live
 
 
 class Given(Known):
     """What a change speaks of, and nothing else. C(elsewhere) are the entries that were looked for and may be in the database."""
 
-    def __init__(self, change: Change):
+    def __init__(self, change: DocumentChange):
         super().__init__(whole=True)
         entries = (*change.present, *change.absent, *change.unused)
         self.given = {(kind, KINDS[kind].identity(options)) for kind, options, _path in entries}
@@ -28,11 +28,11 @@ class Given(Known):
         return True
 
 
-def judge_alone(change: Change) -> None:
+def judge_alone(change: DocumentChange) -> None:
     """Raises InvalidInput with every fault of a change that rests on nothing but itself."""
     known = Given(change)
     try:
-        compile_change(change, [], Live(), known)
+        compile_change(change, [], Observed(), known)
     except InvalidInput:
         if not known.elsewhere:
             raise

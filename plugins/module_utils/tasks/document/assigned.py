@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from ...connect import Connection
 from ...errors import NotReached, first_few
 from ...model.marks import KIND_MARK, NIC_NETWORK_MARK
-from ...network.document.document import Compiled
+from ...network.document.compiler import Compiled
 from ...network.state.nic import KIND
 from ...network.state.nic_addressing import Addressing, addressing, former_addressing
 from ...ovsdb.session import Session
@@ -71,23 +71,23 @@ def prepare_wait(compiled: Compiled) -> None:
 
 def _pending(compiled: Compiled) -> tuple[list[Addressing], list[Addressing]]:
     """The NICs that have no address yet: those of the task, or that lose theirs by it; and those that only follow from it."""
-    world = compiled.world
-    nics = [world.things[KIND][identity] for kind, identity in compiled.touched if kind == KIND]
+    document = compiled.document
+    nics = [document.entries[KIND][identity] for kind, identity in compiled.touched if kind == KIND]
     asked: list[Addressing] = []
     idle: list[Addressing] = []
-    for here in [here for nic in nics if nic.is_known and (here := addressing(nic, world)).addresses is None]:
+    for here in [here for nic in nics if nic.is_known and (here := addressing(nic, document)).addresses is None]:
         (asked if (KIND, here.nic.identity) in compiled.given or _had_addresses(here, compiled) else idle).append(here)
     return asked, idle
 
 
 def _had_addresses(here: Addressing, compiled: Compiled) -> bool:
-    before = former_addressing(here.nic, compiled.world)
+    before = former_addressing(here.nic, compiled.document)
     return before is None or before.addresses is not None
 
 
 def _is_moved(here: Addressing, compiled: Compiled) -> bool:
     """Whether OVN may choose anew."""
-    before = former_addressing(here.nic, compiled.world)
+    before = former_addressing(here.nic, compiled.document)
     return before is None or before.settings != here.settings
 
 

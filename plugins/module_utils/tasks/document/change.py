@@ -12,8 +12,8 @@ from ...apply import TaskOptions, after_writing, apply_northbound
 from ...errors import InvalidInput, Unreachable
 from ...model import northbound as nb
 from ...model.marks import MARKED
+from ...network.document.compiler import Compiled, DocumentChange, Entry
 from ...network.document.damage import damage
-from ...network.document.document import Change, Compiled, Entry
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...run import uncollected
@@ -29,7 +29,7 @@ NARROW_ATTEMPTS = 3
 
 @uncollected
 def run_change(
-    options: TaskOptions, change: Change, *, adopt: bool = False, landed: Callable[[Compiled], None] = lambda compiled: None,
+    options: TaskOptions, change: DocumentChange, *, adopt: bool = False, landed: Callable[[Compiled], None] = lambda compiled: None,
 ) -> tuple[dict, Compiled]:
     """Apply a change, then what follows from the addresses that OVN assigned. Returns the task's result and the last state. C(landed) is told
     of a change that is written, whatever is still waited for.
@@ -41,8 +41,8 @@ def run_change(
     except Unreachable:
         judge_alone(change)
         raise
-    if last.world.live.unread:
-        result["warnings"] = [*result.get("warnings", ()), *map(damage, last.world.live.unread)]
+    if last.document.observed.unread:
+        result["warnings"] = [*result.get("warnings", ()), *map(damage, last.document.observed.unread)]
     if options.check_mode:
         return result, last
     if result["changed"]:
@@ -57,7 +57,7 @@ def run_change(
     return {**result, **({"warnings": warnings} if warnings else {})}, last
 
 
-def _apply(options: TaskOptions, change: Change, adopt: bool) -> tuple[dict, Compiled]:
+def _apply(options: TaskOptions, change: DocumentChange, adopt: bool) -> tuple[dict, Compiled]:
     seen: dict[str, Compiled] = {}
     attempts = count(1)
 
@@ -78,12 +78,12 @@ def _apply(options: TaskOptions, change: Change, adopt: bool) -> tuple[dict, Com
 def run_entry(kind: str, options: dict, params: dict, check_mode: bool) -> tuple[dict, Compiled]:
     """Make one entry as its options say, or remove it. C(params) are the task's: its state, connection and waits."""
     entry = [(kind, options, "")]
-    change = Change(absent=entry) if params["state"] == "absent" else Change(present=entry)
+    change = DocumentChange(absent=entry) if params["state"] == "absent" else DocumentChange(present=entry)
     change.force = bool(params.get("force"))
     return run_one(entry[0], params, check_mode, change)
 
 
-def run_one(entry: Entry, params: dict, check_mode: bool, change: Change) -> tuple[dict, Compiled]:
+def run_one(entry: Entry, params: dict, check_mode: bool, change: DocumentChange) -> tuple[dict, Compiled]:
     """Apply a change that is about one entry. A check run may come before the others that it speaks of are made."""
     try:
         return run_change(TaskOptions.of(params, check_mode), change, adopt=bool(params.get("base_name")))

@@ -13,9 +13,9 @@ from ...model.entries import EntryChange
 from ...model.rows import Want
 from ...network.base.memory import given
 from ...network.base.reading import Reading
-from ...network.document.document import Compiled
+from ...network.document.compiler import Compiled
 from ...network.document.kinds import KINDS
-from ...network.state.world import Network, World
+from ...network.state.document import Document, Network
 
 
 def is_foreseeable(exc: InvalidInput) -> bool:
@@ -26,10 +26,10 @@ def is_foreseeable(exc: InvalidInput) -> bool:
 def foreseen(kind: str, options: dict, faults: Iterable[Fault]) -> tuple[dict, Compiled]:
     """The result of such a task: the entry comes, and which rows it comes to is known when the others are there."""
     identity, title = KINDS[kind].identity(options), KINDS[kind].title
-    thing = KINDS[kind].read(Reading(options), {each: {} for each in KINDS})
-    world = World({kind: {identity: thing}}, networks={thing.name: Network(thing)} if kind == "networks" else {})
-    entry = EntryChange("add", title, " ".join([title, *map(str, identity)]), {}, given(options))
-    return {**result_without_rows([entry]), "warnings": [_warning(fault) for fault in faults]}, Compiled(Want(), world, ())
+    entry = KINDS[kind].read(Reading(options), {each: {} for each in KINDS})
+    document = Document({kind: {identity: entry}}, networks={entry.name: Network(entry)} if kind == "networks" else {})
+    change = EntryChange("add", title, " ".join([title, *map(str, identity)]), {}, given(options))
+    return {**result_without_rows([change]), "warnings": [_warning(fault) for fault in faults]}, Compiled(Want(), document, ())
 
 
 def _warning(fault: Fault) -> str:

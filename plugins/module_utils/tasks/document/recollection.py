@@ -33,14 +33,14 @@ from ...model.rows import Ref
 from ...model.table import Table
 from ...network.base.memory import Remembered, recalled
 from ...network.base.uses import Address, use_mark
-from ...network.document.document import Change, Compiled, compile_change
+from ...network.document.compiler import Compiled, DocumentChange, compile_change
 from ...network.document.kinds import KINDS, place
 from ...network.document.made import Made
 from ...network.document.takeover import adopted
 from ...network.listener.kinds import LISTENERS
+from ...network.state.document import Notes, Observed, Switch
 from ...network.state.evacuation import evacuated
 from ...network.state.known import Known, Missing, Needs
-from ...network.state.world import Live, Notes, Switch
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ..options.entries import ENTRIES
@@ -57,7 +57,7 @@ COLUMNS = {NETWORKS: (*HOME, "ports"), NICS: (*HOME, "name", "dynamic_addresses"
 Choose = Callable[[Remembered], bool]
 
 
-def compiled(database: Database, change: Change, adopt: bool = False, *, whole: bool = False) -> Compiled:
+def compiled(database: Database, change: DocumentChange, adopt: bool = False, *, whole: bool = False) -> Compiled:
     """Compile a change of what a database remembers.
 
     With C(adopt), rows of LXD and Incus that bear no name are looked for too. With C(whole) all is read first.
@@ -68,16 +68,16 @@ def compiled(database: Database, change: Change, adopt: bool = False, *, whole: 
     made = Made()
     for dummy in range(ROUNDS):
         try:
-            return compile_change(change, memory.remembered(), memory.live(), memory.known, made)
+            return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)
         except Missing as exc:
             memory.load(exc.needs)
     memory = read_whole(database)
-    return compile_change(change, memory.remembered(), memory.live(), memory.known, made)
+    return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)
 
 
 def read_whole(database: Database, adopt: bool = False) -> Recollection:
     """All that a database remembers, in one request."""
-    memory = Recollection(database, Change(), whole=True)
+    memory = Recollection(database, DocumentChange(), whole=True)
     memory.load_all(adopt)
     return memory
 
@@ -85,7 +85,7 @@ def read_whole(database: Database, adopt: bool = False) -> Recollection:
 class Recollection:
     """What was read of a database. C(change) is what it is read for: its entries may say where their rows are."""
 
-    def __init__(self, database: Database, change: Change, *, whole: bool = False):
+    def __init__(self, database: Database, change: DocumentChange, *, whole: bool = False):
         self.database = database
         self.known = Known(place=place, whole=whole)
         self.questions = Questions(database)
@@ -122,9 +122,9 @@ class Recollection:
         however much was read."""
         return [each for each in self._all() if each.options]
 
-    def live(self) -> Live:
+    def observed(self) -> Observed:
         settings = self._settings
-        return Live(
+        return Observed(
             notes=Notes(settings["_uuid"], tuple(sorted(settings["external_ids"].items()))) if settings else None,
             evacuated=evacuated(settings["external_ids"]) if settings else {},
             dynamic=self._dynamic,

@@ -13,16 +13,16 @@ import ipaddress
 
 from ...connect import Connection
 from ...errors import OvnError
-from ...network.document.document import Compiled
+from ...network.document.compiler import Compiled
+from ...network.state.document import Document, Network
 from ...network.state.nic import KIND as NICS
 from ...network.state.nic_addressing import addressing
-from ...network.state.world import Network, World
 from ...ovsdb import operations as op
 
 
 def forget_stale(connection: Connection, compiled: Compiled) -> list[str]:
     """Take from the southbound database what routers must learn anew; what went wrong, in words."""
-    known = {network.names.internal_router_port: (network, _neighbours(network, compiled.world))
+    known = {network.names.internal_router_port: (network, _neighbours(network, compiled.document))
              for network in _of_task(compiled) if _subnets(network)}
     if not known or not connection.sb:
         return []
@@ -41,17 +41,17 @@ def forget_stale(connection: Connection, compiled: Compiled) -> list[str]:
 
 def _of_task(compiled: Compiled) -> list[Network]:
     """The networks whose NICs the task has looked at."""
-    world = compiled.world
-    return [network for name, network in dict.items(world.networks) if world.looks.known.has_users(NICS, ("networks", (name,)))]
+    document = compiled.document
+    return [network for name, network in dict.items(document.networks) if document.looks.known.has_users(NICS, ("networks", (name,)))]
 
 
 def _subnets(network: Network) -> list:
     return [side.subnet for side in network.settings.sides.values() if side.l3only and side.subnet]
 
 
-def _neighbours(network: Network, world: World) -> dict[str, str]:
+def _neighbours(network: Network, document: Document) -> dict[str, str]:
     """The Ethernet address of each address that a NIC has."""
-    return {str(address): nic.mac for nic in world.nics_of(network.name) for address in addressing(nic, world).known}
+    return {str(address): nic.mac for nic in document.nics_of(network.name) for address in addressing(nic, document).known}
 
 
 def _is_stale(row: dict, network: Network, true: dict[str, str]) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from ...model import northbound as nb
 from ...network.base.names import Names, base_name
 from ...network.document.takeover import is_interface, is_mac
-from ...network.state.world import Group
+from ...network.state.document import Group
 from ...ovsdb import operations as op
 from .questions import Questions
 
@@ -62,7 +62,7 @@ class Surroundings:
             self.questions.ask(nb.NAT, [], ["external_ip"], self._take_translations)
 
     def facts(self) -> dict:
-        """The parts of Live that come of them."""
+        """The parts of Observed that come of them."""
         members = {name: [self._chassis[uuid] for uuid in row["ha_chassis"] if uuid in self._chassis] for name, row in self._groups.items()}
         return {
             "ports": {name: sorted(filter(is_interface, row["networks"])) for name, row in self._ports.items()},

@@ -14,9 +14,9 @@ from ...model.marks import ENTRY_MARKS, KIND_MARK, NETWORK_MARK, OWNER_MARK
 from ...model.rows import Ref
 from ...network.base.memory import recalled
 from ...network.base.names import Names, base_name
-from ...network.gateway.membership import Gateways, Joining, Leaving, Place
+from ...network.gateway.membership import GatewayGroup, Gateways, Joining, Leaving
+from ...network.state.document import Notes
 from ...network.state.evacuation import evacuated
-from ...network.state.world import Notes
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...ovsdb.watch import watch_until
@@ -79,23 +79,23 @@ def _members(uuids, standing: dict) -> dict[str, int]:
     return {standing[uuid]["chassis_name"]: standing[uuid]["priority"] for uuid in uuids if uuid in standing}
 
 
-def _group(each: dict, standing: dict, users: dict, networks: dict) -> Place:
+def _group(each: dict, standing: dict, users: dict, networks: dict) -> GatewayGroup:
     name, order = networks.get(each["name"], (None, ()))
-    return Place(
+    return GatewayGroup(
         Ref(nb.HA_CHASSIS_GROUP, (each["name"],)), _members(each["ha_chassis"], standing), tuple(sorted(users.get(each["_uuid"], ()))),
         name, order, _is_ours(each["external_ids"]), each["_uuid"], tuple(sorted(each["ha_chassis"])),
         _network_marks(each["external_ids"]),
     )
 
 
-def _router_port(each: dict, standing: dict) -> Place:
+def _router_port(each: dict, standing: dict) -> GatewayGroup:
     rows = tuple(sorted(each["gateway_chassis"]))
     ours = _is_ours(each["external_ids"]) or any(OWNER_MARK in standing[uuid]["external_ids"] for uuid in rows if uuid in standing)
     # A port that has both uses the group.
     ports = (REDIRECT + each["name"],) if rows and not each["ha_chassis_group"] else ()
     marks = _network_marks(each["external_ids"])
-    return Place(Ref(nb.LOGICAL_ROUTER_PORT, (each["name"],)), _members(rows, standing), ports, is_ours=ours, uuid=each["_uuid"], rows=rows,
-                 marks=marks)
+    return GatewayGroup(Ref(nb.LOGICAL_ROUTER_PORT, (each["name"],)), _members(rows, standing), ports, is_ours=ours, uuid=each["_uuid"], rows=rows,
+                        marks=marks)
 
 
 def read_southbound(connection: Connection) -> tuple[frozenset[str], dict[str, str | None], frozenset[str]]:
@@ -111,7 +111,7 @@ def read_southbound(connection: Connection) -> tuple[frozenset[str], dict[str, s
     return frozenset(names.values()), active, remote
 
 
-def await_gateways(connection: Connection, timeout: float, request: Joining | Leaving, chosen: list[Place]) -> None:
+def await_gateways(connection: Connection, timeout: float, request: Joining | Leaving, chosen: list[GatewayGroup]) -> None:
     """Wait until the gateways of places are where a request wants them. Raises NotReached."""
     places = {port: place for place in chosen for port in place.ports}
     waiting = dict(places)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from ...apply import TaskOptions, apply_northbound
 from ...arguments import NORTHBOUND, REPLACE, STATE, WAIT, merge, option_argument
 from ...model import northbound as nb
-from ...model.document import entry_want
+from ...model.builder import entry_want
 from ...model.rows import Link, Ref, Row, Want, row
 
 CHASSIS = {

@@ -94,7 +94,7 @@ def run_port(params: dict, check_mode: bool) -> dict:
         up = up_steps([params["name"]]) if params["state"] == "present" and _is_link(session, params) else []
         result = apply_host(session, params, check_mode, lambda database: port_want(database, params), after=up)
         if params["state"] == "present" and not check_mode:
-            error = interface_trouble(session, params["name"], settle=0)
+            error = interface_trouble(session, params["name"], patience=0)
             result["warnings"] = [f"ovs-vswitchd cannot use the interface {params['name']} yet: {error}"] if error else []
     return result
 

@@ -10,8 +10,8 @@ from contextlib import contextmanager, nullcontext
 from ...arguments import OPEN_VSWITCH, STATE, merge
 from ...errors import Fault, HalfDone, InvalidInput, sure
 from ...host.links.boot import unit_steps
+from ...host.links.executor import TakenBack
 from ...host.links.links import Links
-from ...host.links.perform import TakenBack
 from ...host.nic.links import LINKS, REPRESENTORS, LinkPlan, plan_links
 from ...host.nic.pair import PAIR
 from ...host.nic.partial import partly, reasons

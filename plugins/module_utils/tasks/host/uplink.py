@@ -18,7 +18,7 @@ from ...host.uplink.native import native_warnings, native_wire
 from ...host.uplink.parent import NATIVE, OVS, PHYSICAL, UplinkParent, find_parent
 from ...host.uplink.physical import physical_wire
 from ...host.uplink.record import records_row
-from ...host.uplink.rows import Wire, Wiring, absent_want, leaving_records, noted, present_want, read_wiring
+from ...host.uplink.rows import CurrentWiring, WiringPlan, absent_want, leaving_records, noted, present_want, read_wiring
 from ...host.uplink.spec import TYPES, Uplink, input_faults, read_uplink
 from ...model.open_vswitch import DATAPATHS
 from ...model.rows import Want
@@ -72,7 +72,7 @@ def _present(session: Session, links: Links, uplink: Uplink, params: dict, check
     return {**result, "warnings": warnings, "bridge": wire.bridge, "type": parent.kind, "parent": parent.name}
 
 
-def _notes(uplink: Uplink, wiring: Wiring, wire: Wire) -> Notes:
+def _notes(uplink: Uplink, wiring: CurrentWiring, wire: WiringPlan) -> Notes:
     """A record is written before the first step, and goes after the last."""
     known = {record.key: record.text for record in wiring.records}
     new = {key: text for key, text in noted(wire).items() if known.get(key) != text}
@@ -85,9 +85,9 @@ def _notes(uplink: Uplink, wiring: Wiring, wire: Wire) -> Notes:
     )
 
 
-def _wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: Wiring) -> Wire:
+def _wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: CurrentWiring) -> WiringPlan:
     if parent.kind == OVS:
-        return Wire(parent.name)
+        return WiringPlan(parent.name)
     make = {PHYSICAL: physical_wire, NATIVE: native_wire}[parent.kind]
     return make(links, uplink, parent, wiring)
 

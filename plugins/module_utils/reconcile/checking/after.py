@@ -1,0 +1,43 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Rows as they will be when a plan is written."""
+
+from __future__ import annotations
+
+from ..state.change import Moves, Plan, RowChange
+from ..state.have import Have, members
+
+
+class After:
+    """What a plan makes of rows, those included that only get or lose others which hang there."""
+
+    def __init__(self, plan: Plan, have: Have):
+        self.have = have
+        self.changes = {change.uuid: change for change in plan.changes}
+        self.children = _children(plan)
+        # The rows that there are rules or doubts about, and of which enough is known.
+        self.judged = [change for change in plan.changes
+                       if change.row and change.matters and change.row.ref.table.has_rules and change.uuid not in plan.partial]
+
+    def of(self, change: RowChange) -> dict:
+        """A new row, or one of which all columns are known (C(Have.full_rows))."""
+        return self.apply(change.uuid, self.have.full_rows[change.uuid] if change.action == "update" else self.have.schema[change.table].defaults)
+
+    def apply(self, uuid: str, before: dict) -> dict:
+        """A row, or some columns of it, given as they are before."""
+        after, change = dict(before), self.changes.get(uuid)
+        for name, each in change.columns.items() if change else ():
+            after[name] = each.new
+        for column, (coming, going) in self.children[uuid].items() if uuid in self.children else ():
+            if column in after:
+                after[column] = members(after[column]).union(coming).difference(going)
+        return after
+
+
+def _children(plan: Plan) -> dict[str, dict[str, Moves]]:
+    """What comes and goes at rows, by their UUIDs and columns."""
+    result: dict[str, dict[str, Moves]] = {}
+    for (_table, holder, column), moves in plan.moves().items():
+        result.setdefault(holder, {})[column] = moves
+    return result

@@ -1,0 +1,37 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""All that is asked of a plan before it is written."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+from ...errors import Fault
+from ...model.rows import Want
+from ...ovsdb.database import Database
+from ..state.change import Plan
+from ..state.have import Have
+from .after import After
+from .doubles import note_doubles
+from .edited import check_edited
+from .names import Names
+from .relations import check_relations
+from .rivals import check_rivals
+from .rules import check_rules, doubts
+from .taken import Taken
+from .written import Written
+
+
+def check_plan(plan: Plan, want: Want, left: Want, have: Have, database: Database, *, owner: str, strict: bool) -> Callable[[], list[Fault]]:
+    """Raises InvalidInput with all that is wrong, and notes in the plan what it rests on. Returns what looks for doubts, which can wait
+    unless the task is C(strict). C(left) is what was planned of C(want)."""
+    names, after = Names(plan, have, database), After(plan, have)
+    faults = Written(names, left).faults() + Taken(names, left).faults() + check_relations(left, names, after)
+    faults += check_edited(plan, want, have, owner)
+    note_doubles(left, plan, after, have, database, strict=strict)
+    faults += check_rivals(plan, after, have, database)
+    find_doubts = partial(doubts, left, plan, after)
+    check_rules(after, faults + (find_doubts() if strict else []))
+    return find_doubts

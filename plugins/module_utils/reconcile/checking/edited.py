@@ -1,0 +1,81 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Rows that are found by what they hold: whether one that comes is another that was edited, which stays; and that none comes twice
+under two ids."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from ...errors import Fault, sure
+from ...model.keys import key_of
+from ...model.marks import ID_MARK, OUR_KEYS, OWNER_MARK
+from ...model.rows import Link, Ref, Want
+from ...model.table import Table
+from ..state.change import Plan, RowChange
+from ..state.have import Existing, Have
+from ..state.size import MANY
+
+
+def check_edited(plan: Plan, want: Want, have: Have, owner: str) -> list[Fault]:
+    """What is wrong; what looks like a row left behind is a doubt of the plan. It goes by what was read to find the rows."""
+    places: dict[Link, list[RowChange]] = {}
+    for change in () if want.closed else plan.changes:
+        if _is_new_somehow(change):
+            places.setdefault(change.wanted.place, []).append(change)
+    if not places:
+        return []
+    gone = {change.uuid for change in plan.changes if change.action == "delete"}
+    named = have.wanted(want) if have.beside else set()
+    faults: list[Fault] = []
+    for link, changes in places.items():
+        coming = {change.uuid for change in changes}
+        others = [each for each in have.beside.get(link, ()) if each.uuid not in gone | coming]
+        faults += _duplicates(changes, others)
+        if len(changes) <= MANY:
+            plan.doubts += _left_behind(changes, [each for each in others if each.uuid not in named and _is_plainly(each, owner)])
+    return faults
+
+
+def _is_new_somehow(change: RowChange) -> bool:
+    """Whether a row comes, or gets another key or an id."""
+    row = change.row
+    if not (row and row.link and row.ref.table.edited) or row.ref.pinned or change.action == "delete":
+        return False
+    return change.action == "create" or not change.columns.keys().isdisjoint(("external_ids", *row.ref.table.key))
+
+
+def _duplicates(changes: list[RowChange], others: Iterable[Existing]) -> Iterator[Fault]:
+    """Two ids do not stand for one and the same row."""
+    if not any(change.wanted.ref.id for change in changes):
+        return
+    table = changes[0].wanted.ref.table
+    ids = {key_of(table, each.columns): each.columns["external_ids"].get(ID_MARK) for each in others}
+    for change in changes:
+        ref = change.wanted.ref
+        if ref.key in ids:
+            other = f"the id {ids[ref.key]!r}" if ids[ref.key] else "no id"
+            yield change.wanted.fault("id", f"there is {ref} already, with {other}. Give it one id, or remove the other in the same task.")
+        ids[ref.key] = ref.id
+
+
+def _left_behind(changes: list[RowChange], others: list[Existing]) -> Iterator[Fault]:
+    for change in changes:
+        ref = change.wanted.ref
+        new = _by_column(ref.table, ref.key)
+        for each in others:
+            key = key_of(ref.table, each.columns)
+            if sure(ref.table.edited)(new, _by_column(ref.table, key)):
+                yield change.wanted.fault("", f"{Ref(ref.table, key)} stays beside {ref}, and looks like the same before it was edited. "
+                                          "If so, remove it. With an id, a row stays the same one whatever is edited.")
+
+
+def _is_plainly(existing: Existing, owner: str) -> bool:
+    """Whether a row is of this owner and nothing else is known of it: it has no id, and belongs to no network."""
+    marks = {key: value for key, value in existing.columns["external_ids"].items() if key.startswith(OUR_KEYS)}
+    return marks == {OWNER_MARK: owner}
+
+
+def _by_column(table: Table, key: tuple) -> dict:
+    return dict(zip(table.key, key))

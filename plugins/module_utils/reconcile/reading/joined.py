@@ -1,0 +1,58 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Sets that a task puts a few members into, or takes them out of: it asks for these, however many others there are. All NICs of a cloud
+may be in one group."""
+
+from __future__ import annotations
+
+from ...model.edits import Members
+from ...model.rows import Ref, Want
+from ...ovsdb import operations as op
+from ...ovsdb.database import Database
+from ...ovsdb.schema import Schema
+from ..state.have import Have
+from ..state.size import MANY
+
+
+def joined_columns(want: Want, schema: Schema) -> dict[str, set[str]]:
+    """Their columns, by table. Of rows that may go, and of what a topology names, all is read."""
+    if not want.closed or len(want.rows) > 10 * MANY:
+        return {}
+    whole = {scope.table.name for scope in want.scopes} | {row.ref.table.name for row in want.rows if row.state == "absent"}
+    wishes: dict[tuple[str, str], list] = {}
+    for row in want.rows:
+        for name, value in row.columns.items() if row.ref.table.name not in whole else ():
+            wishes.setdefault((row.ref.table.name, name), []).append(value)
+    found: dict[str, set[str]] = {}
+    for (table, name), values in wishes.items():
+        if all(isinstance(each, Members) for each in values) and _refers(schema, table, name) and _is_few(values):
+            found.setdefault(table, set()).add(name)
+    return found
+
+
+def _is_few(edits: list[Members]) -> bool:
+    return sum(len(each.add | each.remove) for each in edits) <= MANY
+
+
+def _refers(schema: Schema, table: str, name: str) -> bool:
+    column = schema.column(table, name)
+    return column is not None and bool(column.key.ref_table)
+
+
+def read_joined(want: Want, have: Have, database: Database) -> None:
+    """Which of the members that are spoken of are there."""
+    asked = []
+    for row in want.rows if have.joined else ():
+        existing = have.get(row.ref)
+        if existing is None:
+            continue
+        for name in have.joined.get(row.ref.table.name, set()) & row.columns.keys():
+            existing.columns[name] = frozenset()
+            edit = row.columns[name]
+            asked += [(existing, name, have.uuid_of(each) if isinstance(each, Ref) else each) for each in edit.add | edit.remove]
+    queries = [op.select(existing.table, [op.by_uuid(existing.uuid), [name, "includes", ["set", [["uuid", uuid]]]]], ["_uuid"])
+               for existing, name, uuid in asked]
+    for (existing, name, uuid), rows in zip(asked, database.read_in_pieces(queries)):
+        if rows:
+            existing.columns[name] |= {uuid}

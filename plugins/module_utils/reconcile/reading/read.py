@@ -1,0 +1,58 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reading what a plan needs, and no more, in a handful of requests."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from ...errors import Conflict
+from ...model.rows import Want
+from ...model.table import Tables
+from ...ovsdb import operations as op
+from ...ovsdb.database import Database
+from ..state.have import Have, mentioned
+from .fetch import Rows
+from .find import Finder
+from .genuine import require_genuine
+from .gone import without_gone
+from .joined import joined_columns, read_joined
+from .leftovers import Leftovers
+from .prefetch import Prefetch
+from .unchanged import skip_unchanged
+
+
+def read(database: Database, tables: Tables, want: Want, *, owner: str, adopt: bool, optimistic: bool, prefetch: Prefetch | None) -> tuple[Want, Have]:
+    """What is left to plan of C(want), and what the database has of it. C(owner) is for whom, C(optimistic) is Finder's.
+
+    C(prefetch) may show that rows are as they are wanted, but not with C(adopt), whether they have the mark.
+    """
+    require_genuine(database.schema, tables)
+    have = Have(database.schema, tables, joined=joined_columns(want, database.schema))
+    if prefetch:
+        prefetch.take()
+    if prefetch and not adopt:
+        want, have = skip_unchanged(want, prefetch, have)
+    refs = [ref for ref in mentioned(want, database.schema) if ref not in have.found]
+    rows = Rows(database, tables, want, refs, owner, have.joined)
+    finder = Finder(rows, want, have, optimistic=optimistic)
+    if prefetch:
+        rows.take_in(prefetch.rows, prefetch.columns)
+        finder.hanging.update(prefetch.hanging)
+    have = finder.find(refs)
+    read_joined(want, have, database)
+    have = Leftovers(rows, finder, want, have).find()
+    if want.may_have_gone:
+        want, have = without_gone(want, have)
+    return want, finder.beside(want, have)
+
+
+def with_full_rows(have: Have, changed: list[tuple[str, str]], database: Database) -> Have:
+    """With all columns of rows that the plan changes, for the rules of their tables."""
+    queries = [op.select(table, [op.by_uuid(uuid)], ["_uuid", *have.schema[table].columns]) for table, uuid in changed]
+    found = {row["_uuid"]: row for rows in database.read_in_pieces(queries) for row in rows}
+    for table, uuid in changed:
+        if uuid not in found:
+            raise Conflict(f"{table} {uuid} went while it was read")
+    return replace(have, full_rows=found)

@@ -1,0 +1,120 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a plan holds: the rows that come, change and go, and what must still hold when they do."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import dataclass, field
+from typing import Any
+
+from ...errors import Fault, sure
+from ...model.edits import Members
+from ...model.rows import Guard, Ref, Row
+from ...slotted import SLOTS
+
+# A column that rows hang in: its table, the UUID of its row, and its name.
+Place = tuple[str, str, str]
+# The UUIDs of rows that come to hang at a place, and of those that leave it.
+Moves = tuple[list[str], list[str]]
+
+
+@dataclass(**SLOTS)
+class ColumnChange:
+    """A column's value before and after; for an edit of members, only these come and go."""
+
+    old: Any
+    new: Any
+    members: Members | None = None
+
+
+@dataclass(**SLOTS)
+class RowChange:
+    """One row that comes, changes or goes. What is C(implied) the server does by itself: a row vanishes with the one that holds it."""
+
+    action: str
+    table: str
+    uuid: str
+    # Its Ref, or what it is called.
+    who: Ref | str
+    columns: dict[str, ColumnChange] = field(default_factory=dict)
+    # Where it comes to hang, or leaves.
+    holder: Place | None = None
+    implied: bool = False
+    row: Row | None = None
+    note: dict = field(default_factory=dict)
+
+    @property
+    def wanted(self) -> Row:
+        """The row of a change that the task asks for: all that come are such."""
+        return sure(self.row)
+
+    @property
+    def label(self) -> str:
+        """What an operator knows it by."""
+        return str(self.who)
+
+    @property
+    def matters(self) -> bool:
+        """Whether more than notes on the row changes."""
+        return self.action == "create" or bool(self.columns.keys() - {"external_ids"})
+
+
+@dataclass(frozen=True)
+class Hole:
+    """References C(refs) in a column that lead to rows of the table C(target) which are not there; C(held) is all it holds."""
+
+    table: str
+    uuid: str
+    column: str
+    refs: frozenset
+    target: str
+    label: str
+    held: frozenset
+
+
+@dataclass
+class Plan:
+    """What to write so that the database holds what is wanted, and what it was planned on."""
+
+    changes: list[RowChange] = field(default_factory=list)
+    guards: list[Guard] = field(default_factory=list)
+    # What may be meant, and mostly is not: a warning each, and where a task is strict a fault.
+    doubts: list[Fault] = field(default_factory=list)
+    # What a check run takes for made by earlier tasks, as these have changed nothing; None in a real one.
+    foreseen: list[Fault] | None = None
+    # What those are called, by UUID.
+    labels: dict[str, str] = field(default_factory=dict)
+    # Rows of that kind of which a part is known only: no rule can judge them.
+    partial: set[str] = field(default_factory=set)
+    # What has to be emptied before the rows are made that would fill it.
+    holes: list[Hole] = field(default_factory=list)
+
+    def __bool__(self) -> bool:
+        return bool(self.changes)
+
+    def lack(self, fault: Fault) -> None:
+        """Note that a row speaks of one that is not there."""
+        (self.doubts if self.foreseen is None else self.foreseen).append(fault)
+
+    def moves(self) -> dict[Place, Moves]:
+        """What comes and goes where rows hang."""
+        found: dict[Place, Moves] = defaultdict(lambda: ([], []))
+        for change in self.changes:
+            if change.holder:
+                found[change.holder][change.action == "delete"].append(change.uuid)
+        return found
+
+    def hung(self) -> dict[str, dict[str, list[str]]]:
+        """The rows that come, and the others that hang at them from the start, by column: some could not be without."""
+        found: dict[str, dict[str, list[str]]] = {change.uuid: {} for change in self.changes if change.action == "create"}
+        for (_table, uuid, column), (coming, _going) in self.moves().items():
+            if uuid in found:
+                found[uuid][column] = coming
+        return found
+
+    def to_check(self) -> list[tuple[str, str]]:
+        """Table and UUID of the rows that change and whose tables have rules or doubts."""
+        changed = [each for each in self.changes if each.action == "update" and each.matters]
+        return [(each.table, each.uuid) for each in changed if each.wanted.ref.table.has_rules]
