@@ -33,7 +33,9 @@ build_ignore:
   - .config
   - .git
   - .editorconfig
+  - .github
   - .gitignore
+  - .pre-commit-config.yaml
   - .venv
   - .ansible-lint
   - .yamllint

@@ -105,9 +105,9 @@
   tags: [uplinks]
   gather_facts: false
   pre_tasks:
-    - name: Leave evacuated hosts alone
+    - name: Leave evacuated hosts alone, and those that are no gateways
       ansible.builtin.meta: end_host
-      when: __common_evacuated
+      when: __common_evacuated or not __uplink_is_gateway and ovn_state | default('present') == 'present'
   roles:
     - role: overlay.ovn.uplink
 
@@ -135,6 +135,7 @@
       ansible.builtin.import_role:
         name: overlay.ovn.uplink
         tasks_from: warm_neighbours
+        rolespec_validate: false
 
 - name: NICs of the instances
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
@@ -175,7 +176,7 @@
       always:
         # Where they cannot leave, the run ends with this play.
         - name: Name the NICs of instances that could not be served
-          ansible.builtin.include_role:
+          ansible.builtin.import_role:
             name: overlay.ovn.instance_nic
             tasks_from: report_unserved
           when: __instance_nic_settled is defined
@@ -190,7 +191,7 @@
       when: __common_evacuated
 
     - name: Name their NICs
-      ansible.builtin.include_role:
+      ansible.builtin.import_role:
         name: overlay.ovn.instance_nic
         tasks_from: report_unserved
       when: __common_assigned.present

@@ -4,5 +4,3 @@
 major_changes:
   - northbound modules - a task whose connection is local runs in Ansible's own process, and the items of a loop share one
     connection to the database. A hundred items take about two seconds instead of thirty.
-bugfixes:
-  - network_nic - that a library is missing which waiting for addresses needs is said before the port is written.

@@ -6,5 +6,3 @@ minor_changes:
     something differs, and writes nothing.
   - networks_info - the new option C(strangers) names rows that others have hung into the networks, and C(drift) says whose each row is.
   - The event source C(overlay.ovn.ovn) tells of certificates that end soon, and with C(nb_connection) of rows that somebody else changed.
-bugfixes:
-  - networks_info - chassis of other zones, which OVN's interconnection names, are not told as chassis that can be decommissioned.

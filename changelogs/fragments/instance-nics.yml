@@ -9,5 +9,3 @@ minor_changes:
   - instance_nic - NICs of virtual machines, ``type`` ``tap``; ``host_name`` names the end on the host.
   - networks - returns ``network_nics``, what hosts need to attach the NICs.
   - network_nic, networks - with ``state=absent`` and ``requested_chassis`` a NIC stays that asks for another chassis by now.
-bugfixes:
-  - common - the checks before anything is written refused an inventory whose NICs had options beside their addresses.

@@ -4,5 +4,3 @@ minor_changes:
     outside of the uplink's subnet too.
   - networks - with C(sb_connection) routers forget the NICs that addresses were at before they moved, where C(ipv4_l3only) or
     C(ipv6_l3only) makes them learn where addresses are.
-bugfixes:
-  - networks - an address, or a listen address, can go from one entry to another in one task.

@@ -9,7 +9,3 @@ minor_changes:
   - nic - ``netns`` may be a container, by its id or by its name.
   - nic - the host's end has a queue as long as the integration bridge's.
   - nic - with ``wait`` it waits until ovn-controller has brought the NIC up.
-bugfixes:
-  - nic - when the kernel refuses a link, those that the task had made before are taken away again.
-  - nic, nics, uplink - a listing of the links during which others came or went is made again, in place of an error.
-  - nics - belongs to the group of modules ``overlay.ovn.open_vswitch``, so that ``module_defaults`` reaches it.

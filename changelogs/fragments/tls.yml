@@ -9,7 +9,3 @@ minor_changes:
   - sb_connection, sb_ssl - the new modules say where the southbound database listens, for whom, and with which files.
   - roles - C(ovn_ca_cert), C(ovn_certificate), C(ovn_private_key) and C(ovn_verify_host) are for databases that others set up with TLS.
   - preflight - the new role has what the role C(common) checked before a run. Playbooks load faster.
-bugfixes:
-  - networks - with C(purge=true) a task ended with other writers being first, though there were none, where the same owner had an entry
-    that cannot be read.
-  - A server whose schema is not that of OVN is one clear error, also where it takes the notes of a row for a set.

@@ -6,5 +6,3 @@ minor_changes:
     O(overlay.ovn.topology#module:restore).
   - topology - a list that can be added to may be a map of members that are V(present) or V(absent), which leaves the others; and rows that are
     there may stand under the name of their table, wherever they hang.
-bugfixes:
-  - topology - a row may refer by its UUID to another that comes with the same document where names take several columns, as those of BFD do.

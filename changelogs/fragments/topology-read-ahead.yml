@@ -4,6 +4,3 @@
 minor_changes:
   - topology - the rows of a large topology are read while the topology itself is; a second, unchanged run takes less time.
   - topology - rows of a large topology that are as they are wanted are passed by before anything is planned.
-bugfixes:
-  - all northbound modules - a list that names one value twice no longer counts as what the row holds, where that is another set of
-    as many values.

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import behind, central, faults, hosts, networks, nics, uplinks, zones
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, names, without_key
 
 
 def host_nics(
@@ -46,26 +47,34 @@ class FilterModule:
     def filters(self) -> dict:
         return {
             "anonymous_peers": zones.anonymous_peers,
+            "central_arguments": central.central_arguments,
             "central_databases": central.central_databases,
             "central_faults": central.central_faults,
+            "central_listeners": central.central_listeners,
             "change_keeper": networks.change_keeper,
             "chassis_faults": chassis_faults,
             "chassis_identities": hosts.chassis_identities,
             "chassis_left": behind.chassis_left,
+            "free_uplinks": uplinks.free_uplinks,
+            "gateway_members": uplinks.gateway_members,
             "host_nics": host_nics,
+            "host_values": host_values,
             "hosts_of_nics": nics.hosts_of_nics,
+            "instances_on": nics.instances_on,
             "inventory_faults": inventory_faults,
             "listeners_lost": behind.listeners_lost,
+            "names": names,
+            "network_entries": networks.network_entries,
             "nic_places": nics.nic_places,
             "nic_ports": nics.nic_ports,
-            "network_entries": networks.network_entries,
             "nics_that_moved": nics_that_moved,
             "nics_to_attach": nics.nics_to_attach,
             "northbound_hosts": central.northbound_hosts,
             "system_ids": hosts.system_ids,
             "tunnel_underlay": networks.tunnel_underlay,
-            "uplink_lessons": uplinks.uplink_lessons,
             "unwired_gateways": uplinks.unwired_gateways,
+            "uplink_lessons": uplinks.uplink_lessons,
             "uplink_wishes": uplinks.uplink_wishes,
             "wired_gateways": uplinks.wired_gateways,
+            "without_key": without_key,
         }

@@ -7,7 +7,7 @@ DOCUMENTATION:
   version_added: 0.1.0
   description:
     - Of several central hosts one may be down, or new and without databases. This tells by what a run has seen of them.
-    - The roles of this collection use it, see P(overlay.ovn.common#role).
+    - The roles of this collection use it, see P(overlay.ovn.network#role).
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, tls, lost

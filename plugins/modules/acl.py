@@ -158,6 +158,7 @@ options:
       - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
     type: dict
 seealso:
+  - module: overlay.ovn.logical_switch
   - module: overlay.ovn.address_set
   - module: overlay.ovn.meter
   - module: overlay.ovn.network_function_group

@@ -87,6 +87,7 @@ seealso:
   - module: overlay.ovn.logical_switch_port
   - module: overlay.ovn.forwarding_group
   - module: overlay.ovn.qos
+  - module: overlay.ovn.acl
   - module: overlay.ovn.dns
   - name: ovn-nb(5), Logical_Switch
     description: The table and its columns.

@@ -7,10 +7,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import product
+from pathlib import PurePosixPath
 
 from .hosts import address, facts_of, reached_by, told
 
 PORTS = {"northbound": 6641, "southbound": 6642}
+# A chassis' certificate opens the southbound database, and is none for the northbound one.
+TRUSTED = {"nb": "authority.pem", "sb": "ca.pem"}
 
 
 def central_databases(hostvars: Mapping[str, Mapping], hosts: Iterable[str], tls: bool) -> dict:
@@ -73,3 +77,23 @@ def _faults(option: str, place: str) -> Iterator[str]:
     elif name in places and value not in places[name]:
         yield (f'"{option}" is not where the roles look for the database, {places[name][0]}; ovn_central_address says which address it '
                "listens on")
+
+
+def central_listeners(options: Collection[str]) -> list[dict]:
+    """The databases that listen by ovn-ctl's doing, and can be waited for."""
+    every = [{"key": f"{name[0]}b", "name": name, "port": port, "unit": f"ovn-ovsdb-server-{name[0]}b"} for name, port in PORTS.items()]
+    return [each for each in every if f"--db-{each['key']}-create-insecure-remote=no" not in options]
+
+
+def central_arguments(place: str, others: Iterable[str], certificates: str) -> list[str]:
+    """What ovn-ctl is told on the host at C(place); C(certificates) is their folder, or empty without TLS."""
+    arguments = []
+    for key in TRUSTED:
+        arguments += [f"--db-{key}-addr={place}", f"--db-{key}-create-insecure-remote={'no' if certificates else 'yes'}"]
+    for key, trusted in TRUSTED.items() if certificates else ():
+        files = {"key": "key.pem", "cert": "cert.pem", "ca-cert": trusted}
+        arguments += [f"--ovn-{key}-db-ssl-{what}={PurePosixPath(certificates, file)}" for what, file in files.items()]
+    # With a remote a server without a file can only join. It never begins a second cluster.
+    for other, key in product(list(others)[:1], TRUSTED):
+        arguments += [f"--db-{key}-cluster-local-addr={place}", f"--db-{key}-cluster-remote-addr={other}"]
+    return arguments

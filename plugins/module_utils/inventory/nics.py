@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 
 from ..host.links.names import nic_traces
-from ..network.base.names import PREFIX
+from ..network.base.names import PREFIX, Names
 from .hosts import system_id
 
 # Options of a NIC that its host alone knows, beside its name, and what the module nics calls them.
@@ -41,7 +41,7 @@ def _kept_bases(remembered: dict) -> dict[str, str]:
 
 def port(bases: dict[str, str], network: str, instance_id: str, name: str) -> str:
     """The name of a NIC's logical port."""
-    return f"{bases.get(network, PREFIX + network)}-instance-{instance_id}-{name}"
+    return Names(bases.get(network, PREFIX + network)).nic(instance_id, name)
 
 
 def instance_nics(
@@ -251,3 +251,8 @@ def _with_nested(present: Iterable[dict], ports: set[str]) -> set[str]:
     """Ports with those of the NICs that are nested in theirs: these are always on one host."""
     outer = {(each["named"]["instance_id"], each["named"]["name"]) for each in present if each["lsp"] in ports}
     return ports | {each["lsp"] for each in present if (each["named"]["instance_id"], each["nic"].get("nested")) in outer}
+
+
+def instances_on(document: Mapping, chassis: Collection[str]) -> list[str]:
+    """The instances whose ports ask for one of these chassis."""
+    return list(dict.fromkeys(nic["instance"] for nic in document.get("network_nics", ()) if nic.get("requested_chassis") in chassis))

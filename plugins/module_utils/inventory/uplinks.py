@@ -79,3 +79,15 @@ def _lessons(wired: Mapping, made: Mapping) -> Iterator[dict]:
             if network["network"] == each["item"]["name"]:
                 addresses = (network["uplink_ipv4_address"], network["uplink_ipv6_address"])
                 yield from ({"address": address.split("/")[0], "through": through} for address in addresses if address)
+
+
+def gateway_members(membership: Mapping) -> list[str]:
+    """The chassis that are gateways of networks, by what chassis_membership_info says."""
+    return list(dict.fromkeys(each["name"] for gateway in membership.get("gateways", ()) if gateway["network"] for each in gateway["chassis"]))
+
+
+def free_uplinks(uplinks: Iterable[Mapping], document: Mapping, networks: Iterable[Mapping]) -> list[Mapping]:
+    """Those that nobody needs when these networks are gone: the C(document) of the database may have others on them."""
+    going = {each["name"] for each in networks}
+    needed = {each.get("network") for each in document.get("networks", ()) if each["name"] not in going}
+    return [each for each in uplinks if each["name"] not in needed]

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Start Open vSwitch and ovn-controller
-  ansible.builtin.include_role:
+  ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: services
   vars:
@@ -23,7 +23,7 @@
 # Where the databases were not named, the module warns of one that does not answer, and goes on.
 - name: Register the chassis in the southbound database
   overlay.ovn.chassis:
-    system_id: "{{ __chassis_system_id }}"
+    system_id: "{{ __common_system_id }}"
     remote: "{{ __common_southbound }}"
     encap_type: "{{ [ovn_encap_type | default('geneve')] | flatten }}"
     encap_ip: "{{ __chassis_encap_ips }}"
@@ -77,69 +77,6 @@
     report_rows: 100
   register: __chassis_registered
 
-- name: Make bridges
-  overlay.ovn.ovs_bridge:
-    name: "{{ item.name }}"
-    datapath_type: "{{ item.datapath_type | default(omit) }}"
-    fail_mode: "{{ item.fail_mode | default(omit) }}"
-    mcast_snooping_enable: "{{ item.mcast_snooping_enable | default(omit) }}"
-    stp_enable: "{{ item.stp_enable | default(omit) }}"
-    rstp_enable: "{{ item.rstp_enable | default(omit) }}"
-    protocols: "{{ item.protocols | default(omit) }}"
-    unset: "{{ item.unset | default(omit) }}"
-    other_config: "{{ item.other_config | default(omit) }}"
-    external_ids: "{{ item.external_ids | default(omit) }}"
-    state: "{{ item.state | default(omit) }}"
-  loop: "{{ ovn_ovs_bridges | default([]) }}"
-  loop_control:
-    label: "{{ item.name }}"
-  register: __chassis_bridges
-
-- name: Bond links
-  overlay.ovn.ovs_bond:
-    name: "{{ item.name }}"
-    bridge: "{{ item.bridge | default(omit) }}"
-    interfaces: "{{ item.interfaces | default(omit) }}"
-    interface_type: "{{ item.interface_type | default(omit) }}"
-    interface_options: "{{ item.interface_options | default(omit) }}"
-    unset: "{{ item.unset | default(omit) }}"
-    bond_mode: "{{ item.bond_mode | default(omit) }}"
-    lacp: "{{ item.lacp | default(omit) }}"
-    bond_updelay: "{{ item.bond_updelay | default(omit) }}"
-    bond_downdelay: "{{ item.bond_downdelay | default(omit) }}"
-    tag: "{{ item.tag | default(omit) }}"
-    trunks: "{{ item.trunks | default(omit) }}"
-    vlan_mode: "{{ item.vlan_mode | default(omit) }}"
-    other_config: "{{ item.other_config | default(omit) }}"
-    external_ids: "{{ item.external_ids | default(omit) }}"
-    state: "{{ item.state | default(omit) }}"
-  loop: "{{ ovn_ovs_bonds | default([]) }}"
-  loop_control:
-    label: "{{ item.name }}"
-  register: __chassis_bonds
-
-- name: Connect bridges
-  overlay.ovn.ovs_patch:
-    name: "{{ item.name }}"
-    bridge: "{{ item.bridge }}"
-    peer: "{{ item.peer }}"
-    peer_bridge: "{{ item.peer_bridge }}"
-    state: "{{ item.state | default(omit) }}"
-  loop: "{{ ovn_ovs_patches | default([]) }}"
-  loop_control:
-    label: "{{ item.name }}"
-  register: __chassis_patches
-
-- name: Let managers connect
-  overlay.ovn.ovs_manager:
-    target: "{{ item.target }}"
-    connection_mode: "{{ item.connection_mode | default(omit) }}"
-    inactivity_probe: "{{ item.inactivity_probe | default(omit) }}"
-    max_backoff: "{{ item.max_backoff | default(omit) }}"
-    other_config: "{{ item.other_config | default(omit) }}"
-    external_ids: "{{ item.external_ids | default(omit) }}"
-    state: "{{ item.state | default(omit) }}"
-  loop: "{{ ovn_ovs_managers | default([]) }}"
-  loop_control:
-    label: "{{ item.target }}"
-  register: __chassis_managers
+- name: Make bridges, bonds, patches and managers
+  ansible.builtin.include_tasks: bridges.yml
+  when: (ovn_ovs_bridges | default([]) + ovn_ovs_bonds | default([]) + ovn_ovs_patches | default([]) + ovn_ovs_managers | default([])) != []

@@ -5,7 +5,7 @@
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Install Open vSwitch and OVN
-  ansible.builtin.include_role:
+  ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: packages
   vars:

@@ -19,7 +19,6 @@ __chassis_certificates:
 __chassis_unsigned: "{{ ansible_check_mode and __pki_asked | default({}) is changed }}"
 
 __chassis_settings: "{{ ovn_chassis_settings | default({}, true) }}"
-__chassis_system_id: "{{ ovn_system_id | default(inventory_hostname) | string }}"
 # What the play says of this host counts, too: the variables of all hosts would not have it.
 __chassis_encap_ips: >-
   {{ ({inventory_hostname: {

@@ -1,13 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# No entry main: all roles depend on this one, and each host would be asked for its arguments, which are none, in each play.
 argument_specs:
-  main:
-    short_description: What the other roles share
-    description:
-      - It is not used on its own. The other roles and the playbooks run its parts.
-    author:
-      - overlay.ovn contributors
   evacuated:
     short_description: Learn which hosts were evacuated
     description:
@@ -46,7 +41,7 @@ argument_specs:
         description:
           - The host's name in the southbound database, its name in the inventory by default.
         type: str
-  chosen:
+  select_hosts:
     short_description: Find the hosts that a playbook is run for
     description:
       - Puts the hosts of C(ovn_hosts) into the group C(ovn_chosen).

@@ -5,10 +5,11 @@
 - name: Look who is in which gateway group
   ansible.builtin.include_tasks: membership.yml
   when: not __common_northbound_missing
+  run_once: true
 
 - name: Note whether this host was evacuated
   ansible.builtin.set_fact:
-    __common_evacuated: "{{ ovn_system_id | default(inventory_hostname) | string in __common_membership.evacuated | default([]) }}"
+    __common_evacuated: "{{ __common_system_id in __common_membership.evacuated | default([]) }}"
 
 - name: Say which hosts are left alone
   ansible.builtin.debug:

@@ -8,12 +8,8 @@ __common_gateway_hosts: "{{ groups[ovn_gateways_group | default('ovn_gateways')]
 __common_first_central: "{{ __common_central_hosts | first }}"
 
 # The hosts, and the instances, that a playbook for some of them is run for: a list, or a text with commas or lines.
-__common_asked: >-
-  {{ (ovn_hosts.splitlines() | join(',') | split(',') if ovn_hosts is string else ovn_hosts) | map('trim') | select
-     if ovn_hosts is defined else [] }}
-__common_only: >-
-  {{ (ovn_only.splitlines() | join(',') | split(',') if ovn_only is string else ovn_only) | map('trim') | select
-     if ovn_only is defined else [] }}
+__common_asked: "{{ ovn_hosts | default([]) | overlay.ovn.names }}"
+__common_only: "{{ ovn_only | default([]) | overlay.ovn.names }}"
 
 # The hosts of this play that did not answer, or failed.
 __common_lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
@@ -32,9 +28,8 @@ __common_graph: "{{ [lookup('ansible.builtin.env', 'PWD'), ovn_graph | default('
 __common_support: >-
   {{ [lookup('ansible.builtin.env', 'PWD'), ovn_support | default('ovn-support-%Y-%m-%d-%H%M%S.tar.gz' | strftime)] | path_join }}
 __common_silent: >-
-  {{ ansible_play_hosts_all | difference(
-       ansible_play_hosts_all | map('extract', hostvars) | selectattr('__common_gathered.stdout', 'defined')
-       | selectattr('__common_gathered.stdout') | map(attribute='inventory_hostname')) | sort }}
+  {{ ansible_play_hosts_all | difference(hostvars | overlay.ovn.host_values(ansible_play_hosts_all, '__common_gathered', 'stdout') | list)
+     | sort }}
 
 # Where the databases of the inventory's central hosts are.
 __common_central_addresses: "{{ __common_central.addresses }}"
@@ -66,6 +61,8 @@ __common_base_names: >-
   {{ ovn_networks | default([]) | selectattr('base_name', 'defined') | list
      + ovn_networks | default([]) | selectattr('renamed_from', 'defined') | list }}
 
+# What this host is called as a chassis.
+__common_system_id: "{{ ovn_system_id | default(inventory_hostname) | string }}"
 # What the chassis of the inventory are called, by host.
 __common_system_ids: "{{ hostvars | overlay.ovn.system_ids(__common_chassis_hosts) }}"
 
@@ -73,15 +70,12 @@ __common_system_ids: "{{ hostvars | overlay.ovn.system_ids(__common_chassis_host
 __common_identities: "{{ hostvars | overlay.ovn.chassis_identities(__common_chassis_hosts, ansible_play_hosts) }}"
 
 # The uplinks as the networks know them, and the names of those that go.
-__common_uplinks: >-
-  {{ ovn_uplinks | default([]) | map('dict2items') | map('rejectattr', 'key', 'eq', 'state') | map('list') | map('items2dict') }}
+__common_uplinks: "{{ ovn_uplinks | default([]) | overlay.ovn.without_key('state') }}"
 __common_uplinks_gone: >-
   {{ ovn_uplinks | default([]) | selectattr('state', 'defined') | selectattr('state', 'eq', 'absent') | map(attribute='name') }}
 
 # The chassis that are gateways of networks, wherever they are in the inventory.
-__common_gateway_members: >-
-  {{ (__common_membership | default({})).gateways | default([]) | selectattr('network')
-     | map(attribute='chassis') | flatten | map(attribute='name') | unique }}
+__common_gateway_members: "{{ __common_membership | default({}) | overlay.ovn.gateway_members }}"
 # The chassis of the inventory that the networks have as gateways, though their hosts are none any more.
 __common_gateways_left: >-
   {{ (hostvars | overlay.ovn.system_ids(__common_chassis_hosts | difference(__common_gateway_hosts)

@@ -6,7 +6,6 @@ __dns_zone_configuration: /etc/nsd/nsd.conf.d/overlay-ovn.conf
 __dns_zone_folder: /etc/nsd/overlay-ovn
 
 # The zones without their peers' keys, which are nobody's business who reads a log.
-__dns_zone_files: >-
-  {{ ovn_dns_zones | default([]) | map('dict2items') | map('rejectattr', 'key', 'eq', 'peers') | map('list') | map('items2dict') }}
+__dns_zone_files: "{{ ovn_dns_zones | default([]) | overlay.ovn.without_key('peers') }}"
 
 __dns_zone_strangers: "{{ ovn_dns_zones | default([]) | overlay.ovn.anonymous_peers }}"

@@ -14,6 +14,7 @@
   when:
     - not __instance_nic_by_network
     - not __common_northbound_missing
+  run_once: true
 
 - name: See which NICs belong to which host
   ansible.builtin.import_role:

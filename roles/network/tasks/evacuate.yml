@@ -4,7 +4,7 @@
 # The host itself is not needed for this.
 - name: Take the chassis out of all gateway groups, and wait until the gateways have moved
   overlay.ovn.chassis_membership:
-    name: "{{ ovn_system_id | default(inventory_hostname) }}"
+    name: "{{ __common_system_id }}"
     state: evacuated
     ha_chassis_groups: "{{ ovn_evacuate_ha_chassis_groups | default(omit) }}"
     router_ports: "{{ ovn_evacuate_router_ports | default(omit) }}"

@@ -12,7 +12,7 @@
 
 - name: Let the chassis into the gateway groups of the uplinks that it has
   vars:
-    __network_system_id: "{{ ovn_system_id | default(inventory_hostname) | string }}"
+    __network_system_id: "{{ __common_system_id }}"
     # Those of the uplinks that it was just wired to: with the ones that came while it was away.
     __network_uplinks: "{{ __network_wired | dict2items | selectattr('value', 'contains', __network_system_id) | map(attribute='key') }}"
     __network_here: >-

@@ -3,8 +3,7 @@
 ---
 # What hosts were called before this run.
 __network_replaced: >-
-  {{ __common_chassis_hosts | map('extract', hostvars) | selectattr('__chassis_registered', 'defined')
-     | map(attribute='__chassis_registered') | selectattr('replaced', 'defined') | map(attribute='replaced') | flatten }}
+  {{ (hostvars | overlay.ovn.host_values(__common_chassis_hosts, '__chassis_registered', 'replaced')).values() | flatten }}
 
 # The gateways that lose an uplink and stay gateways of others, with the networks that are on it.
 __network_unwired: >-
@@ -37,9 +36,7 @@ __network_keeper: >-
   {{ ovn_northbound_host | default(hostvars | overlay.ovn.change_keeper(ansible_play_hosts, ovn_undo | default('last')), true)
      | default(__common_northbound_host, true) }}
 # The instances that are on these hosts.
-__network_staying: >-
-  {{ (__common_remembered.document | default({})).network_nics | default([]) | selectattr('requested_chassis', 'defined')
-     | selectattr('requested_chassis', 'in', __network_chosen) | map(attribute='instance') | unique }}
+__network_staying: "{{ __network_document | overlay.ovn.instances_on(__network_chosen) }}"
 # Whether a decommission only says what it would do.
 __network_dry: "{{ ansible_check_mode or not ovn_decommission_confirm | default(false) | bool }}"
 
@@ -51,9 +48,7 @@ __network_uplinks: >-
   {{ __common_uplinks | selectattr('name', 'in', ovn_networks | default([]) | map(attribute='network', default='none')) }}
 
 # The uplinks that nobody needs when the inventory's networks are gone: an uplink may have networks of others too.
-__network_free_uplinks: >-
-  {{ __common_uplinks | rejectattr('name', 'in', __network_document.networks | default([])
-       | rejectattr('name', 'in', ovn_networks | default([]) | map(attribute='name')) | map(attribute='network', default='none')) }}
+__network_free_uplinks: "{{ __common_uplinks | overlay.ovn.free_uplinks(__network_document, ovn_networks | default([])) }}"
 
 # The uplinks that are marked absent and that the database still remembers.
 __network_uplinks_gone: >-

@@ -11,7 +11,7 @@ __pki_central:
   trusts: [central, chassis]
 __pki_chassis:
   name: chassis
-  common_name: "{{ ovn_system_id | default(inventory_hostname) }}"
+  common_name: "{{ __common_system_id }}"
   names: []
   trusts: [central]
 # They read the networks from the northbound database, which knows no difference between those that it lets in.

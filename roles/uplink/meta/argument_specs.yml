@@ -187,7 +187,7 @@ argument_specs:
           - present
           - absent
         default: present
-  learn:
+  warm_neighbours:
     short_description: Let routers learn the way outside
     description:
       - Where an uplink was wired or a network made in the same playbook, the gateways ping the networks' addresses on the uplink once,

@@ -6,12 +6,12 @@
   when:
     - inventory_hostname not in __common_gateway_hosts
     # What a run left behind that was broken off is known to the host alone.
-    - ovn_system_id | default(inventory_hostname) | string in __common_gateway_members
+    - __common_system_id in __common_gateway_members
       or (__chassis_registered | default({})).uplinks | default([]) | length > 0
   vars:
     ovn_state: absent
     # The networks stay, on others. What such a host is wired to without being in their groups may have another use.
-    __uplink_decommissioned: "{{ ovn_system_id | default(inventory_hostname) | string in __common_gateway_members }}"
+    __uplink_decommissioned: "{{ __common_system_id in __common_gateway_members }}"
     __uplink_may_stay: "{{ not __uplink_decommissioned }}"
 
 - name: Take the gateway off the uplinks that it has no parent for, or that are marked absent

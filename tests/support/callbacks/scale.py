@@ -54,6 +54,8 @@ def answer(module: str, arguments: dict) -> dict:
     if name == "cluster_info":
         databases = [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")]
         return {**same, "databases": databases, "behind": [], "findings": []}
+    if name == "command" and (arguments.get("argv") or [""])[:2] == ["systemctl", "show"]:
+        return {**same, "rc": 0, "stdout_lines": ["ActiveState=active", "UnitFileState=enabled"] * len(arguments["argv"][3:])}
     if name == "pki_authority":
         return {**same, "certificate": "-", "signed": {}}
     if name == "pki_certificate":

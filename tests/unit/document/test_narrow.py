@@ -127,3 +127,16 @@ def test_rows_of_an_older_release_are_all_read_until_they_are_marked(site, reads
     assert reads[0] == "all" and MARKED not in _settings(site).items()
     site.apply(WHOLE)
     assert MARKED in _settings(site).items()
+
+
+def test_a_rule_that_is_the_same_everywhere_is_changed_without_a_look_at_networks(site, monkeypatch):
+    def web(port: str) -> list[dict]:
+        return [{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": port}]}]
+
+    document = {"uplinks": SITE["uplinks"], "networks": [network(1, security_acls=["web"])]}
+    site.apply({**document, "network_acls": web("80")})
+    kinds, remembered = set(), recollection._remembered
+    monkeypatch.setattr(recollection, "_remembered", lambda kind, table, row: kinds.add(kind) or remembered(kind, table, row))
+    assert site.apply({"network_acls": web("443")})["plan"]["kinds"]["ACL"] == {"add": 1, "destroy": 1}
+    assert kinds == {"network_acls"}
+    assert not site.apply({**document, "network_acls": web("443")})["changed"]

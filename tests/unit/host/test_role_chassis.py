@@ -37,7 +37,7 @@ def variables() -> dict:
 
 def passed(module: str) -> dict:
     """What the role gives to a module."""
-    tasks = yaml.safe_load((ROLE / "tasks" / "configure.yml").read_text())
+    tasks = [task for name in ("configure", "bridges") for task in yaml.safe_load((ROLE / "tasks" / f"{name}.yml").read_text())]
     return next(task[f"overlay.ovn.{module}"] for task in tasks if f"overlay.ovn.{module}" in task)
 
 

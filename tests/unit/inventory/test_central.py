@@ -7,7 +7,12 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_databases, northbound_hosts
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import (
+    central_arguments,
+    central_databases,
+    central_listeners,
+    northbound_hosts,
+)
 
 HOSTS = ["h1", "h2", "h3"]
 DEAD: dict = {"ansible_facts": {}}
@@ -50,3 +55,14 @@ def test_endpoints_are_those_of_all_hosts_or_none():
     assert known["northbound"] == ["ssl:[fd42::1]:6641", "ssl:198.18.0.2:6641"] and known["addresses"]["h1"] == "fd42::1"
     lost = central_databases(hosts, HOSTS, False)
     assert lost["southbound"] == [] and lost["addresses"]["h3"] == ""
+
+
+def test_a_host_beside_others_can_only_join_them():
+    assert not [each for each in central_arguments("a", [], "") if "cluster" in each]
+    assert {"--db-nb-cluster-remote-addr=b", "--db-sb-cluster-remote-addr=b"} <= set(central_arguments("a", ["b", "c"], ""))
+
+
+def test_with_tls_nothing_listens_without_and_no_chassis_is_let_into_the_northbound_database():
+    arguments = central_arguments("a", [], "/pki/")
+    assert central_listeners(arguments) == []
+    assert {"--ovn-nb-db-ssl-ca-cert=/pki/authority.pem", "--ovn-sb-db-ssl-ca-cert=/pki/ca.pem"} <= set(arguments)

@@ -112,3 +112,8 @@ def test_ovn_reads_what_is_accepted(parser):
 def test_ovn_does_not_read_what_is_refused(parser):
     some = BAD[:: len(BAD) // rounds(len(BAD) // 5, len(BAD))]
     assert [match for match in some if parser.unreadable(match) is None] == []
+
+
+@pytest.mark.parametrize("text", ['inport == "a-1.b_c"', 'outport == "_MC_flood"'])
+def test_the_rule_of_one_port_is_read_as_any_other(text):
+    assert read(text) == read_whole(text)

@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+from ipaddress import ip_address
+from itertools import product
+
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model import values
@@ -106,3 +109,11 @@ def test_what_ovn_would_not_understand_is_an_error_that_shows_the_value(check, g
         check(given)
     assert str(caught.value).endswith(".")
     assert not given.split() or given.split()[0] in str(caught.value) or given.split()[-1] in str(caught.value)
+
+
+def test_an_ipv6_address_has_one_spelling_wherever_its_zeros_are():
+    for length in range(1, 9):
+        for groups in product(("0", "a", "0a"), repeat=length):
+            texts = [f"{':'.join(groups[:gap])}::{':'.join(groups[gap:])}" for gap in range(length + 1)]
+            for text in filter(values.IPV6.fullmatch, texts):
+                assert text == str(ip_address(text))

@@ -32,7 +32,8 @@ def test_group_routes_and_modules_agree():
     northbound = [name for name in names if "nb_connection" in options[name]]
     assert sorted(runtime["action_groups"]["northbound"]) == northbound
     assert sorted(runtime["action_groups"]["open_vswitch"]) == [name for name in names if "ovs_connection" in options[name]]
-    assert runtime["plugin_routing"]["modules"] == {name: {"action_plugin": "overlay.ovn.northbound"} for name in northbound}
+    assert runtime["plugin_routing"]["modules"] == {name: {"action_plugin": "overlay.ovn.northbound"} for name in northbound}, (
+        "In meta/runtime.yml, name a northbound module both in its action group and in plugin_routing.")
 
 
 @pytest.mark.parametrize("name, arguments", [

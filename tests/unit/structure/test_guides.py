@@ -27,4 +27,17 @@ def test_each_playbook_is_explained():
 def test_each_module_is_found_by_its_subject():
     listed = re.findall(r"^\* :ansplugin:`overlay\.ovn\.(\w+)#module` -- (.+)$", guide("modules"), re.MULTILINE)
     modules = {file.stem: file.read_text() for file in (ROOT / "plugins/modules").glob("*.py")}
-    assert sorted(listed) == sorted((name, re.search(r"^short_description: (.+)$", text, re.MULTILINE)[1]) for name, text in modules.items())
+    described = [(name, re.search(r"^short_description: (.+)$", text, re.MULTILINE)[1]) for name, text in modules.items()]
+    assert sorted(listed) == sorted(described), "Give each module one line in docs/docsite/rst/guide_modules.rst, with its short_description."
+
+
+def test_the_readme_names_each_module():
+    table = (ROOT / "README.md").read_text().partition("## Modules")[2].partition("\n\nThe rows")[0]
+    listed, modules = set(re.findall(r"`(\w+)`", table)), {file.stem for file in (ROOT / "plugins/modules").glob("*.py")}
+    assert listed == modules, f"In the table of modules in README.md, add {sorted(modules - listed)} and take out {sorted(listed - modules)}."
+
+
+def test_each_documented_entry_of_a_role_is_there():
+    for specs in ROOT.glob("roles/*/meta/argument_specs.yml"):
+        for entry in re.findall(r"^  (\w+):$", specs.read_text(), re.MULTILINE):
+            assert (specs.parents[1] / "tasks" / f"{entry}.yml").exists(), f"{specs} tells of {entry}. Call it as its file in tasks/ is called."

@@ -107,7 +107,7 @@ def _translation(forward: Forward, address: Address, network: Network) -> list[R
         return []
     return [row(nb.NAT, ("dnat", str(address), str(forward.default)), {
         "options": Merge({"stateless": "false"}),
-        "external_ids": Merge(dict([forward.mark(network)])),
+        "external_ids": Merge(dict([forward.mark(network.names)])),
     }, parent=Refs(network.names).router)]
 
 
@@ -117,7 +117,7 @@ def forward_scopes(forward: Forward, document: Document) -> list[Scope]:
 
 def listener_scopes(listener: Listener, document: Document, tables: tuple) -> list[Scope]:
     network = document.networks.get(listener.network)
-    return [Scope(table, (listener.mark(network),)) for table in tables] if network else []
+    return [Scope(table, (listener.mark(network.names),)) for table in tables] if network else []
 
 
 def forward_absent(forward: Forward, document: Document) -> list[Row]:

@@ -23,7 +23,7 @@ from .vips import PROTOCOLS, balancer
 
 def marks(listener: Listener, network: Network) -> dict[str, str | None]:
     """What says whose a row is. The address may have been another kind of listener's before."""
-    name, value = listener.mark(network)
+    name, value = listener.mark(network.names)
     return {**dict.fromkeys(MARKS.values()), name: value}
 
 

@@ -12,6 +12,7 @@ from ...errors import Lack
 from ...model import northbound as nb
 from ...model import values
 from ...model.edits import Merge
+from ...model.marks import PEER_MARK
 from ...model.rows import Row, Scope, row
 from ..base.addresses import Prefix
 from ..base.reading import Reading
@@ -73,7 +74,7 @@ def peer_rows(peer: Peer, document: Document) -> list[Row]:
 def _side(peer: Peer, local: Network, remote: Network, document: Document) -> Iterator[Row]:
     """A router's port to the other router, its routes to what is there, and no way in for those who pretend to be from there."""
     router, port = Refs(local.names).router, local.names.peer_port(remote.names)
-    mark = peer.mark(document)
+    mark = _mark(peer, document)
     yield row(nb.LOGICAL_ROUTER_PORT, (port,), {
         "mac": local.settings.mac,
         "networks": [str(ipaddress.ip_network(side.router)) for side in local.settings.sides.values() if side.router],
@@ -104,7 +105,7 @@ def _spoofed(local: Network, remote: Network, port: str) -> list[str]:
 def peer_scopes(peer: Peer, document: Document) -> list[Scope]:
     if any(name not in document.networks for name in peer.identity):
         return []
-    return [Scope(table, tuple(peer.mark(document).items())) for table in TABLES]
+    return [Scope(table, tuple(_mark(peer, document).items())) for table in TABLES]
 
 
 def peer_absent(peer: Peer, document: Document) -> list[Row]:
@@ -115,3 +116,7 @@ def peer_absent(peer: Peer, document: Document) -> list[Row]:
     one, two = both
     return [row(nb.LOGICAL_ROUTER_PORT, (mine.peer_port(other),), state="absent", parent=Refs(mine).router)
             for mine, other in ((one, two), (two, one))]
+
+
+def _mark(peer: Peer, document: Document) -> dict[str, str]:
+    return {PEER_MARK: "/".join(sorted(document.networks[name].names.base for name in peer.identity))}

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from ...model import values
 from ...model.marks import FORWARD_MARK, LOAD_BALANCER_MARK
 from ..base.addresses import Address
-from .document import Network
+from ..base.names import Names
 
 MARKS = {"network_forwards": FORWARD_MARK, "network_load_balancers": LOAD_BALANCER_MARK}
 TITLES = {"network_forwards": "forward", "network_load_balancers": "load balancer"}
@@ -54,9 +54,9 @@ class Listener:
     def title(self) -> str:
         return f"{TITLES[self.kind]} {self.listen_address} of network {self.network}"
 
-    def mark(self, network: Network) -> tuple[str, str]:
+    def mark(self, names: Names) -> tuple[str, str]:
         """What every row of its own carries; the same whatever address is chosen for it."""
-        return MARKS[self.kind], network.names.load_balancer(str(self.address))
+        return MARKS[self.kind], names.load_balancer(str(self.address))
 
 
 def identity(options: dict) -> tuple:

@@ -7,9 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from ...model.marks import PEER_MARK
 from ..base.memory import remembered
-from .document import Document
 
 KIND = "network_peers"
 
@@ -33,6 +31,3 @@ class Peer:
     def memory(self) -> dict[str, str]:
         """The entry, the same whichever network is named first."""
         return remembered(KIND, {**self.options, **dict(zip(("network", "target_network"), self.identity))})
-
-    def mark(self, document: Document) -> dict[str, str]:
-        return {PEER_MARK: "/".join(sorted(document.networks[name].names.base for name in self.identity))}

@@ -5,7 +5,7 @@
 
 A row is unchanged that is there under the UUID that follows from its identity, hangs where it is wanted, has its key and
 holds what is wanted in every column. Nothing is left to find, to check or to plan of it. What takes more than a look is
-for those who do that: a row may be passed over here, but none may be unchanged that they would change or refuse.
+for those who do that: a row may be passed over here, but none may be taken for unchanged that they would change or refuse.
 """
 
 from __future__ import annotations
