@@ -107,7 +107,7 @@
   pre_tasks:
     - name: Leave evacuated hosts alone, and those that are no gateways
       ansible.builtin.meta: end_host
-      when: __common_evacuated or not __uplink_is_gateway and ovn_state | default('present') == 'present'
+      when: __common_evacuated or not __uplink_is_gateway | default(true) and ovn_state | default('present') == 'present'
   roles:
     - role: overlay.ovn.uplink
 

@@ -52,7 +52,8 @@ CASES = {
 
 
 def test_each_kind_that_another_one_needs_is_kept_for_it(site):
-    assert CASES.keys() == {(kind.plural, needed) for kind in KINDS.values() for needed in (*kind.speaks_of, *kind.draws_on)}
+    assert CASES.keys() == {(kind.plural, needed) for kind in KINDS.values() for needed in (*kind.references, *kind.draws_on)}, (
+        "Give CASES an entry for each kind and each other one that it rests on.")
     site.apply(SITE)
     before = site.rows()
     for (_user, kind), (entry, words) in CASES.items():

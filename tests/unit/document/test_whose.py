@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.model.builder import ROOTS
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import ENTRY_MARKS, OWNER_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.membership import Gateways, Joining, Leaving
@@ -50,7 +51,7 @@ def move(site, request: Joining | Leaving) -> None:
         assert not faults
         return want
 
-    reconcile(site.server.session(), TABLES, program, owner="ansible")
+    reconcile(site.server.session(), nb.TABLES, program, owner="ansible")
 
 
 def bulk(site, document: dict, **options) -> dict:

@@ -9,6 +9,9 @@ import subprocess
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links import actions
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links.executor import OTHERS, VERBS
+
 BRIDGE = {"name": "br-int", "datapath_type": "netdev"}
 LSP = "net1-c1-eth0"
 
@@ -52,3 +55,8 @@ def test_nic(host, namespaces, change):
     by_hand(host, "nic", **options)
     by_hand(host, "nic", **{**options, **change})
     by_hand(host, "nic", **{"name": None, **change, "iface_id": LSP, "state": "absent"})
+
+
+def test_each_action_is_carried_out_by_somebody():
+    left = [name for name, each in vars(actions).items() if hasattr(each, "command") and each not in {**VERBS, **OTHERS}]
+    assert not left, f"Name {left} in VERBS or OTHERS of host/links/executor.py."

@@ -10,7 +10,7 @@ import json
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.host.links import perform
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links import executor
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.actions import SetLink
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.links import HostError
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link, uplink_pair
@@ -69,14 +69,14 @@ def test_what_stepped_aside_steps_back(ready, namespaces, monkeypatch):
     space = namespaces.add()
     ready.run("nics", nics=[container("a", space, 0), container("b", space, 1)])
     before, rows = (links(), guests(space)), iface_ids(ready)
-    real = perform.VERBS[SetLink]
+    real = executor.VERBS[SetLink]
 
     def refusing(found, action):
         if action.name == nic_link("c") and action.up:
             raise HostError("the kernel refuses it.")
         real(found, action)
 
-    monkeypatch.setitem(perform.VERBS, SetLink, refusing)
+    monkeypatch.setitem(executor.VERBS, SetLink, refusing)
     with pytest.raises(OvnError, match="what it had changed is as it was"):
         ready.run("nics", nics=[entry("a", state="absent"), container("b", space, 0), container("c", space, 1)])
     assert (links(), guests(space), iface_ids(ready)) == (*before, rows)
@@ -111,17 +111,17 @@ def test_a_nic_that_was_not_made_here_stays(ready):
 
 def test_one_that_is_killed_before_its_link_is_marked_is_known(ready, namespaces, monkeypatch):
     """A link with a name of its own gets that when it is marked."""
-    space, real = namespaces.add(), perform.VERBS[SetLink]
+    space, real = namespaces.add(), executor.VERBS[SetLink]
     before = links()
 
     def killed(found, action):
         raise KeyboardInterrupt
 
     for end in ({"state": "absent"}, {}):
-        monkeypatch.setitem(perform.VERBS, SetLink, killed)
+        monkeypatch.setitem(executor.VERBS, SetLink, killed)
         with pytest.raises(KeyboardInterrupt):
             ready.run("nic", iface_id="a", netns=space, name="n0")
-        monkeypatch.setitem(perform.VERBS, SetLink, real)
+        monkeypatch.setitem(executor.VERBS, SetLink, real)
         ready.run("nic", **{"iface_id": "a", "netns": space, "name": "n0", **end})
     assert links() == before | {"n0"} and list(guests(space).values()) == ["eth0"]
 

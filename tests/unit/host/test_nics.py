@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, NotReached, OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.host.links import perform
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links import executor
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.actions import AddPair
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.links import Links
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
@@ -234,14 +234,14 @@ def test_a_namespace_that_is_none_any_more_keeps_nobody_else_from_his_nic(ready,
 
 def test_an_instance_that_ends_while_nics_are_made_takes_nobody_elses(ready, namespaces, monkeypatch):
     ending, staying = namespaces.add(), namespaces.add()
-    add, before = perform.VERBS[AddPair], links()
+    add, before = executor.VERBS[AddPair], links()
 
     def late(doing, pair):
         if pair.guest_name == "eth1" and ending in namespaces.names:
             namespaces.delete(ending)
         add(doing, pair)
 
-    monkeypatch.setitem(perform.VERBS, AddPair, late)
+    monkeypatch.setitem(executor.VERBS, AddPair, late)
     result = ready.run("nics", nics=[container("a", ending), container("b", staying), container("c", ending, 1)], partial=True)
     assert sorted(each["iface_id"] for each in result["left_out"]) == ["a", "c"] and [each["iface_id"] for each in result["nics"]] == ["b"]
     assert result["changed"] and iface_ids(ready) == {"br-int": None, nic_link("b"): "b"} and links() == before | {nic_link("b")}

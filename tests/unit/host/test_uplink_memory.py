@@ -10,7 +10,7 @@ from dataclasses import replace
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import HalfDone, InvalidInput, NotReached
-from ansible_collections.overlay.ovn.plugins.module_utils.host.links import links, perform
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links import executor, links
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.links import HostError
 from ansible_collections.overlay.ovn.plugins.module_utils.host.ovs import apply
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import uplink
@@ -107,7 +107,7 @@ def test_what_cannot_be_put_back_at_once_is_not_forgotten(wired, monkeypatch):
         raise HostError(f"no {action.name}.")
 
     with monkeypatch.context() as patch:
-        patch.setitem(perform.OTHERS, perform.SetSysctl, refusing)
+        patch.setitem(executor.OTHERS, executor.SetSysctl, refusing)
         with pytest.raises(HalfDone, match="The Open_vSwitch rows are written"):
             wired.run("uplink", **ABSENT)
     wired.four_steps("uplink", **ABSENT)

@@ -40,7 +40,7 @@ NICS = [
 SITE = {"uplinks": [UPLINK], "networks": NETWORKS, "network_nics": NICS}
 
 
-def compiled(*documents: dict, **live) -> Compiled:
+def compiled(*documents: dict, **observed) -> Compiled:
     """What documents come to, together, in an empty database."""
     entries = []
     for kind, options in networks.ENTRIES.items():
@@ -49,12 +49,12 @@ def compiled(*documents: dict, **live) -> Compiled:
             checked = ArgumentSpecValidator(options).validate(entry)
             assert not checked.error_messages
             entries.append((kind, checked.validated_parameters, f"{kind}[{index}]"))
-    return compile_change(DocumentChange(present=entries), [], Observed(**live))
+    return compile_change(DocumentChange(present=entries), [], Observed(**observed))
 
 
-def rows(table: str, *documents: dict, **live) -> dict[tuple, dict]:
+def rows(table: str, *documents: dict, **observed) -> dict[tuple, dict]:
     """The columns of a table's rows by their keys."""
-    return {row.ref.key: row.columns for row in compiled(*documents, **live).want.rows if row.ref.table.name == table}
+    return {row.ref.key: row.columns for row in compiled(*documents, **observed).want.rows if row.ref.table.name == table}
 
 
 def faults(*documents: dict) -> dict[str, str]:

@@ -22,9 +22,9 @@ def balancer(address: str = ADDRESS, **options) -> dict:
     return {"network_load_balancers": [{"network": "net1", "listen_address": address, **options}]}
 
 
-def made(address: str = ADDRESS, protocol: str = "tcp", live: dict | None = None, **options) -> dict:
+def made(address: str = ADDRESS, protocol: str = "tcp", observed: dict | None = None, **options) -> dict:
     """The columns of a load balancer."""
-    return rows("Load_Balancer", SITE, balancer(address, **options), **(live or {}))[f"overlay-net1-lb-{address}-{protocol}",]
+    return rows("Load_Balancer", SITE, balancer(address, **options), **(observed or {}))[f"overlay-net1-lb-{address}-{protocol}",]
 
 
 def checks(**options) -> dict[str, dict]:

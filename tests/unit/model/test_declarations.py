@@ -187,6 +187,7 @@ def test_a_new_declaration_begins_with_what_the_schema_says(schema_root, schema,
     given = {each.arg: getattr(each.value, "elts", True) for each in call.keywords}
     columns = {each.args[0].value for each in given["options"] if isinstance(each, ast.Call)}
     if nb.TABLES[name].key == ("name",):
-        assert all(getattr(nb.TABLES[name], word) == (word in given) for word in ("ambiguous", "key_within_parent"))
+        assert all(getattr(nb.TABLES[name], word) == (word in given) for word in ("ambiguous", "key_within_parent")), (
+            f"Declare ambiguous and key_within_parent as make table NAME={name} prints them.")
     assert {option.target for option in nb.TABLES[name].options if not option.since} - {"external_ids"} <= columns
     assert {parent.table for parent in nb.TABLES[name].parents} <= {each.args[0].value for each in given.get("parents", [])}

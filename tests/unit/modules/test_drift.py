@@ -89,7 +89,7 @@ def test_who_was_evacuated_need_not_be_there():
 def test_all_that_site_makes_is_compared():
     made, compared = (yaml.safe_load((PLACE / "roles" / "network" / "tasks" / f"{name}.yml").read_text())[-1]["overlay.ovn.networks"]
                       for name in ("networks", "drift"))
-    assert {name for name in made if name.startswith(("network", "uplinks"))} <= compared.keys()
+    assert {name for name in made if name.startswith(("network", "uplinks"))} <= compared.keys(), "Hand it to networks in drift.yml, too."
 
 
 def test_a_first_option_of_its_kind_does_not_make_an_entry_new():

@@ -12,6 +12,7 @@ import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.model.entry_schema import children_of
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import KINDS
 
 from ..model.test_declarations import MODULES as TABLES
 
@@ -19,6 +20,8 @@ PREFIX = "overlay.ovn."
 PACKAGE = "ansible_collections.overlay.ovn.plugins.modules"
 # Its rows are made together with those of HA_Chassis, by a task of its own.
 MODULES = [*TABLES, "ha_chassis_group"]
+# The module of each kind of entry that has one.
+NETWORKS = [kind.removesuffix("s") for kind in KINDS if kind != "uplinks"]
 
 
 @pytest.fixture

@@ -13,9 +13,8 @@ import yaml
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import replica
 
 from ..model.test_declarations import MODULES as TABLES
-from .test_examples import PACKAGE, PREFIX, lacks
+from .test_examples import NETWORKS, PACKAGE, PREFIX, lacks
 
-NETWORKS = ["network", "network_acl", "network_address_set", "network_forward", "network_load_balancer", "network_nic", "network_peer"]
 ROWS = [
     ("logical_switch_port", {"name": "p0", "switch": "sw0", "addresses": ["00:16:3e:00:00:01 10.0.0.2"], "dhcpv4_options": "sw0-v4"}),
     ("port_group", {"name": "web", "ports": ["p0"]}),

@@ -10,6 +10,8 @@ import importlib
 import pytest
 import yaml
 
+from .test_examples import NETWORKS
+
 PREFIX = "overlay.ovn."
 PACKAGE = "ansible_collections.overlay.ovn.plugins.modules"
 SITE = {
@@ -27,7 +29,7 @@ SITE = {
 }
 
 
-@pytest.mark.parametrize("name", ["network_acl", "network_address_set", "network_forward", "network_load_balancer", "network_peer"])
+@pytest.mark.parametrize("name", [name for name in NETWORKS if name not in ("network", "network_nic")])
 def test_each_example_works_and_then_has_nothing_left_to_do(database, run, name):
     connection = {"nb_connection": [database.server.endpoint]}
     made = run("networks", **SITE, **connection)

@@ -64,7 +64,7 @@ def test_packages_that_the_databases_wait_for_are_a_fault(tmp_path, schema_root)
     nothing = dict.fromkeys(("chassis", "evacuated", "networks", "nics", "findings", "drift", "health"), [])
     said = play(tmp_path, {"host1": {"__common_status": {**nothing, "document": {"network_nics": []}}}}, [
         {"module_defaults": {"overlay.ovn.cluster_info": folders},
-         "block": [{"ansible.builtin.import_role": {"name": "overlay.ovn.common", "tasks_from": name}} for name in ("members", "tell")]}])
+         "block": [{"ansible.builtin.import_role": {"name": "overlay.ovn.common", "tasks_from": name}} for name in ("members", "report_status")]}])
     host.stop()
     assert "central host host1: OVN_Northbound: the cluster has the schema" in said and "ovsdb-client convert" in said, said
 

@@ -21,7 +21,7 @@ ROUTED = {**UPLINK, "ovn_ingress_mode": "routed", "ipv4_routes": ["10.10.0.0/16"
 NETWORK = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.10.1.1/24", "ipv6_address": "fd42:10:1::1/64"}
 
 
-def compiled(*networks: dict, uplink: dict | None = None, live: Observed | None = None, **entries: list[dict]) -> Compiled:
+def compiled(*networks: dict, uplink: dict | None = None, observed: Observed | None = None, **entries: list[dict]) -> Compiled:
     """Networks, each with what is changed of NETWORK, behind one uplink; and entries of other kinds."""
     document = {
         "uplinks": [{**UPLINK, **(uplink or {})}],
@@ -29,7 +29,7 @@ def compiled(*networks: dict, uplink: dict | None = None, live: Observed | None 
         **entries,
     }
     present = [(kind, options, f"{kind}[{index}]") for kind, found in document.items() for index, options in enumerate(found)]
-    return compile_change(DocumentChange(present=present), [], live or Observed())
+    return compile_change(DocumentChange(present=present), [], observed or Observed())
 
 
 def faults(*networks: dict, **rest) -> dict[str, str]:

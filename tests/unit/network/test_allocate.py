@@ -66,20 +66,20 @@ def test_a_chosen_subnet_overlaps_no_router_of_others_and_no_uplink():
 def test_a_network_keeps_the_subnet_that_it_has():
     former = settings({})
     assert subnets(allocate(compiled().document.networks["net1"].settings, list, former, Observed())) == ["10.10.1.0/24", "fd42:10:1::/64"]
-    live = Observed(ports={"lxd-net5-lr-lrp-int": ["10.9.8.1/24", "fd42:9:8::1/64"]})
-    assert subnets(settings({**AUTO, "base_name": "lxd-net5"}, observed=live)) == ["10.9.8.0/24", "fd42:9:8::/64"]
+    observed = Observed(ports={"lxd-net5-lr-lrp-int": ["10.9.8.1/24", "fd42:9:8::1/64"]})
+    assert subnets(settings({**AUTO, "base_name": "lxd-net5"}, observed=observed)) == ["10.9.8.0/24", "fd42:9:8::/64"]
 
 
 def test_a_router_that_is_taken_over_keeps_its_ethernet_address():
-    live = Observed(macs={"lxd-net5-lr-lrp-int": "00:16:3e:00:00:05"})
-    taken = settings({"base_name": "lxd-net5"}, observed=live)
+    observed = Observed(macs={"lxd-net5-lr-lrp-int": "00:16:3e:00:00:05"})
+    taken = settings({"base_name": "lxd-net5"}, observed=observed)
     assert taken.mac == "00:16:3e:00:00:05"
     plain = settings({"base_name": "lxd-net5"})
-    assert allocate(plain, list, taken, live).mac == "00:16:3e:00:00:05"
-    given = allocate(settings({"base_name": "lxd-net5", "bridge_hwaddr": "00:16:3e:00:00:06"}), list, taken, live)
+    assert allocate(plain, list, taken, observed).mac == "00:16:3e:00:00:05"
+    given = allocate(settings({"base_name": "lxd-net5", "bridge_hwaddr": "00:16:3e:00:00:06"}), list, taken, observed)
     assert given.mac == "00:16:3e:00:00:06"
-    assert allocate(plain, list, given, live).mac == "00:16:3e:00:00:05"
-    assert allocate(plain, list, settings({"base_name": "lxd-net5", "bridge_hwaddr": "00:16:3e:00:00:06"}), live).mac == plain.mac
+    assert allocate(plain, list, given, observed).mac == "00:16:3e:00:00:05"
+    assert allocate(plain, list, settings({"base_name": "lxd-net5", "bridge_hwaddr": "00:16:3e:00:00:06"}), observed).mac == plain.mac
 
 
 def test_ranges_are_checked_in_a_subnet_that_was_chosen():
@@ -105,18 +105,18 @@ def outer(*networks, name="net1", **rest) -> list[str]:
 
 
 def test_a_router_gets_the_first_free_address():
-    live = Observed(ports={"theirs": ["198.18.1.100/24"]}, translated=frozenset({"198.18.1.101"}))
-    assert outer(observed=live) == ["198.18.1.102/24", "fd42:18:1::100/64"]
+    observed = Observed(ports={"theirs": ["198.18.1.100/24"]}, translated=frozenset({"198.18.1.101"}))
+    assert outer(observed=observed) == ["198.18.1.102/24", "fd42:18:1::100/64"]
 
 
 def test_a_router_keeps_its_address():
-    live = Observed(ports={"overlay-net1-lr-lrp-ext": ["198.18.1.101/24", "fd42:18:1::102/64"]}, translated=frozenset({"198.18.1.101"}))
-    assert outer(observed=live) == ["198.18.1.101/24", "fd42:18:1::102/64"]
+    observed = Observed(ports={"overlay-net1-lr-lrp-ext": ["198.18.1.101/24", "fd42:18:1::102/64"]}, translated=frozenset({"198.18.1.101"}))
+    assert outer(observed=observed) == ["198.18.1.101/24", "fd42:18:1::102/64"]
 
 
 def test_a_router_moves_when_its_address_is_in_the_ranges_no_more():
-    live = Observed(ports={"overlay-net1-lr-lrp-ext": ["198.18.1.9/24"]})
-    assert outer(observed=live)[0] == "198.18.1.100/24"
+    observed = Observed(ports={"overlay-net1-lr-lrp-ext": ["198.18.1.9/24"]})
+    assert outer(observed=observed)[0] == "198.18.1.100/24"
 
 
 def test_without_ranges_an_ipv6_address_follows_from_the_ethernet_address():
@@ -125,8 +125,8 @@ def test_without_ranges_an_ipv6_address_follows_from_the_ethernet_address():
 
 
 def test_a_chosen_uplink_address_that_another_router_has_is_refused():
-    live = Observed(ports={"theirs": ["198.18.1.101/24"]})
-    found = faults({"volatile_network_ipv4_address": "198.18.1.101"}, observed=live)
+    observed = Observed(ports={"theirs": ["198.18.1.101/24"]})
+    found = faults({"volatile_network_ipv4_address": "198.18.1.101"}, observed=observed)
     assert "198.18.1.101 is in use by another router" in found["networks[0].volatile_network_ipv4_address"]
 
 
@@ -146,13 +146,13 @@ def test_a_router_gets_no_address_that_stands_for_all_routers():
 
 
 def test_a_router_leaves_an_address_that_no_host_can_have():
-    live = Observed(ports={"overlay-net1-lr-lrp-ext": ["198.18.1.255/24"]})
-    assert outer(uplink={"ipv4_ovn_ranges": ["198.18.1.250-198.18.1.255"]}, observed=live)[0] == "198.18.1.250/24"
+    observed = Observed(ports={"overlay-net1-lr-lrp-ext": ["198.18.1.255/24"]})
+    assert outer(uplink={"ipv4_ovn_ranges": ["198.18.1.250-198.18.1.255"]}, observed=observed)[0] == "198.18.1.250/24"
 
 
 def test_ranges_that_are_used_up_are_an_error():
-    live = Observed(ports={f"theirs{number}": [f"198.18.1.{number}/24"] for number in (100, 101, 102)})
-    found = faults(observed=live)
+    observed = Observed(ports={f"theirs{number}": [f"198.18.1.{number}/24"] for number in (100, 101, 102)})
+    found = faults(observed=observed)
     assert "every address of uplink UPLINK is in use (ipv4_ovn_ranges: 198.18.1.100-198.18.1.102)" in found["networks[0].network"]
 
 

@@ -94,10 +94,10 @@ def test_many_scopes_hold_what_each_holds_alone(database, read_before):
     scopes = [Scope(nb.DNS, (each,)) for each in marks[:20]] + [Scope(nb.DNS, pair) for pair in zip(marks[:30], marks[30:] * 10)]
     scopes += [Scope(nb.DNS, (("a", "nobody"), ("b", str(number)))) for number in range(10)]
     session = Counting(database.server.session())
-    rows = Rows(session, Want(scopes=scopes), [], "tests", {})
+    rows = Rows(session, nb.TABLES, Want(scopes=scopes), [], "tests", {})
     rows.fetch([("DNS", each["_uuid"]) for each in database.rows("DNS")[:read_before]])
     session.requests.clear()
     held = {existing.uuid for _table, existing in scoped(rows, scopes)}
     assert sum(session.passes) <= 3
-    alone = {existing.uuid for scope in scopes for _table, existing in scoped(Rows(session, Want(scopes=scopes), [], "tests", {}), [scope])}
+    alone = {existing.uuid for scope in scopes for _table, existing in scoped(Rows(session, nb.TABLES, Want(scopes=scopes), [], "tests", {}), [scope])}
     assert held == alone and 0 < len(held) < 200

@@ -53,6 +53,14 @@ def test_of_a_rule_that_was_moved_by_hand_check_and_run_say_where_it_is(database
 
 
 @sizes
+def test_the_rules_of_a_switch_that_was_renamed_by_hand_stay_with_it(database, count):
+    database.topology(switches(count))
+    database.nbctl("set", "Logical_Switch", "sw0", "name=other")
+    assert database.topology(switches(count), state="absent", check=True) == database.topology(switches(count), state="absent")
+    assert [row["_uuid"] for row in database.rows("ACL")] == [rule_of(database, "other")]
+
+
+@sizes
 def test_certificates_go_with_all_else_of_their_owner(database, count):
     files = {"server_private_key": "/k", "server_certificate": "/c", "server_ca_cert": "/a"}
     database.topology({**switches(count), "nb_global": {"ssl": files}})

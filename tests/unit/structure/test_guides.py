@@ -41,3 +41,10 @@ def test_each_documented_entry_of_a_role_is_there():
     for specs in ROOT.glob("roles/*/meta/argument_specs.yml"):
         for entry in re.findall(r"^  (\w+):$", specs.read_text(), re.MULTILINE):
             assert (specs.parents[1] / "tasks" / f"{entry}.yml").exists(), f"{specs} tells of {entry}. Call it as its file in tasks/ is called."
+
+
+def test_each_variable_that_a_role_reads_is_documented():
+    documented = guide("playbooks") + "".join(specs.read_text() for specs in ROOT.glob("roles/*/meta/argument_specs.yml"))
+    read = {name for file in ROOT.glob("roles/*/*/*") for name in re.findall(r"\bovn_\w+(?= \| default)", file.read_text())}
+    left = sorted(read - set(re.findall(r"\w+", documented)))
+    assert not left, f"Say what {left} are in meta/argument_specs.yml of their roles; those of one playbook alone in guide_playbooks.rst."

@@ -37,7 +37,7 @@ def replace_text(path: str, text: str) -> None:
         else:
             Path(path).unlink(missing_ok=True)
     except OSError as exc:
-        raise Refused(f"{path} cannot be written: {exc}.", "It was left as it is.") from None
+        raise Refused(f"{path} cannot be written: {exc}. It was left as it is.", left="") from None
 
 
 def write_whole(path: str, text: str) -> None:

@@ -192,7 +192,7 @@ class Finder:
     def _locate_children(self, refs: list[Ref]) -> None:
         """Rows whose keys say who they are at one parent only. Somebody may have hung them elsewhere, and removed that parent too."""
         placed = [ref for ref in refs if ref.scope and self.have.get(ref.scope)]
-        refs = placed if self.optimistic else [ref for ref in refs if not self.have.is_ambiguous(ref.scope)]
+        refs = placed if self.optimistic else [ref for ref in refs if not (self.have.is_ambiguous(ref.scope) or ref.scope in self.renamed)]
         self._by_identity(refs)
         self._let_go_of_renamed(refs)
         links = {row.ref: row.link for row in self.want.rows if row.link and row.ref.scope} if placed else {}
