@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import islice
-from typing import NoReturn, TypeVar
+from typing import Any, TypeVar
 
 # How many faults with one message are told each by itself, and how many lines of faults a message has.
 MOST_ALIKE = 3
@@ -116,7 +116,7 @@ class InvalidInput(OvnError):
         return type(self), (self.faults,)
 
 
-def never() -> NoReturn:
+def never() -> Any:
     """Where a check that came before lets nobody come. If somebody does, that is a fault of this collection, and reported as one."""
     raise TypeError("None where a value was sure to be")
 

@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# To be run after common's read_status.yml. Nothing is ever written here: in check mode, what the inventory does not name is told as if it went.
+# To be run after common's read_status.yml. Nothing is ever written here: in check mode, what the inventory does not name is told as if it
+# went.
 - name: See which NICs belong to which host
   ansible.builtin.import_role:
     name: overlay.ovn.common

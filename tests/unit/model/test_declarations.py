@@ -25,7 +25,7 @@ from ...tools.table_skeleton import skeleton
 pytestmark = pytest.mark.each_release
 FILES = {file.stem: file.read_text() for file in sorted((CHECKOUT / "plugins" / "modules").glob("*.py"))}
 # The module of each table that has one; nb_connection does more than table_task().
-MODULES = {name: getattr(nb, found[1]) for name, text in FILES.items() if (found := re.search(r"table_task\((?:\w+\.)?(\w+)\)", text))}
+MODULES = {name: getattr(nb, table) for name, text in FILES.items() for table in re.findall(r"table_task\((?:\w+\.)?(\w+)\)", text)}
 MODULES["nb_connection"] = nb.CONNECTION
 # Texts in which OVN takes anything.
 ANY_TEXT = {

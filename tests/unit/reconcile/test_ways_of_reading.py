@@ -60,6 +60,16 @@ def test_the_rules_of_a_switch_that_was_renamed_by_hand_stay_with_it(database, c
     assert [row["_uuid"] for row in database.rows("ACL")] == [rule_of(database, "other")]
 
 
+def test_check_mode_knows_that_a_switch_cannot_go_whose_port_is_needed(database):
+    if "Network_Function" not in database.server.session().schema.tables:
+        pytest.skip("before network functions, nothing needs a port")
+    database.topology({"switches": [{"name": "sw", "ports": [{"name": "p"}]}]})
+    port = ["uuid", database.row("Logical_Switch_Port", name="p")["_uuid"]]
+    database.insert("Network_Function", name="wall", id=1, inport=port, outport=port)
+    with pytest.raises(InvalidInput, match="Logical_Switch_Port p is in use by Network_Function wall"):
+        database.topology({"switches": [{"name": "sw"}]}, state="absent", check=True)
+
+
 @sizes
 def test_certificates_go_with_all_else_of_their_owner(database, count):
     files = {"server_private_key": "/k", "server_certificate": "/c", "server_ca_cert": "/a"}

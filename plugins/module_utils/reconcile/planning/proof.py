@@ -40,6 +40,8 @@ def _pools(have: Have) -> Iterator[Guard]:
 def _of_row(row: Row, have: Have, resolved: dict[str, dict]) -> Iterator[Guard]:
     table = row.ref.table.name
     existing = have.get(row.ref)
+    if row.ref.scope and not have.get(row.ref.scope):
+        return  # nothing hangs at a parent that is not there, whatever has that UUID at another one
     if existing is None and row.state == "absent" and table in have.schema.tables:
         yield _as_another(have.renamed[row.ref], row.ref, have) if row.ref in have.renamed else Guard(table, (_is(row.ref.uuid),))
     elif existing and row.state == "present":

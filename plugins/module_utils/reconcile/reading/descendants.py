@@ -38,10 +38,11 @@ class Descendants:
 
     def find(self, doomed: Iterable[Existing], have: Have) -> Have:
         rows = list({each.uuid: each for each in doomed}.values())
-        users = self._users(rows)
+        users: dict[str, list[tuple[Existing, str]]] = {}
         generation = rows
         while generation:
             self.rows.complete(generation)
+            users |= self._users(generation)
             born = self._below(generation)
             self.children |= born
             generation = [child for some in born.values() for child in some if child.uuid not in self.children]
