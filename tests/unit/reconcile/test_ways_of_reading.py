@@ -71,6 +71,30 @@ def test_check_mode_knows_that_a_switch_cannot_go_whose_port_is_needed(database)
 
 
 @sizes
+def test_of_a_rule_that_hangs_at_two_switches_check_and_run_name_the_other(database, count):
+    database.topology(switches(count))
+    database.nbctl("ls-add", "other", "--", "add", "Logical_Switch", "other", "acls", rule_of(database, "sw0"))
+    for check in (True, False):
+        with pytest.raises(InvalidInput, match=r"is in use by Logical_Switch other \(acls\)"):
+            database.topology(switches(count), state="absent", check=check)
+
+
+@sizes
+def test_the_ports_of_a_switch_that_was_renamed_by_hand_stay_with_it(database, count):
+    document = {"switches": [{"name": "sw", "ports": [{"name": f"p{number}"} for number in range(count)]}]}
+    database.topology(document)
+    database.nbctl("set", "Logical_Switch", "sw", "name=other")
+    assert not database.topology(document, state="absent")["changed"]
+
+
+def test_check_mode_knows_that_a_meter_cannot_lose_its_last_band(database):
+    database.topology({"meters": [{"name": "m", "unit": "pktps", "bands": [{"action": "drop", "rate": 7}]}]})
+    database.nbctl("set", "Meter", "m", "external_ids={}")
+    with pytest.raises(InvalidInput, match="Meter m would be left without bands"):
+        database.topology({}, state="overridden", allow_empty=True, check=True)
+
+
+@sizes
 def test_certificates_go_with_all_else_of_their_owner(database, count):
     files = {"server_private_key": "/k", "server_certificate": "/c", "server_ca_cert": "/a"}
     database.topology({**switches(count), "nb_global": {"ssl": files}})

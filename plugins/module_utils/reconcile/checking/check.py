@@ -16,6 +16,7 @@ from ..state.have import Have
 from .after import After
 from .doubles import note_doubles
 from .edited import check_edited
+from .emptied import check_emptied
 from .names import Names
 from .relations import check_relations
 from .rivals import check_rivals
@@ -29,7 +30,7 @@ def check_plan(plan: Plan, want: Want, left: Want, have: Have, database: Databas
     unless the task is C(strict). C(left) is what was planned of C(want)."""
     names, after = Names(plan, have, database), After(plan, have)
     faults = Written(names, left).faults() + Taken(names, left).faults() + check_relations(left, names, after)
-    faults += check_edited(plan, want, have, owner)
+    faults += check_edited(plan, want, have, owner) + check_emptied(plan, database)
     note_doubles(left, plan, after, have, database, strict=strict)
     faults += check_rivals(plan, after, have, database)
     find_doubts = partial(doubts, left, plan, after)

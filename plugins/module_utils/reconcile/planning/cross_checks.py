@@ -94,10 +94,11 @@ class CrossChecks:
         if not self.have.users:
             return
         touched = {(change.uuid, column) for change in changes for column in change.columns}
+        going = {change.uuid for change in changes if change.action == "delete"}
         paths = {hit.uuid: row.path for row in self.want.rows for hit in self.have.found.get(row.ref, ())}
         for change in changes:
             for user, column in self.have.users.get(change.uuid, []) if change.action == "delete" else []:
-                if (user.uuid, column) not in touched and (user.table, user.uuid, column) != change.holder:
+                if user.uuid not in going and (user.uuid, column) not in touched and (user.table, user.uuid, column) != change.holder:
                     path = paths.get(change.uuid) or paths.get(user.uuid, "")
                     self.faults.append(Fault(path, f"{change.label} is in use by {user.label} ({column}). "
                                              "Change or remove that first."))

@@ -22,10 +22,12 @@ Place = tuple[str, Column]
 
 
 class Descendants:
-    """Finds what is below rows that go, and who needs them."""
+    """Finds what is below rows that go, and who needs them. Who is C(optimistic) does not look whether one hangs at two places: the
+    server refuses to remove it then."""
 
-    def __init__(self, rows: Rows):
+    def __init__(self, rows: Rows, *, optimistic: bool):
         self.rows = rows
+        self.optimistic = optimistic
         self.database = rows.database
         self.schema: Schema = rows.schema
         self.held: dict[str, dict[str, frozenset]] = {}
@@ -86,7 +88,7 @@ class Descendants:
                 and not self.schema[column.key.ref_table].is_root and column.key.ref_table not in held]
 
     def _users(self, rows: list[Existing]) -> dict[str, list[tuple[Existing, str]]]:
-        """Rows that refer to these in a column that must not dangle, and the column; but for the ones that hold them."""
+        """Rows that refer to these in a column that must not dangle, and the column."""
         users: dict[str, list[tuple[Existing, str]]] = {}
         by_table: dict[str, dict[str, None]] = {}
         for each in rows:
@@ -99,7 +101,7 @@ class Descendants:
 
     def _needing(self, to: str) -> list[Place]:
         return [(name, column) for name, table in self.schema.tables.items() for column in table.columns.values()
-                if column.key.strong and column.key.ref_table == to and column.name not in self._hanging[name]]
+                if column.key.strong and column.key.ref_table == to and not (self.optimistic and column.name in self._hanging[name])]
 
     def _referring(self, place: Place, uuids: dict[str, None]) -> Iterator[tuple[str, Existing]]:
         """What refers at a place to these rows: a look for each is a pass, so one is enough for many."""

@@ -100,6 +100,8 @@ class Finder:
         renamed = [ref for ref in refs if not (ref in self.present or ref.pinned or ref.id or ref.is_uuid) and self._is_renamed(ref)]
         self.renamed.update({ref: each for ref in renamed for each in self.found[ref] if each.uuid == ref.uuid})
         self.found.update({ref: [each for each in self.found[ref] if each.uuid != ref.uuid] for ref in renamed})
+        if renamed:
+            self.hanging = {link: uuids for link, uuids in self.hanging.items() if link.parent not in self.renamed}
         return renamed
 
     def _is_renamed(self, ref: Ref) -> bool:

@@ -13,6 +13,7 @@ from ...model.rows import Scope, Want
 from ...model.table import Table
 from ...ovsdb import operations as op
 from ...ovsdb.schema import Schema
+from ..state.change import Place
 from ..state.have import Existing, Have, members
 from ..state.size import PASSES, is_many
 from .descendants import Descendants
@@ -44,7 +45,7 @@ class Leftovers:
         have = replace(self.have, scoped=list({each.uuid: each for _table, each in self.scoped}.values()), pools=self.pools, holders=self.holders)
         doomed = [hit for row in self.want.rows if row.state == "absent" for hit in have.found.get(row.ref, ())]
         doomed += [each for _table, each in self._unwanted()]
-        return Descendants(self.rows).find(doomed, have) if doomed else have
+        return Descendants(self.rows, optimistic=self.finder.optimistic).find(doomed, have) if doomed else have
 
     def _scopes(self) -> None:
         self.scoped += scoped(self.rows, self.want.scopes)
@@ -91,24 +92,23 @@ class Leftovers:
         in_place = self.finder.hang_in_place([(row.link, uuid) for row, uuid in there if row.link])
         lost = [(row.ref.table, uuid) for row, uuid in there if uuid not in in_place]
         lost += [(table, each.uuid) for table, each in self._unwanted() if table.parents]
-        if is_many(len(lost)):
-            self._holders_in_one_pass(lost)
-            return
-        places = [(uuid, parent) for table, uuid in lost for parent in table.parents]
-        queries = [self.finder.who_holds(parent.table, parent.column, uuid, [], self.rows.columns(parent.table))
-                   for uuid, parent in places]
-        for (uuid, parent), rows in zip(places, self.database.read_in_pieces(queries, PASSES)):
-            if rows:
-                self.holders[uuid] = (self.rows.existing(parent.table, rows[0]), parent.column)
+        # Of two places at which one row hangs, the same is taken however they are read.
+        found = sorted(self._holders_in_one_pass(lost) if is_many(len(lost)) else self._holders_of_each(lost))
+        holders = {each.uuid: each for each in self.rows.fetch({place[:2] for _uuid, place in found})}
+        self.holders = {uuid: (holders[at], column) for uuid, (_table, at, column) in found if at in holders}
 
-    def _holders_in_one_pass(self, lost: list[tuple[Table, str]]) -> None:
+    def _holders_of_each(self, lost: list[tuple[Table, str]]) -> list[tuple[str, Place]]:
+        places = [(uuid, parent) for table, uuid in lost for parent in table.parents]
+        queries = [self.finder.who_holds(parent.table, parent.column, uuid, [], self.rows.columns(parent.table)) for uuid, parent in places]
+        return [(uuid, (parent.table, self.rows.existing(parent.table, row).uuid, parent.column))
+                for (uuid, parent), rows in zip(places, self.database.read_in_pieces(queries, PASSES)) for row in rows]
+
+    def _holders_in_one_pass(self, lost: list[tuple[Table, str]]) -> list[tuple[str, Place]]:
         wanted = {uuid for _table, uuid in lost}
         places = list({(parent.table, parent.column) for table, _uuid in lost for parent in table.parents})
         replies = self.database.read_each([[op.select(table, [], ["_uuid", column])] for table, column in places])
-        found = {uuid: (table, row["_uuid"], column) for (table, column), (rows,) in zip(places, replies)
-                 for row in rows for uuid in members(row[column]) & wanted}
-        holders = {each.uuid: each for each in self.rows.fetch({place[:2] for place in found.values()})}
-        self.holders.update({uuid: (holders[at], column) for uuid, (_table, at, column) in found.items() if at in holders})
+        return [(uuid, (table, row["_uuid"], column)) for (table, column), (rows,) in zip(places, replies)
+                for row in rows for uuid in members(row[column]) & wanted]
 
     def _refuse_torn_places(self) -> None:
         """A row that hangs where it is wanted after all came there while it was read."""
@@ -117,8 +117,8 @@ class Leftovers:
             holder, column = self.holders.get(hit.uuid, (None, None)) if hit else (None, None)
             if holder is None or column != row.place.column or holder.table != row.place.parent.table.name:
                 continue
-            parents = self.have.found.get(row.place.parent, ())
-            if len(parents) < 2 and holder.uuid == (parents[0].uuid if parents else row.place.parent.uuid):
+            parent = row.place.parent
+            if holder.uuid == self.have.uuid_of(parent) and not (self.have.is_ambiguous(parent) or parent in self.have.renamed):
                 raise Conflict(f"{row.ref} came while it was read")
 
 
