@@ -88,6 +88,8 @@ plain = st.text(st.characters(codec="utf-8", exclude_categories=("C", "Zl", "Zp"
 words = st.from_regex(r"[a-z][a-z0-9_.-]{0,7}", fullmatch=True)
 texts = st.one_of(words, plain.map(str.strip).filter(bool))
 names = st.one_of(words, texts, st.uuids(version=4).map(str))
+# Names that no row has, which could not go then.
+unnamed = words.map("elsewhere-{}".format)
 lexables = st.from_regex(r"[a-zA-Z_.][a-zA-Z_.0-9]{0,8}", fullmatch=True)
 macs = st.integers(0, 2**40 - 1).map(
     lambda number: ":".join(["02", *(f"{number:010x}"[index : index + 2] for index in range(0, 10, 2))])
@@ -101,7 +103,9 @@ ips = st.one_of(ipv4s, ipv6s)
 networks = st.one_of(
     st.integers(0, 255).map(lambda high: f"10.{high}.0.0/16"), st.integers(0, 0xFFFF).map(lambda low: f"fd42:0:{low:x}::/48")
 )
-interfaces = st.one_of(ipv4s.map(lambda each: f"{each}/24"), st.integers(1, 0xFFFF).map(lambda low: f"FD42:0:0:{low:x}::1/64"))
+# None has an address of ips: a router is not its own neighbour.
+ipv4_interfaces = st.builds("10.{}.1.{}/24".format, st.integers(0, 255), st.integers(1, 254))
+interfaces = st.one_of(ipv4_interfaces, st.integers(1, 0xFFFF).map(lambda low: f"FD42:0:0:{low:x}::1/64"))
 prefixes = st.one_of(ips, networks, ipv4s.map(lambda each: f"{each}/32"))
 ports = st.integers(1, 65535)
 matches = st.one_of(
@@ -170,8 +174,8 @@ CHECKS: dict[Callable, st.SearchStrategy] = {
 # Values that follow from the rules of a table, by table and option.
 COLUMNS: dict[tuple[str, str], st.SearchStrategy] = {
     ("Load_Balancer", "vips"): vips,
-    ("Load_Balancer", "ip_port_mappings"): st.dictionaries(ipv4s, st.tuples(words, ipv4s).map(":".join), min_size=1, max_size=2),
-    ("Copp", "meters"): st.dictionaries(st.sampled_from(meter.PROTOCOLS), words, min_size=1, max_size=2),
+    ("Load_Balancer", "ip_port_mappings"): st.dictionaries(ipv4s, st.tuples(unnamed, ipv4s).map(":".join), min_size=1, max_size=2),
+    ("Copp", "meters"): st.dictionaries(st.sampled_from(meter.PROTOCOLS), unnamed, min_size=1, max_size=2),
     ("Mirror", "sink"): st.one_of(ipv4s, words),
     # Nothing at a router that is switched off may be named where that is vital.
     ("Logical_Router", "enabled"): st.just(True),

@@ -11,6 +11,8 @@ from hypothesis import strategies as st
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, OvnError, Refused
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state.have import Existing
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state.owner import foreign_sign
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import NOTHING
 from ansible_collections.overlay.ovn.plugins.module_utils.run import perform
 from ansible_collections.overlay.ovn.plugins.modules.topology import TASK
@@ -155,12 +157,14 @@ def test_rows_made_behind_our_back_come_back_as_they_were_or_stay_away(board, tm
     board.wipe()
     board.write(*data.draw(raw_rows(board.schema)))
     before, export, options = board.uuids(), board.export(), {"backup_dir": str(tmp_path)}
+    foreign = of_other_systems(board)
     named = {plural: entries for plural, entries in export.items() if data.draw(st.booleans())}
     state = data.draw(st.sampled_from(["absent", "overridden"]))
     try:
         assume(board.topology(named, state=state, allow_empty=True, backup=True, **options)["changed"])
     except OvnError:
         assume(False)
+    assume(all(row in foreign for row in of_other_systems(board)))  # a reference that they lose is theirs to put back
     after = board.dump()
     try:
         board.topology({}, restore="last", **options)
@@ -169,6 +173,10 @@ def test_rows_made_behind_our_back_come_back_as_they_were_or_stay_away(board, tm
     else:
         assert board.uuids() == before
         assert board.topology(export, state="replaced", allow_empty=True) == UNCHANGED
+
+
+def of_other_systems(board) -> list[dict]:
+    return [row for table, rows in board.dump().items() for row in rows if foreign_sign(Existing(table, row["_uuid"], row))]
 
 
 @quiet(rounds(30, 600))
