@@ -21,6 +21,7 @@ from hypothesis.configuration import set_hypothesis_home_dir
 from hypothesis.errors import Unsatisfiable
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model import values
+from ansible_collections.overlay.ovn.plugins.module_utils.model.coerce import reference
 from ansible_collections.overlay.ovn.plugins.module_utils.model.entry_schema import children_of
 from ansible_collections.overlay.ovn.plugins.module_utils.model.nb import access, balancer, meter, server
 from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound import TABLES
@@ -750,7 +751,7 @@ def normal_value(schema: Schema, option: Option, column: Column, value):
     if option.inline:
         return normal_entry(schema, TABLES[option.refers], value)
     if option.refers:
-        return sorted(map(repr, value)) if option.type == "list" else repr(value)
+        return sorted(str(reference(TABLES[option.refers], each)) for each in (value if option.type == "list" else [value]))
     if option.type == "list":
         return sorted(column.coerce([checked(option, each) for each in value]))
     value = column.coerce(checked(option, value))
