@@ -5,6 +5,7 @@
 #   LAB_SUITE  Debian suite of the lab's hosts: trixie (OVN 25.03) or bookworm (OVN 23.03)
 #   LAB_BASE   where their image starts: an image reference, debootstrap, or auto
 #   LAB_NAME   name of the lab; two labs can run side by side
+#   LAB_CENTRALS  how many hosts of the demo have the databases: 3 or 1
 #   OVN_TEST_SUITES  suites whose Open vSwitch, OVN and ovsdbapp the unit tests use
 LAB_SUITE ?= trixie
 LAB_BASE ?= auto
@@ -33,6 +34,7 @@ test: ## run every check; one summary at the end
 
 test-long: setup ## random unit tests at length, all operations of day two, failures of gateways, a cluster's life, a virtual machine: hours
 	@OVN_TEST_LONG=1 $(T)/run-tests controller unit molecule-day2 molecule-failover molecule-cluster molecule-vm
+	@LAB_SUITE=bookworm $(T)/run-tests molecule-cluster
 
 lint: setup ## ansible-lint, shellcheck, ruff, mypy, documentation and changelog
 	@$(T)/run-tests ansible-lint shellcheck ruff mypy docs changelog
@@ -73,7 +75,7 @@ molecule: setup ## scenarios on three containers
 test-kernel: setup ## uplinks, tunnels, NAT and ACLs on two machines with a kernel of their own (not part of make test)
 	@$(T)/run-tests kernel
 
-bench: setup ## time the engine, a converge from nothing, the second one, and a single task
+bench: setup ## time the engine, a converge from nothing, the second one, and a single task; alone and in a cluster
 	@$(T)/bench-engine
 	@$(T)/bench
 

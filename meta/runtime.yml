@@ -61,6 +61,8 @@ action_groups:
   central:
     - cluster_info
     - cluster_member
+    - database_backup
+    - database_restore
   # Modules for what the southbound database says of itself.
   southbound:
     - sb_connection
@@ -69,6 +71,7 @@ action_groups:
   pki:
     - pki_authority
     - pki_certificate
+    - pki_info
   # Modules that work on one host: its Open_vSwitch database and its links.
   open_vswitch:
     - bridge_mapping

@@ -34,6 +34,6 @@
     - name: Give them what they show the northbound database
       ansible.builtin.include_role:
         name: overlay.ovn.pki
-      when: ovn_tls | default(false) | bool
+      when: ovn_tls | default(true) | bool
   roles:
     - role: overlay.ovn.dns_zone

@@ -37,7 +37,7 @@
     - name: Give the hosts what they show the databases
       ansible.builtin.include_role:
         name: overlay.ovn.pki
-      when: ovn_tls | default(false) | bool
+      when: ovn_tls | default(true) | bool
 
 - name: Services and uplinks
   hosts: ovn_chosen

@@ -25,7 +25,9 @@
         common_limit: true
 
 - name: Check hosts and variables before anything is written
-  hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: &certified >-
+    {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
+       + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   tags: [central, chassis, uplinks, networks, nics]
   gather_facts: true
   gather_subset: ["!all", min, network]
@@ -57,7 +59,7 @@
       when: inventory_hostname in groups[ovn_central_group | default('ovn_central')]
 
 - name: Certificates
-  hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: *certified
   tags: [central, chassis]
   gather_facts: false
   any_errors_fatal: true
@@ -67,7 +69,7 @@
         name: overlay.ovn.pki
         apply:
           tags: [central, chassis]
-      when: ovn_tls | default(false) | bool
+      when: ovn_tls | default(true) | bool
 
 - name: Central services
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

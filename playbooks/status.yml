@@ -23,6 +23,16 @@
         name: overlay.ovn.common
         tasks_from: status
 
+- name: Look at the certificates
+  hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
+  gather_facts: false
+  tasks:
+    - name: See when they end
+      ansible.builtin.include_role:
+        name: overlay.ovn.common
+        tasks_from: certificates
+      when: ovn_tls | default(true) | bool
+
 - name: Look at the instances
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false

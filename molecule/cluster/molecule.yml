@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The hosts of molecule/inventory. Their databases are on one of them first, then on all three.
+# The hosts of molecule/inventory, and two more. Their databases are on one of them first, in plain TCP.
 ansible:
   executor:
     args:

@@ -64,6 +64,7 @@
               - --no-hosts
               - --dns=none
               - --name={{ lab_container }}
+              - --label=overlay.ovn.lab.name={{ lab_name }}
               - --hostname={{ inventory_hostname }}
               - --pidfile={{ lab_folder }}/pid
               - --network={{ lab_name }}-underlay:interface_name=eth0

@@ -14,7 +14,7 @@
       ansible.builtin.command:
         argv: "{{ item }}"
       loop:
-        - [podman, ps, --all, --format, "{{ '{{.Names}}' }}"]
+        - [podman, ps, --all, --filter, "label=overlay.ovn.lab.name={{ lab_name }}", --format, "{{ '{{.Names}}' }}"]
         - [podman, network, ls, --format, "{{ '{{.Name}}' }}"]
       register: lab_found
       changed_when: false
@@ -23,8 +23,7 @@
       ansible.builtin.command:
         argv: "{{ ['podman', 'rm', '--force', '--ignore', '--time', '2', '--volumes'] + lab_containers }}"
       vars:
-        lab_containers: >-
-          {{ groups['lab'] | map('regex_replace', '^', lab_name ~ '-') | intersect(lab_found.results[0].stdout_lines) }}
+        lab_containers: "{{ lab_found.results[0].stdout_lines }}"
       when: lab_containers | length > 0
       changed_when: true
       register: lab_removed

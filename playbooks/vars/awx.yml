@@ -167,6 +167,48 @@ ovn_awx_job_templates:
     description: Takes hosts out of the clusters of the databases for good
     survey:
       - *hosts
+  - playbook: backup
+    description: Backs up the databases
+    survey:
+      - variable: ovn_central_backup_name
+        question_name: Under which name?
+        question_description: One with a name stays. Without an answer it is named by its time.
+        type: text
+        min: 1
+        required: false
+      - variable: ovn_central_compact
+        question_name: Compact the databases afterwards?
+        type: multiplechoice
+        choices: *choices
+        required: false
+  - playbook: central_restore
+    description: Takes the databases back to a backup
+    survey:
+      - variable: ovn_restore
+        question_name: Which backup?
+        question_description: last, or its name. Without an answer they are listed.
+        type: text
+        min: 1
+        required: false
+      - &confirm
+        variable: ovn_central_confirm
+        question_name: Do it?
+        question_description: It only says what would be lost by default.
+        type: multiplechoice
+        choices: *choices
+        required: false
+  - playbook: central_recover
+    description: Begins anew where a cluster has lost too many of its servers
+    survey:
+      - *confirm
+  - playbook: rotate
+    description: Replaces keys and certificates
+    survey:
+      - variable: ovn_rotate
+        question_name: The certificates, or their authorities, too?
+        type: multiplechoice
+        choices: [certificates, authorities]
+        required: false
   - playbook: dns
     description: Serves the zones of the networks
     survey:

@@ -87,7 +87,7 @@ attributes:
 options: {}
 attributes:
   action_group:
-    description: Use C(group/overlay.ovn.pki) in C(module_defaults) for what both modules take.
+    description: Use C(group/overlay.ovn.pki) in C(module_defaults) for what these modules all take.
     support: full
     membership:
       - overlay.ovn.pki

@@ -10,7 +10,7 @@ DOCUMENTATION:
     - The roles of this collection use it.
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: others, certificates
+  positional: others, certificates, tls
   options:
     _input:
       description:
@@ -25,14 +25,19 @@ DOCUMENTATION:
       required: true
     certificates:
       description:
-        - The folder of key and certificates; empty without TLS.
+        - The folder of key and certificates; empty where none are needed.
       type: str
+      required: true
+    tls:
+      description:
+        - Whether the databases speak TLS.
+      type: bool
       required: true
 
 EXAMPLES: |
   - name: Show it
     ansible.builtin.debug:
-      msg: "{{ '198.18.0.11' | overlay.ovn.central_arguments(['198.18.0.12'], '') }}"
+      msg: "{{ '198.18.0.11' | overlay.ovn.central_arguments(['198.18.0.12'], '', false) }}"
 
 RETURN:
   _value:

@@ -39,4 +39,5 @@ RETURN:
     description:
       - C(addresses) has the address of each host, which is empty where it is not known, and C(places) the same as an endpoint has it, with
         brackets around IPv6. C(northbound) and C(southbound) are lists of endpoints, of all hosts or of none.
+      - C(admin) has two such lists of where a central host has all rights.
     type: dict

@@ -10,7 +10,7 @@ DOCUMENTATION:
     - The roles of this collection use it, see P(overlay.ovn.central#role).
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: address
+  positional: address, tls
   options:
     _input:
       description:
@@ -23,6 +23,11 @@ DOCUMENTATION:
         - The address that the databases listen on.
       type: str
       required: true
+    tls:
+      description:
+        - Whether the databases speak TLS.
+      type: bool
+      default: false
 
 EXAMPLES: |
   - name: Show it

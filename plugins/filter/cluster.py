@@ -6,25 +6,51 @@
 
 from __future__ import annotations
 
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster import plan, removal
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster import listeners, plan, rebuild, removal
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.site import looks_of, sites
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.pki import trust
 
 
-def cluster_plan(results: list[dict], addresses: dict[str, str], running: list[str]) -> dict:
-    looks = plan.looks_of(results)
-    faults, steps = plan.cluster_plan(looks, addresses, running)
-    return {"faults": str(InvalidInput(faults)) if faults else "", "steps": steps, "begun": plan.begun(looks)}
+def cluster_plan(results: list[dict], addresses: dict[str, str], running: list[str], tls: bool = False, probe: int = 60000) -> dict:
+    looks = looks_of(results)
+    found = sites(looks, addresses, running, tls)
+    faults, steps = plan.cluster_plan(looks, addresses, running, tls)
+    return {
+        "faults": _told(faults), "steps": steps, "moves": any(steps.values()),
+        "restarts": plan.restarts(looks, found), "rejoins": plan.rejoins(found),
+        "failing": sorted({host for site in found for host in site.failing}),
+        "listeners": [step for site in found for step in listeners.changes(site, tls, probe)],
+        "serving": listeners.is_serving(found[0], tls),
+        "sources": sorted({source for look in looks.values() if look for source in look["sources"]}),
+    }
 
 
 def cluster_removal(results: list[dict], addresses: dict[str, str], asked: list[str]) -> dict:
-    looks = plan.looks_of(results)
+    looks = looks_of(results)
     faults, hosts, steps = removal.cluster_removal(looks, addresses, asked)
-    answering = [host for host in hosts if looks[host]]
-    return {"faults": str(InvalidInput(faults)) if faults else "", "hosts": hosts, "answering": answering, "steps": steps}
+    return {"faults": _told(faults), "hosts": hosts, "answering": [host for host in hosts if looks[host]], "steps": steps}
+
+
+def cluster_rebuild(results: list[dict], backups: dict[str, list[dict]] | None = None, asked: str = "") -> dict:
+    looks = looks_of(results)
+    faults, sources = rebuild.recovery(sites(looks, {}, [])) if backups is None else rebuild.restoration(backups, asked)
+    return {"faults": _told([*rebuild.unreached(looks), *faults]), "sources": sources}
+
+
+def pki_plan(results: list[dict], central: list[str], keeper: str, missed: list[str], force: bool = False) -> dict:
+    if failed := [Fault(each["item"], each["msg"]) for each in results if each.get("failed") and not each.get("unreachable")]:
+        return {"faults": _told(failed)}
+    faults, planned = trust.pki_plan(looks_of(results), central, keeper, missed, force)
+    return {"faults": _told(faults), **planned}
+
+
+def _told(faults: list[Fault]) -> str:
+    return str(InvalidInput(faults)) if faults else ""
 
 
 class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return {"cluster_plan": cluster_plan, "cluster_removal": cluster_removal}
+        return {each.__name__: each for each in (cluster_plan, cluster_rebuild, cluster_removal, pki_plan)}

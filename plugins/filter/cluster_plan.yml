@@ -10,7 +10,7 @@ DOCUMENTATION:
     - The role P(overlay.ovn.central#role) uses it.
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: addresses, running
+  positional: addresses, running, tls, probe
   options:
     _input:
       description:
@@ -29,6 +29,16 @@ DOCUMENTATION:
       type: list
       elements: str
       required: true
+    tls:
+      description:
+        - Whether the databases speak TLS.
+      type: bool
+      default: false
+    probe:
+      description:
+        - The inactivity probe of their listeners, in milliseconds.
+      type: int
+      default: 60000
 
 EXAMPLES: |
   - name: Show it
@@ -41,5 +51,8 @@ RETURN:
       - What keeps the databases from being one cluster in C(faults), a text that is empty where nothing does.
       - C(steps) has a list for each host, with the options of M(overlay.ovn.cluster_member), what is to be done as C(action), and the
         servers that the cluster is to count no longer as C(ghosts).
-      - C(begun) is whether there is a northbound database already that somebody uses.
+      - C(moves) is whether there are any. C(restarts) and C(rejoins) are the hosts that have other options, or speak something else,
+        followers first. C(failing) are those that the cluster lacks.
+      - C(listeners) are the rows of Connection that change, and C(serving) is whether clients can connect by now as they are to.
+      - C(sources) are the addresses from which the hosts connect to each other.
     type: dict

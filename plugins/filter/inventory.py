@@ -34,7 +34,7 @@ def told(found: list[faults.Fault]) -> str:
 
 
 def inventory_faults(lists: dict, chassis: list[str], gateways: list[str], identities: list[dict], southbound: bool) -> str:
-    return told(faults.inventory_faults(lists, chassis, gateways, identities, southbound))
+    return told([*faults.inventory_faults(lists, chassis, gateways, identities, southbound), *central.tls_faults(lists.get("tls") or {})])
 
 
 def chassis_faults(identities: list[dict], southbound: bool) -> str:
@@ -62,7 +62,7 @@ class FilterModule:
             "hosts_of_nics": nics.hosts_of_nics,
             "instances_on": nics.instances_on,
             "inventory_faults": inventory_faults,
-            "listeners_lost": behind.listeners_lost,
+            "listeners_lost": behind.southbound_lost,
             "names": names,
             "network_entries": networks.network_entries,
             "nic_places": nics.nic_places,

@@ -10,17 +10,16 @@ DOCUMENTATION:
     - The roles of this collection use it, see P(overlay.ovn.central#role).
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: then, addresses
+  positional: wanted, addresses
   options:
     _input:
       description:
-        - Where the server listens now, as C(remotes) and C(connections) of M(overlay.ovn.cluster_info) say.
-      type: list
-      elements: str
+        - The southbound database, as M(overlay.ovn.cluster_info) tells of it.
+      type: dict
       required: true
-    then:
+    wanted:
       description:
-        - Where it will listen.
+        - Where the role has it listen. Rows of others stay.
       type: list
       elements: str
       required: true
@@ -34,7 +33,7 @@ DOCUMENTATION:
 EXAMPLES: |
   - name: Show it
     ansible.builtin.debug:
-      msg: "{{ ['ptcp:6642:198.18.0.11'] | overlay.ovn.listeners_lost(['pssl:6642:198.18.0.11']) }}"
+      msg: "{{ here.databases[1] | overlay.ovn.listeners_lost(['pssl:6642:198.18.0.11']) }}"
 
 RETURN:
   _value:

@@ -10,7 +10,7 @@ DOCUMENTATION:
     - The roles of this collection use it, see P(overlay.ovn.network#role).
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: hosts, tls, lost
+  positional: hosts, lost
   options:
     _input:
       description:
@@ -23,11 +23,6 @@ DOCUMENTATION:
       type: list
       elements: str
       required: true
-    tls:
-      description:
-        - Whether the databases speak TLS.
-      type: bool
-      required: true
     lost:
       description:
         - Hosts that did not answer in this run. Facts of them may be left in a cache.
@@ -38,7 +33,7 @@ DOCUMENTATION:
 EXAMPLES: |
   - name: Show it
     ansible.builtin.debug:
-      msg: "{{ (hostvars | overlay.ovn.northbound_hosts(groups.ovn_central, false)).hosts | first }}"
+      msg: "{{ (hostvars | overlay.ovn.northbound_hosts(groups.ovn_central)).hosts | first }}"
 
 RETURN:
   _value:

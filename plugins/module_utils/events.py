@@ -9,6 +9,7 @@ import ssl
 import time
 from collections.abc import Iterator
 
+from .ovsdb import operations as op
 from .ovsdb.endpoint import Endpoint, Tls
 from .ovsdb.transport import Transport
 
@@ -20,6 +21,18 @@ CONNECT = 10
 NEAR = 30 * 86400
 # Each thing by its kind and name, with what is so of it.
 Facts = dict[tuple[str, str], str]
+
+
+def require_current(endpoint: Endpoint, tls: Tls) -> None:
+    """Raises OSError where a server hangs, or is cut off from its cluster: it keeps its connections, and has no news for ever."""
+    deadline = time.monotonic() + CONNECT
+    transport = Transport(endpoint, tls, deadline)
+    try:
+        rows = transport.call("transact", ["_Server", op.select("Database", [], ["connected"])], deadline)[0]["rows"]
+    finally:
+        transport.close()
+    if not all(row["connected"] for row in rows):
+        raise OSError("it is cut off from its cluster")
 
 
 class Watch:

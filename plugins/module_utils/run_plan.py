@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
+from .errors import first_few
 from .reconcile.summary import NOTHING, VERBS, together
 
 # The results that the roles register: of tasks for all hosts, which each of them gets, and of those on each host.
@@ -15,8 +16,11 @@ OF_HOST = (
     "__chassis_ssl", "__chassis_registered", "__chassis_bridges", "__chassis_bonds", "__chassis_patches", "__chassis_managers",
     "__uplink_wired", "__uplink_left", "__instance_nic_gone", "__instance_nic_attached", "__instance_nic_let_go",
 )
-# The result that says that the databases of a central host restart with other options.
-OPTIONS = "__central_options"
+# Results without rows, and what is said of the hosts on which they have changed something.
+OTHERS = {
+    "__pki_looked": "Certificates: new ones, or other authorities, on", "__central_options": "Databases: other options on",
+    "__central_joined": "Databases: new members on", "__central_rules": "Databases: other rules of the firewall on",
+}
 # How many hosts are told one by one.
 MOST_HOSTS = 20
 
@@ -27,13 +31,13 @@ def run_plan(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict:
     known = {host: hostvars[host] for host in hosts if host in hostvars}
     shared = next((plan for variables in known.values() if (plan := _plan(variables, SHARED))), None)
     plans = {host: plan for host, variables in known.items() if (plan := _plan(variables, OF_HOST))}
-    restarted = [host for host, variables in known.items() if (variables.get(OPTIONS) or {}).get("changed")]
+    others = {text: [host for host, variables in known.items() if (variables.get(name) or {}).get("changed")] for name, text in OTHERS.items()}
     each = [plan for plan in (shared, *plans.values()) if plan]
     return {
-        "changed": bool(restarted) or any(plan["text"] != NOTHING["text"] for plan in each),
+        "changed": any(others.values()) or any(plan["text"] != NOTHING["text"] for plan in each),
         **{verb: sum(plan.get("entries", plan)[verb] for plan in each) for verb in VERBS.values()},
         "lines": [
-            *([f"Databases: other options on {', '.join(restarted)}."] if restarted else []),
+            *(f"{text} {first_few(some, MOST_HOSTS)}." for text, some in others.items() if some),
             f"Networks: {_told(shared) if shared else 'not looked at.'}", *_of_hosts(plans),
         ],
     }

@@ -19,15 +19,34 @@ author:
 extends_documentation_fragment:
   - overlay.ovn.attributes.info
   - overlay.ovn.attributes.central_group
+  - overlay.ovn.central
 options:
   rows:
     description:
       - Whether to look if databases that stand alone have rows, for which their whole files are read.
     type: bool
     default: false
+  logs:
+    description:
+      - Whether to look where the logs of members end, for which their whole files are read.
+    type: bool
+    default: false
+  peers:
+    description:
+      - Addresses of other hosts, for RV(sources).
+    type: list
+    elements: str
+    default: []
+  wait_for:
+    description:
+      - V(leader) waits until the members that run know their leader, and have caught up with it. V(members) also waits for members to
+        start. V(all) waits for databases that stand alone, and for ovn-northd, too.
+    type: str
+    choices: [leader, members, all]
+    default: leader
   wait_timeout:
     description:
-      - How many seconds to wait at most until databases that are members of a cluster know its leader.
+      - How many seconds to wait at most. The module does not fail when they are over, see RV(ready).
     type: int
     default: 0
   options_file:
@@ -40,21 +59,11 @@ options:
       - Where the databases of ovn-northd are, for RV(behind).
     type: path
     default: /etc/ovn/ovn-northd-db-params.conf
-  database_folder:
+  certificate_folder:
     description:
-      - Where the files of the databases are.
+      - The O(overlay.ovn.pki_certificate#module:folder) of the daemons, for RV(behind) and RV(has_certificate).
     type: path
-    default: /var/lib/ovn
-  run_folder:
-    description:
-      - Where the control sockets of the daemons are.
-    type: path
-    default: /var/run/ovn
-  schema_folder:
-    description:
-      - Where the schemas of OVN's databases are.
-    type: path
-    default: /usr/share/ovn
+    default: /etc/ovn/pki/central
 notes:
   - The module runs on the central host that it looks at, as a user who may open the control sockets.
 seealso:
@@ -116,9 +125,30 @@ databases:
     election_timer:
       description: After how many milliseconds without a word from the leader another one is elected.
       type: int
+    index:
+      description: The number of the last entry of its log. A new cluster begins with the time in milliseconds.
+      type: int
+    log_length:
+      description: How many entries the log has since it was last compacted.
+      type: int
+    unapplied:
+      description: How many of them are not in the rows yet.
+      type: int
+    log_end:
+      description: The C(term) and C(index) of the last entry in the file of a member. Null without O(logs).
+      type: dict
+    file_size:
+      description: The size of its file, in bytes.
+      type: int
+    clients:
+      description: How many clients are connected.
+      type: int
+    storage:
+      description: V(ok), or why the server cannot write.
+      type: str
     servers:
       description: The servers that the cluster counts, with the first four digits of their C(id), their C(address), and whether this one is
-        C(connected) to them.
+        C(connected) to them. The leader also knows their C(lag), in entries of the log.
       type: list
       elements: dict
     remotes:
@@ -127,10 +157,10 @@ databases:
       elements: str
       sample: ["db:OVN_Southbound,SB_Global,connections", "ptcp:6642:198.18.0.11", "punix:/var/run/ovn/ovnsb_db.sock"]
     connections:
-      description: The targets of the rows that V(db:) stands for, those of M(overlay.ovn.nb_connection) and M(overlay.ovn.sb_connection).
+      description: The rows that V(db:) stands for, those of M(overlay.ovn.nb_connection) and M(overlay.ovn.sb_connection).
       type: list
-      elements: str
-      sample: ["pssl:6642:198.18.0.11"]
+      elements: dict
+      sample: [{target: "pssl:6642:198.18.0.11", role: ovn-controller, inactivity_probe: 60000, owner: overlay.ovn.central}]
     schema_version:
       description: The version of the schema that the server has. Empty where it does not run, or has not joined its cluster yet.
       type: str
@@ -140,12 +170,25 @@ databases:
       type: str
       sample: 20.41.0
 northd:
-  description: V(active), V(standby) or V(paused). Null where ovn-northd does not run.
+  description: V(active), V(standby), V(paused), or V(busy) where it does not answer in time. Null where ovn-northd does not run.
   returned: success
   type: str
+ready:
+  description: Whether both databases are served, as working members where they are in a cluster, and ovn-northd runs.
+  returned: success
+  type: bool
+has_certificate:
+  description: Whether there is one in O(certificate_folder).
+  returned: success
+  type: bool
+sources:
+  description: The addresses from which this host connects to O(peers).
+  returned: success
+  type: list
+  elements: str
 behind:
   description:
-    - The daemons that were started before their options were written, and so do not know them. V(ovn-northd), or the name of a database.
+    - The daemons that were started before their options were written, or an authority was retired. V(ovn-northd), or the name of a database.
   returned: success
   type: list
   elements: str

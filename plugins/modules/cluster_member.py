@@ -20,6 +20,7 @@ author:
 extends_documentation_fragment:
   - overlay.ovn.attributes
   - overlay.ovn.attributes.central_group
+  - overlay.ovn.central
 options:
   name:
     description:
@@ -57,35 +58,30 @@ options:
     description:
       - With V(present) the host's database becomes a member.
       - With V(absent) the cluster no longer counts the server O(server_id), which may be any of them, and whose host may be dead.
+      - With V(left) this host's server leaves its cluster and ends, and its file is put aside.
+      - With V(standalone) it ends, and its database stands alone, with the rows that it has. Start it without the options of a member then.
     type: str
     choices:
       - present
       - absent
+      - left
+      - standalone
     default: present
   server_id:
     description:
       - With O(state=absent), the server that the cluster is to count no longer, by its id or the first four digits of that.
       - The module waits until it is gone. For that, more than half of the servers must reach each other.
     type: str
-  schema_folder:
+  force:
     description:
-      - Where the schemas of OVN's databases are.
-    type: path
-    default: /usr/share/ovn
-  database_folder:
-    description:
-      - Where the files of the databases are.
-    type: path
-    default: /var/lib/ovn
-  run_folder:
-    description:
-      - Where the control sockets of the daemons are.
-    type: path
-    default: /var/run/ovn
+      - With O(state=left), the file is put aside without a word to the cluster, whatever it holds.
+      - With O(state=standalone), the cluster may have other servers, and this one need not run.
+    type: bool
+    default: false
 attributes:
   diff_mode:
     details:
-      - It has the commands that change the cluster.
+      - It says in a sentence what changes.
 notes:
   - The module runs on a central host, as a user who may write its databases.
 seealso:
@@ -108,11 +104,6 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-commands:
-  description: What changes the cluster, as commands.
-  returned: in diff mode
-  type: list
-  elements: str
 backup:
   description: The file that was there before. Null where there was none.
   returned: success

@@ -13,6 +13,7 @@ description:
   - Makes a key and a certificate of an authority, if it is not there yet, and signs requests of M(overlay.ovn.pki_certificate).
   - The authority is a folder of its own. Whoever can read its key can be anybody towards the databases, so it is the owner's alone. To
     take it elsewhere, move the folder.
+  - An authority of your own is C(cert.pem) and C(key.pem) in that folder; the first has its certificate, then those up to its root.
   - The role P(overlay.ovn.pki#role) uses this module for all hosts of an inventory.
 requirements:
   - openssl (command), 3.0 or newer
@@ -37,6 +38,11 @@ options:
       - For how many days a new authority is valid.
     type: int
     default: 3650
+  renew:
+    description:
+      - Whether a new authority takes the place of one that this module has made.
+    type: bool
+    default: false
   requests:
     description:
       - What to sign. A certificate says what stands here, and nothing else that a request may ask for.
@@ -71,7 +77,7 @@ attributes:
       - There are no rows to show. C(changed) says that something is made or signed.
   idempotent:
     details:
-      - An authority that is there stays. What is in O(requests) is signed each time.
+      - An authority that is there stays, but for O(renew). What is in O(requests) is signed each time.
 notes:
   - The module runs where the authority is, as its owner.
 seealso:

@@ -41,7 +41,7 @@ options:
     default: []
   authority:
     description:
-      - The certificate of the authority that signs, in PEM form.
+      - The certificates of the authorities that may have signed it, in PEM form.
     type: str
     required: true
   ca_certs:
@@ -54,6 +54,19 @@ options:
     description:
       - The signed certificate for the request that was returned last, in PEM form.
     type: str
+  certificate_file:
+    description:
+      - A certificate of your own on the host, which is checked and copied. None is asked for then.
+    type: path
+  private_key_file:
+    description:
+      - Its key.
+    type: path
+  renew:
+    description:
+      - Whether a certificate is replaced that would still do.
+    type: bool
+    default: false
   renew_days:
     description:
       - How many days before its end a certificate is replaced.
@@ -79,6 +92,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+usable:
+  description: Whether the host had a certificate that others take, be it near its end.
+  returned: success
+  type: bool
 reason:
   description: Why another certificate is needed. Empty when the one that is there will do.
   returned: success
@@ -91,10 +108,10 @@ request:
   sample: {common_name: host1, names: [], pem: "-----BEGIN CERTIFICATE REQUEST----- ..."}
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.pki.identity import ARGUMENTS, run_pki_certificate
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.identity import ARGUMENTS, RULES, run_pki_certificate
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
-TASK = Task(ARGUMENTS, run_pki_certificate)
+TASK = Task(ARGUMENTS, run_pki_certificate, RULES)
 
 
 def main() -> None:

@@ -22,6 +22,12 @@ NETWORK = {
     "ipv4_nat": True,
     "ipv6_nat": True,
 }
+CONNECTION = {
+    "OVN_NB_DB": "{{ (hostvars | overlay.ovn.central_databases(groups.ovn_central, true)).northbound | join(',') }}",
+    "OVN_CA_CERT": "/etc/ovn/pki/central/current/authority.pem",
+    "OVN_CERTIFICATE": "/etc/ovn/pki/central/current/cert.pem",
+    "OVN_PRIVATE_KEY": "/etc/ovn/pki/central/current/key.pem",
+}
 PING = ("ansible.builtin.ping", {})
 LINE = re.compile(r"^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) .*?\| (TASK|PLAY RECAP|PLAY) ?\[?([^\]*]*)")
 
@@ -34,7 +40,7 @@ def plays() -> list[dict]:
     for dummy in range(RUNS):
         single.append(("switch made", "overlay.ovn.logical_switch", {"name": "bench"}))
         single.append(("switch removed", "overlay.ovn.logical_switch", {"name": "bench", "state": "absent"}))
-    return [_play("ovn_chassis", [("floor", *PING)] * RUNS), _play("ovn_central", single)]
+    return [_play("ovn_chassis", [("floor", *PING)] * RUNS), {**_play("ovn_central[0]", single), "environment": CONNECTION}]
 
 
 def _play(hosts: str, tasks: list[tuple[str, str, dict]]) -> dict:

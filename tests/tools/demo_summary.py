@@ -29,7 +29,7 @@ def run(host: str, script: str, netns: str | None = None) -> str:
 
 def rows(host: str, tool: str, table: str, columns: list[str]) -> list[dict[str, str]]:
     """Rows of an OVN table as dicts of text."""
-    text = run(host, f"{tool} --format=csv --data=bare --no-headings --columns={','.join(columns)} list {table}")
+    text = run(host, f"{tool} --no-leader-only --format=csv --data=bare --no-headings --columns={','.join(columns)} list {table}")
     return [dict(zip(columns, row)) for row in csv.reader(text.splitlines())]
 
 
@@ -140,7 +140,7 @@ def main() -> int:
     first = instances[0]
     print(
         f"\nLook around:\n"
-        f"  podman exec {LAB}-{central} ovn-nbctl show\n"
+        f"  podman exec {LAB}-{central} ovn-nbctl --no-leader-only show\n"
         f"  podman exec {LAB}-{first['host']} ip netns exec {first['nics'][0]['netns']} ping -c 3 {instances[1]['name']}.ovn\n"
         f"  podman exec -it {LAB}-{first['host']} bash\n"
         f"  {os.environ['LAB_STATE']}/ovn.html shows networks and hosts in a browser"

@@ -3,9 +3,8 @@
 ---
 all:
   children:
-    # What ovn_central becomes: -e ovn_central_group=cluster
-    cluster:
+    # Bare hosts that are no chassis. The tests say who is a central host, run by run.
+    lab:
       hosts:
-        host1:
-        host2:
-        host3:
+        host4: {ansible_host: 198.18.0.14, lab_image: base}
+        host5: {ansible_host: 198.18.0.15, lab_image: base}

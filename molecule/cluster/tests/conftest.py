@@ -1,54 +1,114 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The cluster of the databases, as its own servers see it."""
+"""The cluster of the databases, as its own servers see it, and what an operator does to it."""
 
 from __future__ import annotations
 
+import json
 import re
-from collections.abc import Sequence
+import tempfile
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
 from pathlib import Path
 
-from lab import CHASSIS, Run, host, playbook
-from loss import tell
+from lab import CHASSIS, Instance, Run, comes_true, host, playbook, rows, underlay
+from loss import pinging, tell
 
 SCENARIO = Path(__file__).parents[1]
-CLUSTER = ("-e", "ovn_central_group=cluster")
 DATABASES = {"nb": "OVN_Northbound", "sb": "OVN_Southbound"}
+C1, C2 = Instance("c1", "host1", "net1", "c1"), Instance("c2", "host2", "net1", "c2")
+# Who runs the databases; and who is told where they are, too.
+CENTRAL, CONTROL = ("--tags", "central"), ("--tags", "central,chassis")
+FILES = "/var/lib/ovn/ovn?b_db.db"
 
 
-def play(name: str, *options: str) -> Run:
-    """A playbook of the collection, for three central hosts."""
-    return playbook(name, "--inventory", str(SCENARIO / "inventory"), *CLUSTER, *options)
+@dataclass(frozen=True)
+class Site:
+    """What the inventory says. Ansible cannot enter the host that is C(dead)."""
+
+    centrals: Sequence[str] = CHASSIS
+    tls: bool = True
+    dead: str = ""
+
+    def play(self, name: str, *options: str) -> Run:
+        told = {"ovn_central_group": "cluster", "ovn_tls": self.tls, "unreachable": self.dead and underlay(self.dead)}
+        with tempfile.NamedTemporaryFile("w", suffix=".json") as group:
+            json.dump({"cluster": {"hosts": dict.fromkeys(self.centrals)}}, group)
+            group.flush()
+            return playbook(name, "--inventory", str(SCENARIO / "inventory"), "--inventory", group.name, "-e", json.dumps(told), *options)
+
+    def succeeds(self, name: str, *options: str) -> Run:
+        run = self.play(name, *options)
+        assert run.rc in ((0, 4) if self.dead else (0,)) and not re.search(r"failed=[1-9]|NO MORE HOSTS", run.text), run.text[-5000:]
+        return run
+
+    def refuses(self, words: str, name: str, *options: str) -> None:
+        run = self.play(name, *options)
+        assert run.rc != 0 and words in " ".join(run.text.split()) and not any(run.changed.values()), run.text[-5000:]
+
+    def converges(self, *options: str) -> Run:
+        """A check run names the hosts that a run of site.yml changes, and a second run changes none."""
+        foreseen, done, again = (self.succeeds("site.yml", *options, *more) for more in (["--check", "--diff"], [], []))
+        assert changed(foreseen) == changed(done) != set()
+        assert not changed(again), again.results
+        assert comes_true(self.is_whole)
+        return done
+
+    def leader(self, database: str) -> str:
+        return next((name for name in self.centrals if "Role: leader" in status(name, database)), "")
+
+    def is_whole(self) -> bool:
+        """Whether the hosts are the members of one cluster, which counts nobody else, and one ovn-northd is at work."""
+        northds = sorted(host(name).run("ovn-appctl -t ovn-northd status").stdout.strip() for name in self.centrals)
+        return all(map(self._is_whole, DATABASES)) and northds == ["Status: active", *["Status: standby"] * (len(self.centrals) - 1)]
+
+    def _is_whole(self, database: str) -> bool:
+        if len(self.centrals) == 1:
+            return host(self.centrals[0]).run(f"ovsdb-tool db-is-standalone /var/lib/ovn/ovn{database}_db.db").rc == 0
+        wanted = sorted(f"{'ssl' if self.tls else 'tcp'}:{underlay(name)}" for name in self.centrals)
+        said = [status(name, database) for name in self.centrals]
+        return (all("Status: cluster member" in text and sorted(re.findall(r" at (\S+):\d+\)", text)) == wanted for text in said)
+                and len(set(re.findall(r"Cluster ID: .*", "".join(said)))) == 1 and bool(self.leader(database)))
+
+    def reaches_chassis(self) -> bool:
+        """Whether a change gets from the northbound database to every ovn-controller."""
+        return host(self.centrals[0]).run("ovn-nbctl --no-leader-only --timeout=60 --wait=hv sync").rc == 0
 
 
-def succeeds(name: str, *options: str) -> Run:
-    run = play(name, *options)
-    assert run.rc == 0, run.text
-    return run
+THREE = Site()
+
+
+def changed(run: Run) -> set[str]:
+    return {name for name, count in run.changed.items() if count}
 
 
 def status(name: str, database: str) -> str:
     """What a server says of its cluster; nothing while it does not run."""
-    return host(name).run(f"ovs-appctl -t /run/ovn/ovn{database}_db.ctl cluster/status {DATABASES[database]}").stdout
+    return host(name).run(f"ovs-appctl -T 2 -t /run/ovn/ovn{database}_db.ctl cluster/status {DATABASES[database]}").stdout
 
 
-def leader(database: str) -> str:
-    return next((name for name in CHASSIS if "Role: leader" in status(name, database)), "")
+def known(on: str) -> dict[str, list[str]]:
+    """The UUIDs of what there is, which the flows of all hosts hang at."""
+    tables = {"ovn-nbctl": ("logical_switch", "logical_switch_port", "logical_router"), "ovn-sbctl": ("chassis", "datapath_binding")}
+    return {table: sorted(row["_uuid"] for row in rows(tool, table, "_uuid", on=on)) for tool, some in tables.items() for table in some}
 
 
-def is_whole(database: str, members: Sequence[str] = CHASSIS) -> bool:
-    """Whether each of the hosts is a member of one cluster, which counts nobody else."""
-    said = [status(name, database) for name in members]
-    clusters = {found[1] for text in said if (found := re.search(r"Cluster ID: \w+ \((.*)\)", text))}
-    counted = [len(re.findall(r"^ {4}\w+ \(\w+ at ", text, re.MULTILINE)) for text in said]
-    joined = all("Status: cluster member" in text for text in said)
-    return joined and len(clusters) == 1 and set(counted) == {len(members)} and bool(leader(database))
-
-
-def northds() -> list[str]:
-    return sorted(host(name).run("ovn-appctl -t ovn-northd status").stdout.strip() for name in CHASSIS)
+@contextmanager
+def unnoticed(what: str, then: Site = THREE, on: str = "host2") -> Iterator[None]:
+    """Instances reach each other and the outside meanwhile, rows keep their UUIDs, and afterwards changes reach the chassis."""
+    assert comes_true(lambda: C1.addresses() and C2.addresses() and C1.pings(C2.address("inet")))
+    before = known(on)
+    with pinging(C1, {"c2": C2.address("inet"), "outside": "198.18.1.1"}, what) as loss:
+        yield
+        assert comes_true(then.is_whole, 60) and then.reaches_chassis()
+    assert loss.worst < 2, loss
+    assert all(before.values()) and known(then.centrals[-1]) == before
 
 
 def pytest_terminal_summary(terminalreporter) -> None:
     tell(terminalreporter, "cluster")
+    for report in terminalreporter.stats.get("passed", ()):
+        for name, value in report.user_properties:
+            terminalreporter.write_line(f"{name}: {value}")

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from lab import CHASSIS, INVENTORY, LAB, STATE, Instance, Run, host, playbook, restart, underlay_addresses, variables
+from lab import CHASSIS, INVENTORY, LAB, STATE, Instance, Run, first_process, host, playbook, restart, variables
 from loss import tell
 
 SCENARIO = Path(__file__).parents[1]
@@ -109,7 +109,7 @@ def happen(step: Step, variables_of: dict[str, Any]) -> None:
 def plug(name: str, card: str) -> None:
     """Give a host another card on the uplink's wire. Podman would connect it to one network once only."""
     wire = json.loads(subprocess.run(["podman", "network", "inspect", f"{LAB}-wire"], check=True, capture_output=True, text=True).stdout)
-    pid = (STATE / underlay_addresses()[name] / "pid").read_text(encoding="ascii").strip()
+    pid = first_process(name)
     plugged, bridge = f"{card}-{pid}", wire[0]["network_interface"]
     for command in (f"link add {plugged} type veth peer name {card} netns {pid}", f"link set {plugged} master {bridge} up"):
         subprocess.run(["ip", *command.split()], check=True)

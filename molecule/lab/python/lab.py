@@ -34,12 +34,13 @@ def variables(inventory: Path = INVENTORY) -> dict[str, Any]:
     return yaml.safe_load((inventory / "group_vars" / "all.yml").read_text(encoding="utf-8"))
 
 
-@cache
-def underlay_addresses() -> dict[str, str]:
-    """The address of each host on the underlay, which its folder is named after."""
-    groups = yaml.safe_load((INVENTORY / "hosts.yml").read_text(encoding="utf-8"))["all"]["children"]
-    hosts = {**groups["ovn_chassis"]["hosts"], **groups["lab"]["children"]["lab_outside"]["hosts"]}
-    return {name: settings["ansible_host"] for name, settings in hosts.items()}
+def underlay(name: str) -> str:
+    """The address of a host, which its folder is named after."""
+    return "198.18.0.1" if name == "outside" else f"198.18.0.1{name.removeprefix('host')}"
+
+
+def first_process(name: str) -> str:
+    return (STATE / underlay(name) / "pid").read_text(encoding="ascii").strip()
 
 
 class Namespaces(BaseBackend):
@@ -48,7 +49,7 @@ class Namespaces(BaseBackend):
     NAME = "lab"
 
     def run(self, command: str, *args: str, **kwargs: Any) -> CommandResult:
-        pid = (STATE / underlay_addresses()[self.hostname] / "pid").read_text(encoding="ascii").strip()
+        pid = first_process(self.hostname)
         return self.run_local(
             f"nsenter --target={pid} --mount --uts --ipc --net --pid -- env -i HOME=/root LANG=C.UTF-8 "
             "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin /bin/sh -c %s",
@@ -62,15 +63,15 @@ def host(name: str) -> Host:
     return Host(Namespaces(name))
 
 
-def rows(tool: str, table: str, *columns: str, where: str = "") -> list[dict[str, str]]:
+def rows(tool: str, table: str, *columns: str, where: str = "", on: str = "host1") -> list[dict[str, str]]:
     """Rows of a table as dicts of text; tool is ovn-nbctl or ovn-sbctl."""
     verb = f"find {table} {where}" if where else f"list {table}"
     # check_output would take away the empty lines of rows that hold nothing in these columns.
     command = f"{tool} --no-leader-only --format=csv --data=bare --no-headings --columns={','.join(columns)} {verb}"
-    done, until = host("host1").run(command), time.monotonic() + 20
+    done, until = host(on).run(command), time.monotonic() + 20
     while done.rc and time.monotonic() < until:  # a server that starts anew turns its first clients away
         time.sleep(0.5)
-        done = host("host1").run(command)
+        done = host(on).run(command)
     assert done.rc == 0, done.stderr
     return [dict(zip_longest(columns, row, fillvalue="")) for row in csv.reader(done.stdout.splitlines())]
 

@@ -15,9 +15,9 @@ from ..ovsdb.transport import NotSent, Transport
 PATIENCE = 10
 
 
-def ask(socket: Path, command: str, *words: str | dict) -> Any:
+def ask(socket: Path, command: str, *words: str | dict, patience: float = PATIENCE) -> Any:
     """What a daemon answers to a command. None where none listens, or it ends; raises RpcError for what it refuses."""
-    deadline = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + patience
     try:
         transport = Transport(Endpoint("unix", str(socket)), Tls(), deadline)
     except (FileNotFoundError, ConnectionRefusedError):

@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
+from itertools import islice
 from pathlib import Path
 
 ABSENT, STANDALONE, CLUSTERED, DAMAGED = "absent", "standalone", "clustered", "damaged"
@@ -30,7 +33,7 @@ class File:
 
 def read_file(path: Path) -> File:
     try:
-        model, header = next(_records(path))
+        model, header = next(records(path))
         if model == STANDALONE:
             return File(STANDALONE)
         return File(CLUSTERED, header.get("cluster_id", ""), header["server_id"], header["local_address"])
@@ -43,9 +46,7 @@ def read_file(path: Path) -> File:
 def has_rows(path: Path, database: str) -> bool:
     """Whether somebody has put rows into a standalone database. Its file is the list of its transactions, after its schema."""
     found: set[tuple[str, str]] = set()
-    records = _records(path)
-    next(records)
-    for _model, transaction in records:
+    for transaction in _transactions(path):
         for table, rows in transaction.items():
             if table.startswith("_") or (table not in ROOTS if database == "OVN_Southbound" else table in OWN):
                 continue
@@ -54,15 +55,57 @@ def has_rows(path: Path, database: str) -> bool:
     return bool(found)
 
 
-def _records(path: Path) -> Iterator[tuple[str, dict]]:
-    """Each record is a line with its length and checksum, then JSON. A last one that is not whole was never written."""
+def _transactions(path: Path) -> Iterator[dict]:
+    """As far as they can be read, as a server has it."""
+    with suppress(ValueError):
+        yield from (record for _model, record in islice(records(path), 1, None))
+
+
+def read_log(path: Path) -> list[dict]:
+    """The header of a member's file, and the entries of its log. Those that a later leader has taken back are in the file, and not here."""
+    header, *rest = (record for _model, record in records(path))
+    entries: list[dict] = []
+    for record in rest:
+        if "index" in record:
+            entries[record["index"] - header.get("prev_index", 0) - 1:] = [record]
+    return [header, *entries]
+
+
+def log_end(path: Path) -> dict[str, int] | None:
+    """The C(term) and C(index) of the last thing that a member knows. None where it knows nothing, or its file is damaged."""
+    try:
+        last = read_log(path)[-1]
+        return {key: last[key] if key in last else last[f"prev_{key}"] for key in ("term", "index")}
+    except (ValueError, KeyError):
+        return None
+
+
+def records(path: Path, whole: bool = False) -> Iterator[tuple[str, dict]]:
+    """Each record is a line with its length and checksum, then JSON. Raises ValueError for damage. A last record that is cut short was
+    never written, unless the file has to be C(whole)."""
     with path.open("rb") as file:
         while line := file.readline():
+            if not whole and not line.endswith(b"\n"):
+                return
             model = next((model for magic, model in MAGIC.items() if line.startswith(magic)), None)
             if model is None:
-                raise ValueError(f"{path} is no database")
-            length = int(line.split()[2])
-            text = file.read(length)
-            if len(text) < length:
+                raise ValueError("it is no database")
+            length, checksum = line.split()[2:]
+            text = file.read(int(length))
+            if not whole and len(text) < int(length):
                 return
+            if _checksum(text) != checksum:
+                raise ValueError("it is cut short, or its checksums are wrong")
             yield model, json.loads(text)
+
+
+def write_log(path: Path, log: Iterable[dict]) -> None:
+    """Write the file of a member."""
+    with path.open("wb") as file:
+        for record in log:
+            text = json.dumps(record, separators=(",", ":"), ensure_ascii=False).encode() + b"\n"
+            file.write(b"OVSDB CLUSTER %d %s\n%s" % (len(text), _checksum(text), text))
+
+
+def _checksum(text: bytes) -> bytes:
+    return hashlib.sha1(text, usedforsecurity=False).hexdigest().encode()

@@ -5,46 +5,70 @@
 
 from __future__ import annotations
 
+import shutil
+import socket
 import time
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from contextlib import suppress
 from pathlib import Path
 
+from ..model.marks import OWNER_MARK
 from ..ovsdb import operations as op
-from ..ovsdb.transport import RpcError
+from ..ovsdb.transport import TIMEOUTS, RpcError
 from .control import ask
-from .files import CLUSTERED, DAMAGED, STANDALONE, File, has_rows, read_file
+from .files import CLUSTERED, DAMAGED, STANDALONE, File, has_rows, log_end, read_file
 from .places import ARGUMENTS as PLACES
 from .places import DATABASES, Places, places
 from .schema import installed_version, served_version, version_findings
-from .status import MEMBER, Status, read_northd, read_status
+from .site import is_working
+from .status import MEMBER, Status, ask_status, read_northd, read_sessions, read_storage
 
 ARGUMENTS = {
     **PLACES,
     "rows": {"type": "bool", "default": False},
+    "logs": {"type": "bool", "default": False},
+    "peers": {"type": "list", "elements": "str", "default": []},
+    "wait_for": {"type": "str", "choices": ["leader", "members", "all"], "default": "leader"},
     "wait_timeout": {"type": "int", "default": 0},
     "options_file": {"type": "path", "default": "/etc/default/ovn-central"},
     "northd_options_file": {"type": "path", "default": "/etc/ovn/ovn-northd-db-params.conf"},
+    "certificate_folder": {"type": "path", "default": "/etc/ovn/pki/central"},
 }
 NORTHD = "ovn-northd"
+OF_STATUS = ("status", "role", "term", "leader", "election_timer", "index", "log_length", "unapplied")
+UNSERVED: dict = {"schema_version": "", "remotes": [], "connections": [], "clients": None, "storage": None}
+# Less room than this, beside as much as a new snapshot takes, is a disk that is full: bytes.
+ROOM = 1 << 20
 
 
 def run_cluster_info(params: dict, _check_mode: bool) -> dict:
     """The result of the module."""
-    deadline = time.monotonic() + params["wait_timeout"]
-    found = [_database(places(params, name), params["rows"], deadline) for name in DATABASES]
-    northd = _northd(Path(params["run_folder"]))
-    findings = [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")]
-    return {"changed": False, "databases": found, "northd": northd, "behind": list(_behind(params)), "findings": findings}
+    deadline, folder = time.monotonic() + params["wait_timeout"], Path(params["run_folder"])
+    found = [_database(places(params, name), params, deadline) for name in DATABASES]
+    if params["wait_for"] == "all":
+        _wait(lambda: _northd(folder), deadline)
+    northd = _northd(folder)
+    ready = bool(northd) and all(each["schema_version"] and (each["model"] == STANDALONE or is_working(each)) for each in found)
+    return {
+        "changed": False, "databases": found, "northd": northd, "ready": ready, "behind": list(_behind(params)),
+        "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
+        "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")],
+    }
+
+
+def _wait(check: Callable[[], object], deadline: float) -> None:
+    while time.monotonic() < deadline and not check():
+        time.sleep(0.1)
 
 
 def _behind(params: dict) -> Iterator[str]:
-    """The daemons that wrote their pidfiles before somebody wrote their options."""
-    folder, common = Path(params["run_folder"]), _written(Path(params["options_file"]))
-    for name, started in ((name, places(params, name).control.with_suffix(".pid")) for name in DATABASES):
-        if 0 < _written(started) < common:
+    """The daemons that wrote their pidfiles before somebody wrote their options, or retired an authority, which they never forget."""
+    common = max(_written(Path(params["options_file"])), _written(Path(params["certificate_folder"], "retired")))
+    for name in DATABASES:
+        if 0 < _written(places(params, name).control.with_suffix(".pid")) < common:
             yield name
-    if 0 < _written(folder / f"{NORTHD}.pid") < max(common, _written(Path(params["northd_options_file"]))):
+    if 0 < _written(Path(params["run_folder"], f"{NORTHD}.pid")) < max(common, _written(Path(params["northd_options_file"]))):
         yield NORTHD
 
 
@@ -53,62 +77,88 @@ def _written(file: Path) -> float:
     return file.stat().st_mtime if file.exists() else 0
 
 
+def _sources(peers: list[str]) -> Iterator[str]:
+    """The addresses from which this host would connect to these. Nothing is sent."""
+    for peer in filter(None, peers):
+        with suppress(OSError), socket.socket(socket.AF_INET6 if ":" in peer else socket.AF_INET, socket.SOCK_DGRAM) as probe:
+            probe.connect((peer, 9))
+            yield probe.getsockname()[0]
+
+
 def _northd(folder: Path) -> str | None:
     """Its socket has the number of its process in its name."""
     try:
         pid = (folder / f"{NORTHD}.pid").read_text(encoding="ascii").strip()
-    except FileNotFoundError:
+        text = ask(folder / f"{NORTHD}.{pid}.ctl", "status")
+    except (FileNotFoundError, RpcError):
         return None
-    text = ask(folder / f"{NORTHD}.{pid}.ctl", "status")
+    except TIMEOUTS:
+        return "busy"
     return text and read_northd(text)
 
 
-def _database(place: Places, rows: bool, deadline: float) -> dict:
-    running, status = _settled(place, deadline)
-    file, served, installed = read_file(place.file), served_version(place), installed_version(place)
+def _database(place: Places, params: dict, deadline: float) -> dict:
+    try:
+        _wait(lambda: _is_ready(place, params["wait_for"]), deadline)
+        (running, status), served, hangs = ask_status(place), _served(place), False
+    except TIMEOUTS:
+        running, status, served, hangs = True, None, UNSERVED, True
+    file, installed = read_file(place.file), installed_version(place)
+    findings = ["its server runs, and does not answer"] if hangs else [*_findings(file, running, status), *_of_disk(place, served["storage"])]
     return {
         "name": place.database,
         "model": file.model,
-        "has_rows": has_rows(place.file, place.database) if rows and file.model == STANDALONE else None,
+        "file_size": place.file.stat().st_size if place.file.exists() else None,
+        "has_rows": has_rows(place.file, place.database) if params["rows"] and file.model == STANDALONE else None,
+        "log_end": log_end(place.file) if params["logs"] and file.model == CLUSTERED else None,
         "running": running,
-        "cluster_id": status.cluster_id if status else file.cluster_id,
-        "server_id": status.server_id if status else file.server_id,
-        "address": status.address if status else file.address,
-        "status": status and status.status,
-        "role": status and status.role,
-        "term": status and status.term,
-        "leader": status and status.leader,
-        "election_timer": status and status.election_timer,
+        **{key: getattr(status or file, key) for key in ("cluster_id", "server_id", "address")},
+        **{key: getattr(status, key, None) for key in OF_STATUS},
         "servers": [vars(each) for each in status.servers] if status else [],
-        "remotes": (ask(place.control, "ovsdb-server/list-remotes") or "").split(),
-        "connections": _connections(place) if served else [],
-        "schema_version": served,
+        **served,
         "installed_schema_version": installed,
-        "findings": [*_findings(file, running, status), *(version_findings(place, served, installed) if status else ())],
+        "findings": [*findings, *(version_findings(place, served["schema_version"], installed) if status else ())],
     }
 
 
-def _connections(place: Places) -> list[str]:
+def _is_ready(place: Places, wanted: str) -> bool:
+    running, status = ask_status(place)
+    if status:
+        return status.settled and not status.unapplied and bool(served_version(place))
+    if wanted == "all":
+        return bool(served_version(place))
+    return running or wanted == "leader" or read_file(place.file).model != CLUSTERED
+
+
+def _served(place: Places) -> dict:
+    """What only a server knows that has its database."""
+    version = served_version(place)
+    if not version:
+        return UNSERVED
+    return {
+        "schema_version": version,
+        "remotes": (ask(place.control, "ovsdb-server/list-remotes") or "").split(),
+        "connections": sorted(_connections(place), key=lambda each: each["target"]),
+        "clients": read_sessions(ask(place.control, "memory/show") or ""),
+        "storage": read_storage(ask(place.control, "ovsdb-server/get-db-storage-status", place.database) or ""),
+    }
+
+
+def _connections(place: Places) -> Iterator[dict]:
     """Where rows say that the server listens, or connects to."""
-    answers = ask(place.socket, "transact", place.database, op.select("Connection", [], ["target"]))
-    return sorted(row["target"] for row in answers[0]["rows"]) if answers else []
+    columns = ["target", "inactivity_probe", "external_ids", *(["role"] if place.database == "OVN_Southbound" else [])]
+    answers = ask(place.socket, "transact", place.database, op.select("Connection", [], columns))
+    for row in answers[0].get("rows", ()) if answers else ():
+        probe, marks = row["inactivity_probe"], dict(row["external_ids"][1])
+        yield {"target": row["target"], "role": row.get("role", ""), "inactivity_probe": probe if isinstance(probe, int) else None,
+               "owner": marks.get(OWNER_MARK)}
 
 
-def _settled(place: Places, deadline: float) -> tuple[bool, Status | None]:
-    """Whether the server runs, and its status in its cluster, once that has a leader or the time is over."""
-    while True:
-        running, status = _ask(place)
-        if status and status.settled or time.monotonic() > deadline or read_file(place.file).model != CLUSTERED:
-            return running, status
-        time.sleep(0.2)
-
-
-def _ask(place: Places) -> tuple[bool, Status | None]:
-    try:
-        text = ask(place.control, "cluster/status", place.database)
-    except RpcError:  # the database is in no cluster
-        return True, None
-    return text is not None, read_status(text) if text else None
+def _of_disk(place: Places, storage: str | None) -> Iterator[str]:
+    if storage and storage != "ok":
+        yield f"its storage has failed: {storage}"
+    if place.file.exists() and (free := shutil.disk_usage(place.file).free) < place.file.stat().st_size + ROOM:
+        yield f"the disk of {place.file.parent} is full, or nearly: {free // 1024} kB are left"
 
 
 def _findings(file: File, running: bool, status: Status | None) -> Iterator[str]:

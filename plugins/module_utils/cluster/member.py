@@ -1,25 +1,22 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A database becomes a member of a cluster, or a server that was lost is taken out of it."""
+"""A database founds a cluster, joins it, leaves it, or goes on without it; or the cluster lets another server go."""
 
 from __future__ import annotations
 
-import fcntl
-import os
-import subprocess
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from pathlib import Path
 
 from ..errors import Fault, InvalidInput, NotReached, Refused
 from ..ovsdb.transport import RpcError
 from .control import ask, stop
-from .files import ABSENT, CLUSTERED, STANDALONE, File, has_rows, read_file
+from .exchange import STOPPED, aside, draft, exchange, locked, result, tool
+from .files import CLUSTERED, STANDALONE, has_rows, log_end, read_file, read_log, write_log
 from .places import ARGUMENTS as PLACES
 from .places import DATABASES, Places, places
-from .status import Status, read_status
+from .status import Status, ask_status
 
 ARGUMENTS = {
     **PLACES,
@@ -30,121 +27,132 @@ ARGUMENTS = {
     "discard": {"type": "str"},
     "election_timer": {"type": "int", "default": 4000},
     "server_id": {"type": "str"},
-    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "force": {"type": "bool", "default": False},
+    "state": {"type": "str", "choices": ["present", "absent", "left", "standalone"], "default": "present"},
 }
 RULES = {"required_if": [("state", "present", ["address"]), ("state", "absent", ["server_id"])]}
 # How long a cluster may take to let a server go: seconds.
 PATIENCE = 30
+# What ovsdb-server(1) takes for an election timer: milliseconds.
+TIMERS = range(100, 600001)
 
 
 def run_cluster_member(params: dict, check_mode: bool) -> dict:
     """The result of the module."""
+    if params["election_timer"] not in TIMERS:
+        raise InvalidInput([Fault("election_timer", f"{params['election_timer']} is not from {TIMERS[0]} to {TIMERS[-1]} milliseconds.")])
     place = places(params, params["name"])
-    return (_present if params["state"] == "present" else _absent)(place, params, check_mode)
+    work = {"present": _present, "absent": _kick, "left": _leave, "standalone": _standalone}[params["state"]]
+    with locked(place.file.parent):
+        return work(place, params, check_mode)
 
 
 def _present(place: Places, params: dict, check_mode: bool) -> dict:
-    with _alone(place.file.parent):
-        return _made(place, params, check_mode)
-
-
-@contextmanager
-def _alone(folder: Path) -> Iterator[None]:
-    """While this lasts, no other run of the module works on the databases: who comes second finds what the first has made."""
-    handle = os.open(folder, os.O_RDONLY) if folder.is_dir() else None
-    try:
-        if handle is not None:
-            fcntl.flock(handle, fcntl.LOCK_EX)
-        yield
-    finally:
-        if handle is not None:
-            os.close(handle)
-
-
-def _made(place: Places, params: dict, check_mode: bool) -> dict:
-    """The file stays where it is until the new one is whole: who is killed in between leaves all rows in place."""
-    file = read_file(place.file)
+    file, remotes = read_file(place.file), params["remotes"]
     if file.model == CLUSTERED and file.server_id != params["discard"]:
-        _refuse_another_cluster(place, file, params["cluster_id"])
-        return _result()
-    if params["remotes"] and file.model == STANDALONE and has_rows(place.file, place.database):
+        if params["cluster_id"] and file.cluster_id not in ("", params["cluster_id"]):
+            raise InvalidInput([Fault("cluster_id", f"{place.file} is of the cluster {file.cluster_id}, not {params['cluster_id']}.")])
+        return result()
+    if remotes and file.model == STANDALONE and has_rows(place.file, place.database):
         raise Refused(f"{place.file} has rows, which are in no cluster: to join would take them out of service. Found the cluster here, or "
                       "move the file away.")
-    backup = None if file.model == ABSENT else Path(f"{place.file}.backup-{time.strftime('%Y%m%dT%H%M%S')}")
-    new = Path(f"{place.file}.new")
-    if params["remotes"]:
-        commands = [_joining(place, new, params)]
-    else:
-        commands = _founding(place, new, params, place.file if file.model == STANDALONE else None)
+    backup = aside(place)
     if not check_mode:
         stop(place.control)
-        for left in place.file.parent.glob(f"{new.name}*"):
-            left.unlink()
-        for command in commands:
-            _run(command, place)
-        if backup:
-            os.link(place.file, backup)
-        new.replace(place.file)
-    return _result(commands, backup)
+        with draft(place) as new:
+            (_join if remotes else _found)(place, new, params)
+            exchange(place, new, backup)
+    return result(f"{place.database} {'joins the' if remotes else 'founds a'} cluster as {params['address']}.", backup)
 
 
-def _refuse_another_cluster(place: Places, file: File, cluster_id: str | None) -> None:
-    if cluster_id and file.cluster_id and file.cluster_id != cluster_id:
-        raise InvalidInput([Fault("cluster_id", f"{place.file} is of the cluster {file.cluster_id}, not {cluster_id}.")])
-
-
-def _joining(place: Places, new: Path, params: dict) -> list[str]:
+def _join(place: Places, new: Path, params: dict) -> None:
     guard = [f"--cid={params['cluster_id']}"] if params["cluster_id"] else []
-    return ["ovsdb-tool", *guard, "join-cluster", str(new), place.database, params["address"], *params["remotes"]]
+    tool(*guard, "join-cluster", new, place.database, params["address"], *params["remotes"], left=STOPPED)
 
 
-def _founding(place: Places, new: Path, params: dict, rows: Path | None) -> list[list[str]]:
+def _found(place: Places, new: Path, params: dict) -> None:
     """A new cluster has the rows of the database that was here, in the form of the schema that is installed."""
-    schema = str(place.schema)
-    converted = f"{new}.standalone"
-    create = ["ovsdb-tool", f"--election-timer={params['election_timer']}", "create-cluster", str(new)]
-    if not rows:
-        return [[*create, schema, params["address"]]]
-    return [["ovsdb-tool", "convert", str(rows), schema, converted], [*create, converted, params["address"]], ["rm", converted]]
+    contents = place.schema
+    if read_file(place.file).model == STANDALONE:
+        contents = new.with_name("rows")
+        tool("convert", place.file, place.schema, contents, left=STOPPED)
+    tool(f"--election-timer={params['election_timer']}", "create-cluster", new, contents, params["address"], left=STOPPED)
+    # Clients refuse a cluster whose log is shorter than one that they have seen: docs/decisions/log-index.md.
+    write_log(new, [{**read_log(new)[0], "prev_index": time.time_ns() // 1_000_000}])
 
 
-def _run(command: list[str], place: Places) -> None:
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    if done.returncode:
-        raise Refused(f"{' '.join(command)}: {done.stderr.strip()}.",
-                      f"The database {place.database} is as it was, and its server is stopped: it starts with the next run, or with systemctl.")
-
-
-def _absent(place: Places, params: dict, check_mode: bool) -> dict:
+def _kick(place: Places, params: dict, check_mode: bool) -> dict:
     name = params["server_id"]
-    if not _counted(_status(place), name):
-        return _result()
+
+    def is_counted(status: Status | None) -> bool:
+        return status is not None and any(name.startswith(each.id) for each in status.servers)
+
+    if not is_counted(_member(place)):
+        return result()
     if not check_mode:
-        try:
-            ask(place.control, "cluster/kick", place.database, name)
-        except RpcError as exc:
-            raise Refused(f"The cluster of {place.database} does not let {name} go: {exc}.") from exc
-        deadline = time.monotonic() + PATIENCE
-        while _counted(_status(place), name):
-            if time.monotonic() > deadline:
-                raise NotReached(f"After {PATIENCE} s the cluster of {place.database} still counts the server {name}. It can only let one "
-                                 "go while more than half of its servers reach each other.")
-            time.sleep(0.2)
-    return _result([["ovs-appctl", "-t", str(place.control), "cluster/kick", place.database, name]])
+        _let_go(place, is_counted, "cluster/kick", name)
+    return result(f"The cluster of {place.database} counts the server {name} no longer.")
 
 
-def _status(place: Places) -> Status:
-    text = ask(place.control, "cluster/status", place.database)
-    if text is None:
-        raise Refused(f"No server of {place.database} listens on {place.control}.")
-    return read_status(text)
+def _leave(place: Places, params: dict, check_mode: bool) -> dict:
+    """The file goes aside, as no server starts with one that has left. By force the cluster is not asked, and any file goes."""
+    backup = aside(place)
+    if not backup or not params["force"] and read_file(place.file).model != CLUSTERED:
+        return result()
+    if not params["force"]:
+        _require_others(place, _member(place))
+    if not check_mode:
+        if not params["force"]:
+            _let_go(place, bool, "cluster/leave")
+        stop(place.control)
+        place.file.rename(backup)
+    return result(f"{place.database} leaves this host, and its file is put aside.", backup)
 
 
-def _counted(status: Status, server_id: str) -> bool:
-    return any(server_id.startswith(each.id) for each in status.servers)
+def _require_others(place: Places, status: Status) -> None:
+    others = [each for each in status.servers if not status.server_id.startswith(each.id)]
+    working = sum(each.connected for each in others)
+    if not status.settled or 2 * working <= len(others):
+        raise Refused(f"The server of {place.database} cannot leave: {working} of {len(others)} others work, too few to go on with the rows. "
+                      "Start them first. To keep the rows here without a cluster: state: standalone.")
 
 
-def _result(commands: list[list[str]] | None = None, backup: Path | None = None) -> dict:
-    lines = [" ".join(each) for each in commands or []]
-    diff = [{"prepared": "\n".join(lines) + "\n"}] if lines else []
-    return {"changed": bool(lines), "diff": diff, "commands": lines, "backup": backup and str(backup)}
+def _standalone(place: Places, params: dict, check_mode: bool) -> dict:
+    """A check run makes the new file, too: who recovers a cluster wants to know that it can be done."""
+    if read_file(place.file).model != CLUSTERED:
+        return result()
+    if not params["force"] and len(_member(place).servers) > 1:
+        raise Refused(f"The cluster of {place.database} has other servers, which would go on with rows of their own. Let them go first; "
+                      "where they are lost for good, set force: true.")
+    if not log_end(place.file):
+        raise Refused(f"{place.file} is damaged, or has never had the rows of its cluster. Take the file of another server, or a backup.")
+    backup = aside(place)
+    if not check_mode:
+        stop(place.control)
+    with draft(place) as new:
+        write_log(new.with_name("log"), read_log(place.file))
+        tool("cluster-to-standalone", new, new.with_name("log"), left=STOPPED)
+        tool("compact", new, left=STOPPED)
+        if not check_mode:
+            exchange(place, new, backup)
+    return result(f"{place.database} stands alone, with the rows that it has of its cluster.", backup)
+
+
+def _let_go(place: Places, is_counted: Callable[[Status | None], bool], command: str, *words: str) -> None:
+    try:
+        ask(place.control, command, place.database, *words)
+    except RpcError as exc:
+        raise Refused(f"The cluster of {place.database} does not let the server go: {exc}.") from exc
+    deadline = time.monotonic() + PATIENCE
+    while is_counted(ask_status(place)[1]):
+        if time.monotonic() > deadline:
+            raise NotReached(f"After {PATIENCE} s the cluster of {place.database} still counts the server. It can only let one go while "
+                             "more than half of its servers reach each other.")
+        time.sleep(0.2)
+
+
+def _member(place: Places) -> Status:
+    status = ask_status(place)[1]
+    if not status:
+        raise Refused(f"No member of a cluster of {place.database} answers on {place.control}. Start ovn-central on this host.")
+    return status

@@ -9,6 +9,11 @@ from dataclasses import dataclass
 from pathlib import Path
 
 DATABASES = {"OVN_Northbound": "nb", "OVN_Southbound": "sb"}
+# Where clients connect, and where the servers of a cluster speak to each other.
+PORTS = {"OVN_Northbound": 6641, "OVN_Southbound": 6642}
+CLUSTER_PORTS = {"OVN_Northbound": 6643, "OVN_Southbound": 6644}
+# Of the southbound database, for ovn-northd and tools: without the role that chassis have.
+ADMIN_PORT = 16642
 ARGUMENTS = {
     "database_folder": {"type": "path", "default": "/var/lib/ovn"},
     "run_folder": {"type": "path", "default": "/var/run/ovn"},

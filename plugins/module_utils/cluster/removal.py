@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ..errors import Fault
 from .files import CLUSTERED, STANDALONE
-from .plan import Site, sites
+from .site import Site, place_of, sites
 
 PATH = "ovn_hosts"
 
@@ -26,19 +26,14 @@ def cluster_removal(
     leaving = [host for host in looks if host in asked or addresses[host] and addresses[host] in places]
     staying = {host: look for host, look in looks.items() if host not in leaving}
     found = sites(staying, addresses, [])
-    servers = {site.name: [each for each in site.counted if _place(each) in places] for site in found}
-    faults = list(_of_words(asked, addresses, {_place(each) for site in found for each in site.counted}))
+    servers = {site.name: [each for each in site.counted if place_of(each["address"]) in places] for site in found}
+    faults = list(_of_words(asked, addresses, {place_of(each["address"]) for site in found for each in site.counted}))
     if not faults and not staying:
         faults = [Fault(PATH, "no central host would stay, and all rows would be lost. To take everything away: the playbook teardown with "
                               "-e ovn_teardown_central=true.")]
     faults = faults or [Fault(site.name, text) for site in found for text in (
         *_of_site(site, servers[site.name]), *_of_strangers(site, {host: looks[host] for host in leaving}))]
     return faults, leaving, [step for site in found for step in _steps(site, servers[site.name])]
-
-
-def _place(server: dict) -> str:
-    """The address alone, of tcp:ADDRESS:PORT."""
-    return server["address"].partition(":")[2].rpartition(":")[0]
 
 
 def _of_words(asked: list[str], addresses: dict[str, str], counted: set[str]) -> Iterator[Fault]:
@@ -57,7 +52,7 @@ def _of_site(site: Site, going: list[dict]) -> Iterator[str]:
     """A cluster lets servers go while more than half of them work, and goes on only if more than half of the others do."""
     if not site.leader:
         yield ("there is no cluster with a leader on the hosts that stay. Where there is one, more than half of its servers must run and reach "
-               "each other: start them first.")
+               "each other: start them first. Where they are lost for good: the playbook central_recover.")
         return
     others = [each for each in site.counted if each not in going]
     working = [each for each in others if each["connected"]]

@@ -8,9 +8,14 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
+from ..ovsdb.transport import RpcError
+from .control import ask
+from .places import Places
+
 FIELD = re.compile(r"^([A-Z][A-Za-z ]*): (.*)$", re.MULTILINE)
 FULL = re.compile(r"\(([0-9a-f-]{36})\)")
-SERVER = re.compile(r"^ {4}([0-9a-f]{4}) \([0-9a-f]{4} at ([^)]+)\)(?:.*last msg ([0-9]+) ms ago)?", re.MULTILINE)
+SERVER = re.compile(r"^ {4}([0-9a-f]{4}) \([0-9a-f]{4} at ([^)]+)\)(?:.*match_index=([0-9]+))?(?:.*last msg ([0-9]+) ms ago)?", re.MULTILINE)
+SESSIONS = re.compile(r"\bsessions:([0-9]+)")
 # A connection that is down stands in parentheses.
 DOWN = re.compile(r"\(->([0-9a-f]{4})\)")
 MEMBER, UNKNOWN = "cluster member", "unknown"
@@ -18,11 +23,12 @@ MEMBER, UNKNOWN = "cluster member", "unknown"
 
 @dataclass(frozen=True)
 class Server:
-    """A server as another one sees it, with the first four digits of its id."""
+    """A server as another one sees it, with the first four digits of its id. Only the leader knows its C(lag): entries of the log."""
 
     id: str
     address: str
     connected: bool
+    lag: int | None = None
 
 
 @dataclass(frozen=True)
@@ -37,6 +43,8 @@ class Status:
     term: int
     leader: str
     election_timer: int
+    index: int
+    log_length: int
     unapplied: int
     servers: tuple[Server, ...]
 
@@ -46,10 +54,24 @@ class Status:
         return self.status == MEMBER and bool(self.leader)
 
 
+def ask_status(place: Places) -> tuple[bool, Status | None]:
+    """Whether the server runs, and what it is in its cluster."""
+    try:
+        text = ask(place.control, "cluster/status", place.database)
+    except RpcError:  # the database is in no cluster
+        return True, None
+    return text is not None, read_status(text) if text else None
+
+
 def read_status(text: str) -> Status:
     fields = dict(FIELD.findall(text))
     own = _full(fields["Server ID"])
+    timer = int(fields["Election timer"].split()[0])
+    start, end = map(int, fields["Log"].strip("[]").split(","))
+    servers = SERVER.findall(text)
     down = set(DOWN.findall(fields.get("Connections", "")))
+    # The connection to a server that hangs, or is cut off, stays. A leader hears of all others several times for each election timer.
+    down |= {name for name, _address, matched, heard in servers if matched and name != own[:4] and int(heard or 0) > 2 * timer}
     return Status(
         cluster_id=_full(fields["Cluster ID"]),
         server_id=own,
@@ -58,9 +80,12 @@ def read_status(text: str) -> Status:
         role=fields["Role"],
         term=int(fields["Term"]),
         leader=_leader(fields["Leader"], own),
-        election_timer=int(fields["Election timer"].split()[0]),
+        election_timer=timer,
+        index=end - 1,
+        log_length=end - start,
         unapplied=int(fields["Entries not yet applied"]),
-        servers=tuple(Server(name, address, name not in down) for name, address, _heard in SERVER.findall(text)),
+        servers=tuple(Server(name, address, name not in down, end - 1 - int(matched) if int(matched or 0) else None)
+                      for name, address, matched, _heard in servers),
     )
 
 
@@ -79,3 +104,13 @@ def _full(text: str) -> str:
 def read_northd(text: str) -> str:
     """The state in what ovn-northd says of its status: active, standby or paused."""
     return text.strip().partition("Status: ")[2]
+
+
+def read_storage(text: str) -> str:
+    """Of the answer to ovsdb-server/get-db-storage-status: ok, or what is wrong."""
+    return text.strip().removeprefix("status: ")
+
+
+def read_sessions(text: str) -> int:
+    """How many clients are connected, by the answer to memory/show."""
+    return sum(map(int, SESSIONS.findall(text)))

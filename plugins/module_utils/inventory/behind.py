@@ -10,6 +10,8 @@ import re
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 
+from ..cluster.listeners import OWNER
+
 # ovn-ctl puts brackets around an address or none, whatever it is.
 LISTENER = re.compile(r"(?P<how>ptcp|pssl):(?P<port>\d*)(:\[?(?P<address>[^\]%]+)(%[^\]]*)?\]?)?")
 ANY = "0.0.0.0"
@@ -53,6 +55,15 @@ def listeners_lost(now: Iterable[str], then: Iterable[str], addresses: Collectio
     kept = [each for each in map(_listener, then) if each]
     found = ((target, _listener(target)) for target in now)
     return [target for target, each in found if each and not all(any(other.serves(place) for other in kept) for place in each.places(addresses))]
+
+
+def southbound_lost(database: Mapping, wanted: list[str], addresses: Collection[str] = ()) -> list[str]:
+    """The same of a database that cluster_info tells of, when the role has it listen at C(wanted). Rows of others stay. Where the role's own
+    row is for all addresses, chassis were told of the host's one."""
+    others = [each["target"] for each in database["connections"] if each["owner"] != OWNER]
+    own = [each["target"] for each in database["connections"] if each["owner"] == OWNER and each["role"]]
+    narrowed = [target for target in own if wanted and not listeners_lost(wanted, [target])]
+    return listeners_lost([*database["remotes"], *own], [*wanted, *others, *narrowed], addresses)
 
 
 def chassis_left(chassis: Iterable[Mapping], identities: Iterable[Mapping], told: Collection[str]) -> list[str]:

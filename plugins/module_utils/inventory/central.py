@@ -10,21 +10,27 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import product
 from pathlib import PurePosixPath
 
+from ..cluster.places import ADMIN_PORT
+from ..errors import Fault
 from .hosts import address, facts_of, reached_by, told
 
 PORTS = {"northbound": 6641, "southbound": 6642}
 # A chassis' certificate opens the southbound database, and is none for the northbound one.
-TRUSTED = {"nb": "authority.pem", "sb": "ca.pem"}
+TRUSTED = {"nb-db": "authority.pem", "sb-db": "ca.pem", "northd": "authority.pem"}
+KEYS = ("nb", "sb")
 
 
 def central_databases(hostvars: Mapping[str, Mapping], hosts: Iterable[str], tls: bool) -> dict:
-    """The C(addresses) of the hosts, the same as endpoints have them (C(places)), and the endpoints of both databases."""
+    """The C(addresses) of the hosts, the same as endpoints have them (C(places)), and the endpoints of both databases; in C(admin)
+    those at which a central host has all rights."""
     addresses = {host: _address(host, hostvars[host]) for host in hosts}
     places = {host: bracketed(each) for host, each in addresses.items()}
     # All or none: who is told of some of them only is lost when these are.
     known = [] if "" in places.values() else places.values()
     endpoints = {name: [f"{'ssl' if tls else 'tcp'}:{place}:{port}" for place in known] for name, port in PORTS.items()}
-    return {"addresses": addresses, "places": places, **endpoints}
+    sockets = {name: [f"unix:/var/run/ovn/ovn{name[0]}b_db.sock"] for name in PORTS}
+    unbound = {**endpoints, "southbound": [f"ssl:{place}:{ADMIN_PORT}" for place in known]} if tls else endpoints
+    return {"addresses": addresses, "places": places, **endpoints, "admin": unbound if len(places) > 1 else sockets}
 
 
 def _address(host: str, variables: Mapping) -> str:
@@ -36,34 +42,44 @@ def bracketed(place: str) -> str:
     return f"[{place}]" if ":" in place else place
 
 
-def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], tls: bool, lost: Collection[str] = ()) -> dict:
+def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost: Collection[str] = ()) -> dict:
     """The central hosts in the order in which northbound tasks may run on them (C(hosts)): one may be down, or new and empty. And whether
     no host that answers has the database yet (C(missing)). C(lost) are those that this run has lost, whatever facts are left of them."""
     known = {host: hostvars[host] for host in hosts}
     answering = [host for host, variables in known.items()
                  if host not in lost and {"default_ipv4", "packages"} & facts_of(variables).keys()]
-    ready = [host for host in answering if not _is_empty(known[host], tls)]
+    ready = [host for host in answering if not _is_empty(known[host])]
     return {"hosts": list(dict.fromkeys([*ready, *answering, *known])), "missing": bool(answering) and not ready}
 
 
-def _is_empty(variables: Mapping, tls: bool) -> bool:
+def _is_empty(variables: Mapping) -> bool:
     """Whether there is no database by what this run has seen. What nobody has looked at is taken to be there."""
-    options, plan, asked, file = (
-        variables.get(name) or {} for name in ("__central_options", "__central_plan", "__pki_asked", "__common_database"))
+    options, plan, looked, file = (
+        variables.get(name) or {} for name in ("__central_options", "__central_plan", "__pki_looked", "__common_database"))
     return (
         "ovn-central" not in facts_of(variables).get("packages", ["ovn-central"])
-        or bool(options.get("changed")) and (tls or not plan.get("begun"))
-        or bool(asked.get("changed"))
+        or bool(options.get("changed")) and not plan.get("serving")
+        or not all(each["usable"] for each in looked.get("results", ()))
         or not file.get("stat", {}).get("exists", True)
     )
 
 
-def central_faults(options: Iterable[str], place: str) -> list[str]:
+def tls_faults(variables: Mapping) -> Iterator[Fault]:
+    """What could not reach databases that speak TLS. C(uncertified) is a host for northbound tasks that gets no certificate."""
+    for name in ("ovn_northbound_connection", "ovn_southbound_connection"):
+        if "tcp:" in str(variables.get(name)):
+            yield Fault(name, "it says tcp:, and the databases speak TLS. Write ssl:, or set ovn_tls: false.")
+    if variables.get("uncertified"):
+        yield Fault("ovn_northbound_host", f"{variables['uncertified']} has no certificate to show. Put it into the group ovn_clients, or name "
+                                           "its files with ovn_ca_cert, ovn_certificate and ovn_private_key.")
+
+
+def central_faults(options: Iterable[str], place: str, tls: bool = False) -> list[str]:
     """What is wrong with options for ovn-ctl, on a host whose databases listen at this address."""
-    return [fault for option in options for fault in _faults(option, place)]
+    return [fault for option in options for fault in _faults(option, place, tls)]
 
 
-def _faults(option: str, place: str) -> Iterator[str]:
+def _faults(option: str, place: str, tls: bool) -> Iterator[str]:
     """systemd gives options to ovn-ctl word by word, and knows no quotes there. Roles look for the databases where they put them."""
     places = {
         **dict.fromkeys(("--db-nb-addr", "--db-sb-addr"), (bracketed(place), f"[{place}]")),
@@ -74,6 +90,10 @@ def _faults(option: str, place: str) -> Iterator[str]:
         yield f'"{option}" does not begin with --'
     elif re.search(r"""[\s"'`$\\]""", option):
         yield f'"{option}" has a blank, quote, dollar or backslash in it, which cannot reach ovn-ctl'
+    elif re.match("--db-[ns]b-cluster-", name):
+        yield f'"{option}" could let a server begin a second cluster; the group ovn_central says who is in it'
+    elif tls and name.endswith("-create-insecure-remote") and value != "no":
+        yield f'"{option}" opens a database to everybody; if that is meant, set ovn_tls: false'
     elif name in places and value not in places[name]:
         yield (f'"{option}" is not where the roles look for the database, {places[name][0]}; ovn_central_address says which address it '
                "listens on")
@@ -85,15 +105,16 @@ def central_listeners(options: Collection[str]) -> list[dict]:
     return [each for each in every if f"--db-{each['key']}-create-insecure-remote=no" not in options]
 
 
-def central_arguments(place: str, others: Iterable[str], certificates: str) -> list[str]:
-    """What ovn-ctl is told on the host at C(place); C(certificates) is their folder, or empty without TLS."""
+def central_arguments(place: str, others: Iterable[str], certificates: str, tls: bool) -> list[str]:
+    """What ovn-ctl is told on the host at C(place). C(certificates) is their folder; without TLS they serve for members that still have it."""
     arguments = []
-    for key in TRUSTED:
-        arguments += [f"--db-{key}-addr={place}", f"--db-{key}-create-insecure-remote={'no' if certificates else 'yes'}"]
-    for key, trusted in TRUSTED.items() if certificates else ():
+    for key in KEYS:
+        arguments += [f"--db-{key}-addr={place}", f"--db-{key}-create-insecure-remote={'no' if tls else 'yes'}"]
+    for daemon, trusted in TRUSTED.items() if certificates else ():
         files = {"key": "key.pem", "cert": "cert.pem", "ca-cert": trusted}
-        arguments += [f"--ovn-{key}-db-ssl-{what}={PurePosixPath(certificates, file)}" for what, file in files.items()]
+        arguments += [f"--ovn-{daemon}-ssl-{what}={PurePosixPath(certificates, file)}" for what, file in files.items()]
     # With a remote a server without a file can only join. It never begins a second cluster.
-    for other, key in product(list(others)[:1], TRUSTED):
-        arguments += [f"--db-{key}-cluster-local-addr={place}", f"--db-{key}-cluster-remote-addr={other}"]
+    for other, key in product(list(others)[:1], KEYS):
+        for side, where in (("local", place), ("remote", other)):
+            arguments += [f"--db-{key}-cluster-{side}-addr={where}", f"--db-{key}-cluster-{side}-proto={'ssl' if tls else 'tcp'}"]
     return arguments

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from .hosts import system_ids
+from .lists import host_values
 from .nics import PRESENT
 
 # How many pings each host sends; the others say the same mostly, and each takes a moment.
@@ -30,17 +31,22 @@ def status_pings(info: dict, instances: Iterable[dict], outside: Iterable[str] =
     return {host: pings[:MOST_PINGS] for host, pings in found.items()}
 
 
-def site_status(info: dict, hostvars: Mapping[str, Mapping], central: Iterable[str], chassis: Iterable[str]) -> dict[str, list[str]]:
+def site_status(info: dict, hostvars: Mapping[str, Mapping], central: list[str], chassis: Iterable[str]) -> dict[str, list[str]]:
     """The same as status(), of what the hosts have said in this run."""
     known = {host: hostvars[host] for host in chassis}
     pings = [each for variables in known.values() for each in (variables.get("__common_pings") or {}).get("results", [])]
     told = status(info, system_ids(known, known).values(), pings)
-    return {**told, "faults": [*told["faults"], *_of_members(hostvars, central)]}
+    return {**told, "faults": [*told["faults"], *_of_members(hostvars, central), *_of_certificates(hostvars, sorted({*central, *known}))]}
 
 
 def _of_members(hostvars: Mapping[str, Mapping], central: Iterable[str]) -> Iterator[str]:
     for host in central:
         yield from (f"central host {host}: {each}." for each in (hostvars[host].get("__common_members") or {}).get("findings", []))
+
+
+def _of_certificates(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> Iterator[str]:
+    for host, findings in host_values(hostvars, hosts, "__common_certificates", "findings").items():
+        yield from (f"host {host}: {each}." for each in findings)
 
 
 def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[str, list[str]]:

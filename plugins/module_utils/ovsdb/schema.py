@@ -43,7 +43,7 @@ class Atom:
     @classmethod
     def from_json(cls, spec) -> Atom:
         if isinstance(spec, str):
-            return cls(spec) if spec in DEFAULTS else cls.from_json({"type": spec})
+            return PLAIN[spec] if spec in PLAIN else cls.from_json({"type": spec})
         enum = spec.get("enum", [])
         if spec["type"] not in DEFAULTS or not _are(spec, BOUNDS, (int, float)) or not _are(spec, ("refTable", "refType"), str):
             raise ValueError(spec)
@@ -124,6 +124,10 @@ class Atom:
     def wire(self) -> Callable:
         """To JSON as the server wants it."""
         return _uuid_wire if self.type == "uuid" else _as_it_is
+
+
+# Most elements are of a type and nothing more.
+PLAIN = {name: Atom(name) for name in DEFAULTS}
 
 
 @dataclass(frozen=True)
@@ -376,6 +380,23 @@ class Schema:
     def column(self, table: str, name: str) -> Column | None:
         """A column, if the server has it."""
         return self.tables[table].columns.get(name) if table in self.tables else None
+
+    def referrers(self, table: str) -> list[tuple[str, Column]]:
+        """The tables that can refer to rows of this one, each with its column. Only these are read for it."""
+        return [(name, self.tables[name][column]) for name, column, target in self._references if target == table]
+
+    @cached_property
+    def _references(self) -> list[tuple[str, str, str]]:
+        return [(name, column, target) for name, table in self.tables.items() for column, spec in table.spec["columns"].items()
+                if (target := _ref_table(spec))]
+
+
+def _ref_table(spec):
+    for key in ("type", "key", "refTable"):
+        if not isinstance(spec, dict):
+            return None
+        spec = spec.get(key)
+    return spec
 
 
 def _has_no_default(column: Column) -> bool:

@@ -20,12 +20,14 @@ from . import operations as op
 from .answers import MALFORMED, database_rows, results_of, rows_of
 from .endpoint import Endpoint, Tls
 from .schema import Schema
-from .transport import Garbled, NotSent, RpcError, Transport
+from .transport import TIMEOUTS, Garbled, NotSent, RpcError, Transport
 
 NO_FILES = Tls()
 RETRY_PAUSE = 0.2
 # How long a server may take from listening to serving its database: seconds.
 START_GRACE = 2
+# How long one of several servers has to say who it is, before the others are asked; twice as long in each round: seconds.
+FIRST_WORD = 1.0
 # How many short selects make a request: a server answers so many in a tenth of a second, and then hears what else is said to it.
 PIECE = 1000
 # What another writer can cause between our read and our write: read again, plan again.
@@ -164,7 +166,7 @@ class Session:
                 reply = transport.receive(serial, time.monotonic() + self.timeout)
                 done += 1
                 yield self._parsed(schema, requests[done - 1], reply)
-        except TimeoutError as exc:
+        except TIMEOUTS as exc:
             self._drop()
             raise self._unreachable([Failure(self._endpoint, exc)]) from exc
         except (OSError, RpcError):
@@ -219,12 +221,13 @@ class Session:
         self._drop()
 
     def is_usable(self) -> bool:
-        """Whether there is a connection, and it leads where a new one would lead: its server answers and is in charge."""
+        """Whether there is a connection, and it leads where a new one would lead: its server answers and is in charge. Another is closed."""
         if self._transport is None:
             return False
         try:
             self._require_leader(self._transport, time.monotonic() + self.timeout / (len(self.endpoints) + 1))
         except (OSError, NotReady, RpcError):
+            self._drop()
             return False
         return True
 
@@ -251,10 +254,13 @@ class Session:
                 raise Refused(f"{self._endpoint} refused {method} of {self.database}: {exc}.") from exc
 
     def _connected(self, deadline: float) -> Transport:
-        started = time.monotonic()
+        started, share = time.monotonic(), FIRST_WORD
         while self._transport is None:
-            failures = self._try_each(deadline)
-            if self._transport is None:
+            hurried = len(self.endpoints) > 1 and 2 * share * len(self.endpoints) < deadline - time.monotonic()
+            failures = self._try_each(deadline, share if hurried else None)
+            if hurried and _any_silent(failures):
+                share *= 2
+            elif self._transport is None:
                 self._read_only.clear()
                 # A last round that is too short would only hear nothing, and hide what the servers said before.
                 if time.monotonic() + 2 * RETRY_PAUSE >= min(deadline, started + self._patience(failures)):
@@ -268,23 +274,23 @@ class Session:
             return self.timeout
         return START_GRACE if any(isinstance(each.error, NotServed) for each in failures) else 0
 
-    def _try_each(self, deadline: float) -> list[Failure]:
-        """Connect to the first endpoint that will do, each in its share of the time left. Returns why others did not."""
+    def _try_each(self, deadline: float, share: float | None) -> list[Failure]:
+        """Connect to the first endpoint that will do, each in so many seconds, else in its share of those left. Returns why others did not."""
         failures: list[Failure] = []
         followers: list[tuple[Transport, Endpoint]] = []
         endpoints = [each for each in self.endpoints if each not in self._read_only]
         for index, endpoint in enumerate(endpoints):
             now = time.monotonic()
-            failure = self._try(endpoint, now + (deadline - now) / (len(endpoints) - index), followers)
+            failure = self._try(endpoint, now + (share or (deadline - now) / (len(endpoints) - index)), followers)
             if failure is None:
                 break
             failures.append(failure)
-        self._follow(followers)
+        self._follow(followers, heard_out=not (share and _any_silent(failures)))
         return failures
 
-    def _follow(self, followers: list[tuple[Transport, Endpoint]]) -> None:
+    def _follow(self, followers: list[tuple[Transport, Endpoint]], heard_out: bool) -> None:
         """Take the first server that follows, where that is enough and none leads; the others are not needed."""
-        if self._transport is None and followers:
+        if self._transport is None and followers and heard_out:
             transport, endpoint = followers.pop(0)
             self._use(transport, endpoint)
             self.warnings.append(f"{self._option}: no endpoint leads its cluster. {endpoint} was read, which follows: what it holds may be "
@@ -365,9 +371,13 @@ class Session:
         raise Conflict(text)
 
 
+def _any_silent(failures: list[Failure]) -> bool:
+    return any(isinstance(each.error, TIMEOUTS) for each in failures)
+
+
 def _reason(exc: BaseException) -> str:
     if isinstance(exc, NotSent) and exc.__cause__:
         exc = exc.__cause__
-    if isinstance(exc, TimeoutError):
+    if isinstance(exc, TIMEOUTS):
         return "no answer in time"
     return (getattr(exc, "strerror", None) or "").lower() or str(exc) or type(exc).__name__

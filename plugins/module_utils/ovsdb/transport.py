@@ -26,6 +26,8 @@ GRACE = 0.02
 LONGEST = 1 << 29
 # How much an error shows of what was received: characters.
 EXCERPT = 60
+# They are one since Python 3.10.
+TIMEOUTS = (TimeoutError, socket.timeout)
 
 
 class RpcError(Exception):

@@ -12,6 +12,9 @@ from ..errors import MissingLibrary, NotReached, OvnError
 from . import operations as op
 from .session import Session
 
+# After how many seconds without news a wait looks whether its server still leads.
+LULL = 1
+
 
 def require_library() -> None:
     """For a task that will have to wait: better without the library before its first write than after."""
@@ -37,17 +40,27 @@ def watch_until(
     passed. Tables or columns that the server lacks are left out.
     """
     require_library()
+    deadline = time.monotonic() + timeout
+    while not (found := _watch(session, columns, ready, deadline, only or {})):
+        if time.monotonic() >= deadline:
+            return None
+    return found
+
+
+def _watch(session: Session, columns: dict[str, list[str]], ready: Callable[[dict], object], deadline: float, only: dict[str, list]):
+    """The same on one server, for as long as no other would be better."""
     from .replica import await_change, replica
 
     idl = replica(session, columns)
-    for table, condition in (only or {}).items():
+    for table, condition in only.items():
         idl.cond_change(table, [condition])
-    deadline = time.monotonic() + timeout
     try:
-        while await_change(idl, deadline):
-            found = ready({name: list(table.rows.values()) for name, table in idl.tables.items()})
-            if found:
-                return found
+        while time.monotonic() < deadline:
+            if await_change(idl, min(deadline, time.monotonic() + LULL)):
+                if found := ready({name: list(table.rows.values()) for name, table in idl.tables.items()}):
+                    return found
+            elif len(session.endpoints) > 1 and not session.is_usable():
+                break
         return None
     finally:
         idl.close()

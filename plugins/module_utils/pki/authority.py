@@ -5,12 +5,13 @@
 
 from __future__ import annotations
 
-import os
 import secrets
 import tempfile
+import time
 from pathlib import Path
 
 from ..errors import InvalidInput, Refused
+from .generations import CERTIFICATE, CURRENT, KEY, put
 from .openssl import alternative, name_faults, openssl, own_files, read_certificate
 
 REQUEST = {
@@ -22,6 +23,7 @@ ARGUMENTS = {
     "name": {"type": "str", "required": True},
     "folder": {"type": "path", "default": "/etc/ovn/pki/authorities"},
     "valid_days": {"type": "int", "default": 3650},
+    "renew": {"type": "bool", "default": False},
     "requests": {"type": "list", "elements": "dict", "options": REQUEST, "default": []},
     "certificate_days": {"type": "int", "default": 730},
 }
@@ -32,6 +34,7 @@ distinguished_name = name
 x509_extensions = authority
 prompt = no
 [name]
+OU = {serial}
 CN = {name}
 [authority]
 basicConstraints = critical, CA:TRUE, pathlen:0
@@ -59,26 +62,33 @@ def run_pki_authority(params: dict, check_mode: bool) -> dict:
         return _run(Path(params["folder"]) / params["name"], params, check_mode)
 
 
+def in_use(authority: Path) -> Path:
+    """Where its files are: a user's own lie in the folder itself."""
+    return authority if (authority / CERTIFICATE).exists() else authority / CURRENT
+
+
 def _run(authority: Path, params: dict, check_mode: bool) -> dict:
-    missing = not (authority / "cert.pem").exists()
-    if missing and not check_mode:
+    files = in_use(authority)
+    new = not (files / CERTIFICATE).exists() or params["renew"] and files != authority
+    if not new and params["requests"] and not (files / KEY).exists():
+        raise Refused(f"{files} has no {KEY}, so nothing can be signed for {', '.join(each['common_name'] for each in params['requests'])}. Put "
+                      "the key there, or give these hosts certificates of yours (ovn_pki_files).", "The certificates that they have stay.")
+    if new and not check_mode:
         _make(authority, params["name"], params["valid_days"])
-    signed = {} if check_mode else {each["common_name"]: _sign(authority, each, params["certificate_days"]) for each in params["requests"]}
-    certificate = "" if missing and check_mode else (authority / "cert.pem").read_text()
-    return {"changed": missing or bool(params["requests"]), "certificate": certificate, "signed": signed}
+    signed = {} if check_mode else {each["common_name"]: _sign(files, each, params["certificate_days"]) for each in params["requests"]}
+    certificate = "" if new and check_mode else (files / CERTIFICATE).read_text()
+    return {"changed": new or bool(params["requests"]), "certificate": certificate, "signed": signed}
 
 
 def _make(authority: Path, name: str, days: int) -> None:
-    """All of it or nothing: a key without its certificate would look like an authority that is there."""
-    authority.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=authority.parent) as folder:
-        new = Path(folder) / "new"
-        new.mkdir(mode=0o700)
-        told = Path(folder) / "settings"
-        told.write_text(OF_AUTHORITY.format(name=name))
-        openssl("req", "-x509", "-config", str(told), "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-384", "-nodes", "-days", str(days),
-                "-keyout", str(new / "key.pem"), "-out", str(new / "cert.pem"))
-        os.rename(new, authority)
+    """Each has a subject of its own, as hosts trust the old one beside the new for a while."""
+    authority.mkdir(mode=0o700, parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=authority) as folder:
+        told, key = Path(folder, "settings"), Path(folder, KEY)
+        told.write_text(OF_AUTHORITY.format(name=name, serial=f"{time.strftime('%Y-%m-%d')} {secrets.token_hex(4)}"))
+        certificate = openssl("req", "-x509", "-config", str(told), "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-384", "-nodes",
+                              "-days", str(days), "-keyout", str(key))
+        put(authority, {KEY: key.read_text(), CERTIFICATE: certificate})
 
 
 def _sign(authority: Path, request: dict, days: int) -> str:
@@ -87,7 +97,7 @@ def _sign(authority: Path, request: dict, days: int) -> str:
         names = ",".join(map(alternative, request["names"]))
         told.write(OF_CERTIFICATE + (f"subjectAltName = {names}\n" if names else ""))
         told.flush()
-        signed = openssl("x509", "-req", "-CA", str(authority / "cert.pem"), "-CAkey", str(authority / "key.pem"), "-days", str(days),
+        signed = openssl("x509", "-req", "-CA", str(authority / CERTIFICATE), "-CAkey", str(authority / KEY), "-passin", "pass:", "-days", str(days),
                          "-set_serial", f"0x{secrets.token_hex(16)}", "-extfile", told.name, given=request["pem"])
     asked = read_certificate(signed).common_name
     if asked != request["common_name"]:

@@ -1,22 +1,17 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a host shows who it is with: a key and its certificate, beside the authorities that it trusts.
-
-They change all at once, by one link. Daemons read such files again when these are new; one that finds a key beside the certificate of
-another takes neither, and looks no more (lib/stream-ssl.c of Open vSwitch).
-"""
+"""What a host shows who it is with: a key and its certificate, beside the authorities that it trusts."""
 
 from __future__ import annotations
 
-import os
 import shutil
-import tempfile
 import time
 from pathlib import Path
 
 from ..errors import InvalidInput, Refused
-from .openssl import name_faults, openssl, own_files, read_certificate, spelt
+from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, put, read_files
+from .openssl import certificates, name_faults, objection, openssl, own_files, read_certificate, spelt
 
 ARGUMENTS = {
     "folder": {"type": "path", "required": True},
@@ -25,13 +20,18 @@ ARGUMENTS = {
     "authority": {"type": "str", "required": True},
     "ca_certs": {"type": "list", "elements": "str", "default": []},
     "certificate": {"type": "str"},
+    "certificate_file": {"type": "path"},
+    "private_key_file": {"type": "path"},
+    "renew": {"type": "bool", "default": False},
     "renew_days": {"type": "int", "default": 60},
 }
+RULES = {"required_together": [("certificate_file", "private_key_file")], "mutually_exclusive": [("certificate", "certificate_file")]}
 DAY = 86400
-# The files, by what is in them; C(current) leads to the folder that holds them.
-KEY, CERTIFICATE, AUTHORITY, TRUSTED = "key.pem", "cert.pem", "authority.pem", "ca.pem"
-CURRENT, NEXT = "current", "next"
+NEXT = "next"
+# Written when an authority is trusted no longer. A daemon that is older still trusts it.
+RETIRED = "retired"
 SETTINGS = "[req]\ndistinguished_name = name\nprompt = no\n[name]\nCN = {name}\n"
+STAYS = "The certificate that was there stays."
 
 
 def run_pki_certificate(params: dict, check_mode: bool) -> dict:
@@ -44,41 +44,58 @@ def run_pki_certificate(params: dict, check_mode: bool) -> dict:
 
 
 def _run(folder: Path, params: dict, check_mode: bool) -> dict:
-    trusted = "".join(params["ca_certs"] or [params["authority"]])
-    files = _files(folder / CURRENT)
-    lack = _lack(files, params)
-    result = {"changed": bool(lack) or files[TRUSTED] != trusted, "reason": lack, "request": None}
-    if check_mode or not result["changed"]:
+    """Whom the host trusts is written at once, so that all trust a new authority before any shows a certificate of it."""
+    has = read_files(folder / CURRENT)
+    files = {**has, AUTHORITY: "".join(certificates(params["authority"])), TRUSTED: "".join(certificates(*params["ca_certs"] or [params["authority"]]))}
+    unusable, reason = _lack(files, params)
+    if params["certificate_file"]:
+        files, reason = {**files, **_given(files, params)}, ""
+    result = {"changed": bool(reason) or files != has, "usable": not unusable, "reason": reason, "request": None}
+    if check_mode:
         return result
-    if lack and not params["certificate"]:
-        request = {"common_name": params["common_name"], "names": params["names"], "pem": _request(folder, params["common_name"])}
-        return {**result, "request": request}
-    if lack:
-        files = {KEY: (folder / NEXT / KEY).read_text(), CERTIFICATE: params["certificate"]}
-        _require_pair(files)
-    _put(folder, {**files, AUTHORITY: params["authority"], TRUSTED: trusted})
+    if reason and params["certificate"]:
+        files |= {KEY: (folder / NEXT / KEY).read_text(), CERTIFICATE: params["certificate"]}
+        _require_signed(files)
+    elif reason:
+        result["request"] = {"common_name": params["common_name"], "names": params["names"], "pem": _request(folder, params["common_name"])}
+    if files != has and not (unusable and result["request"]):
+        _put(folder, has, files)
+    if not result["request"]:
+        shutil.rmtree(folder / NEXT, ignore_errors=True)
     return result
 
 
-def _files(folder: Path) -> dict[str, str]:
-    """What each file holds; nothing where it is not there."""
-    return {name: (folder / name).read_text() if (folder / name).exists() else "" for name in (KEY, CERTIFICATE, AUTHORITY, TRUSTED)}
-
-
-def _lack(files: dict[str, str], params: dict) -> str:
-    """Why another certificate is needed; nothing where the one that is there will do."""
+def _lack(files: dict[str, str], params: dict) -> tuple[bool, str]:
+    """Whether the certificate is of no use as it is, and why another is needed; nothing where this one will do."""
     if not files[KEY] or not files[CERTIFICATE]:
-        return "there is none yet"
-    if files[AUTHORITY] != params["authority"]:
-        return "another authority signs now"
+        return True, "there is none yet"
     has = read_certificate(files[CERTIFICATE])
-    if has.common_name != params["common_name"]:
-        return f"it is that of {has.common_name}"
+    if objection(files[CERTIFICATE], files[AUTHORITY]):
+        return True, "another authority signs now"
+    if has.common_name != params["common_name"] and not (params["certificate_file"] and params["names"]):
+        return True, f"it is that of {has.common_name}"
     if has.names != {spelt(name) for name in params["names"]}:
-        return f"it names {', '.join(sorted(has.names)) or 'no host'}"
+        return False, f"it names {', '.join(sorted(has.names)) or 'no host'}"
     if has.ends < time.time() + params["renew_days"] * DAY:
-        return f"it ends on {time.strftime('%Y-%m-%d', time.gmtime(has.ends))}"
-    return ""
+        return has.ends < time.time(), f"it ends on {time.strftime('%Y-%m-%d', time.gmtime(has.ends))}"
+    return False, "another is asked for" if params["renew"] else ""
+
+
+def _given(files: dict[str, str], params: dict) -> dict[str, str]:
+    """The user's own key and certificate. Raises Refused where others would not take them."""
+    given = {KEY: Path(params["private_key_file"]).read_text(), CERTIFICATE: Path(params["certificate_file"]).read_text()}
+    has, names = read_certificate(given[CERTIFICATE]), params["names"]
+    against = objection(given[CERTIFICATE], files[AUTHORITY], ("sslclient", "sslserver") if names else ("sslclient",))
+    for is_wrong, fault in (
+        (not _is_pair(given), f"is not for the key in {params['private_key_file']}."),
+        (has.ends < time.time(), "has ended. Get a new one."),
+        (against, f"has to be signed by the authority, for clientAuth, and that of a server for serverAuth, too: {against}"),
+        (names and spelt(names[0]) not in has.names, f"does not have {''.join(names[:1])} as a subjectAltName, where clients look for it."),
+        (not names and has.common_name != params["common_name"], f"is that of {has.common_name}. Its CN has to be {params['common_name']}."),
+    ):
+        if is_wrong:
+            raise Refused(f"certificate_file: {params['certificate_file']} {fault}", STAYS)
+    return given
 
 
 def _request(folder: Path, name: str) -> str:
@@ -93,24 +110,19 @@ def _request(folder: Path, name: str) -> str:
                    "-keyout", str(coming / KEY))
 
 
-def _require_pair(files: dict[str, str]) -> None:
-    if openssl("x509", "-noout", "-pubkey", given=files[CERTIFICATE]) != openssl("pkey", "-pubout", given=files[KEY]):
+def _is_pair(files: dict[str, str]) -> bool:
+    return openssl("x509", "-noout", "-pubkey", given=files[CERTIFICATE]) == openssl("pkey", "-pubout", "-passin", "pass:", given=files[KEY])
+
+
+def _require_signed(files: dict[str, str]) -> None:
+    if not _is_pair(files):
         raise Refused("certificate: it is not for the key that this host has made last. Run the task without it, and have the request "
-                      "signed that it returns.", "The certificate that was there stays.")
+                      "signed that it returns.", STAYS)
+    if against := objection(files[CERTIFICATE], files[AUTHORITY]):
+        raise Refused(f"certificate: others would not take it. The authority needs all certificates up to its root: {against}", STAYS)
 
 
-def _put(folder: Path, files: dict[str, str]) -> None:
-    """Write all files to a folder of their own, and have C(current) lead there. The folder before stays for who is reading."""
-    new = Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%dT%H%M%S-"), dir=folder))
-    for name, text in files.items():
-        (new / name).touch(mode=0o600 if name == KEY else 0o644)
-        (new / name).write_text(text)
-    new.chmod(0o755)
-    before = os.path.realpath(folder / CURRENT)
-    link = folder / f"{CURRENT}.new"
-    link.unlink(missing_ok=True)
-    link.symlink_to(new.name)
-    os.replace(link, folder / CURRENT)
-    for old in folder.iterdir():
-        if old.is_dir() and not old.is_symlink() and str(old.resolve()) not in (before, str(new.resolve())):
-            shutil.rmtree(old, ignore_errors=True)
+def _put(folder: Path, had: dict[str, str], files: dict[str, str]) -> None:
+    if set(certificates(had[TRUSTED])) - set(certificates(files[TRUSTED])):
+        (folder / RETIRED).touch()
+    put(folder, files)

@@ -9,6 +9,7 @@ import ipaddress
 import re
 import ssl
 import subprocess
+import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -17,7 +18,8 @@ from ..errors import Fault, Refused
 
 COMMON_NAME = re.compile(r"[\w.:-]{1,64}", re.ASCII)
 HOST_NAME = re.compile(r"[\w.-]{1,253}", re.ASCII)
-SUBJECT = re.compile(r"^subject=.*?CN ?= ?(\S+)", re.MULTILINE)
+SUBJECT = re.compile(r"^subject=.*?CN ?= ?([^\s,]+)", re.MULTILINE)
+PEM = re.compile(r"-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", re.DOTALL)
 ENDS = re.compile(r"^notAfter=(.+)$", re.MULTILINE)
 NAME = re.compile(r"\b(?:IP Address|DNS):([^,\s]+)")
 
@@ -57,6 +59,24 @@ def read_certificate(pem: str) -> Certificate:
     subject, ends = SUBJECT.search(text), ENDS.search(text)
     names = frozenset(spelt(name) for name in NAME.findall(text))
     return Certificate(subject[1] if subject else "", names, ssl.cert_time_to_seconds(ends[1]) if ends else 0)
+
+
+def certificates(*bundles: str) -> list[str]:
+    """Those that are in these texts, each once."""
+    return sorted({f"{found}\n" for bundle in bundles for found in PEM.findall(bundle)})
+
+
+def objection(pem: str, authorities: str, purposes: tuple[str, ...] = ("sslclient",)) -> str:
+    """What somebody has against a certificate who trusts these authorities, dates aside; nothing where he takes it."""
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8") as trusted:
+        trusted.write(authorities)
+        trusted.flush()
+        try:
+            for purpose in purposes:
+                openssl("verify", "-no_check_time", "-trusted", trusted.name, "-purpose", purpose, given=pem)
+        except Refused as exc:
+            return exc.reason
+    return ""
 
 
 def spelt(name: str) -> str:

@@ -5,8 +5,8 @@ argument_specs:
   main:
     short_description: Run OVN's databases and ovn-northd
     description:
-      - Installs OVN's central packages, lets the databases listen on tcp ports 6641 (northbound) and 6642 (southbound) of one address,
-        and starts them and ovn-northd. With O(ovn_tls=true) they listen with TLS.
+      - Installs OVN's central packages, lets the databases listen on tcp ports 6641 (northbound) and 6642 (southbound),
+        and starts them and ovn-northd. They speak TLS, with the certificates that the role P(overlay.ovn.pki#role) has given the hosts.
       - One host has databases for itself. Several hosts are one cluster, whose servers speak to each other on ports 6643 and 6644. It
         works while more than half of them do. Hosts that come to the group later join it, also where one host has stood alone so far, whose
         rows are kept.
@@ -36,20 +36,38 @@ argument_specs:
             there keeps its own.
         type: int
         default: 4000
+      ovn_central_inactivity_probe:
+        description:
+          - With TLS, after how many milliseconds of silence a database asks a client whether it is still there. A chassis that is busy for
+            twice as long loses its connection.
+        type: int
+        default: 60000
+      ovn_central_firewall:
+        description:
+          - Whether a table of nftables keeps all but central hosts from the ports 6643, 6644 and 16642 of a cluster with TLS.
+          - Turn it off only where a firewall of yours does so. On 6644 and 16642 the certificate of any chassis has all rights.
+        type: bool
+        default: true
+      ovn_central_admitted:
+        description:
+          - More addresses or networks that may reach these ports, such as those of relays and of ovn-ic.
+        type: list
+        elements: str
+        default: []
       ovn_central_options: &central_options
         description:
           - More options of ovn-ctl, see ovn-ctl(8). None can have a blank or a quote in it, and the databases keep their ports.
-          - With C(--db-nb-create-insecure-remote=no), or the same of C(sb), that database listens only where rows of
+          - Without TLS and with C(--db-nb-create-insecure-remote=no), or the same of C(sb), that database listens only where rows of
             M(overlay.ovn.nb_connection), or C(ovn-sbctl set-connection), say. The role does not wait for it then.
         type: list
         elements: str
         default: []
       ovn_tls:
         description:
-          - Whether the databases and their clients speak TLS, with certificates of the role P(overlay.ovn.pki#role). For one central host
-            so far.
+          - Whether the databases and their clients speak TLS, with certificates of the role P(overlay.ovn.pki#role).
+          - Without it, whoever reaches the ports of the databases owns the networks.
         type: bool
-        default: false
+        default: true
       ovn_state:
         description:
           - V(absent) takes away what the role makes.
@@ -91,7 +109,7 @@ argument_specs:
         description:
           - Whether the databases and their clients speak TLS.
         type: bool
-        default: false
+        default: true
   remove:
     short_description: Take hosts out of the clusters of the databases
     description:
@@ -106,3 +124,59 @@ argument_specs:
         type: raw
       ovn_central_group: *central_group
       ovn_central_address: *central_address
+  backup:
+    short_description: Back up the databases
+    description:
+      - Each host of the play gets a backup of both databases, which is read back before older ones go.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_central_backup_dir: &backup_dir
+        description:
+          - Where the backups are on each central host, each in a folder of its own.
+        type: path
+        default: /var/backups/ovn
+      ovn_central_backup_keep:
+        description:
+          - How many backups stay of those that are named by their time.
+        type: int
+        default: 14
+      ovn_central_backup_name:
+        description:
+          - A name for this backup, in place of the time. It stays until you delete it.
+        type: str
+      ovn_central_compact:
+        description:
+          - Whether each server writes its file anew afterwards, without its log. A leader hands over its lead for that.
+        type: bool
+        default: false
+  restore:
+    short_description: Choose the backup that the databases go back to
+    description:
+      - The first step of the playbook C(central_restore). Writes nothing.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_central_backup_dir: *backup_dir
+      ovn_restore:
+        description:
+          - The name of a backup on any central host, or V(last). Without it they are listed.
+        type: raw
+      ovn_restore_convert:
+        description:
+          - Whether a backup of another release of OVN is converted.
+        type: bool
+        default: false
+      ovn_central_confirm: &confirm
+        description:
+          - Whether it is done. Without it the run says what would be lost, and fails. Meant for one run, with C(-e).
+        type: bool
+        default: false
+  recover:
+    short_description: Choose the server with whose rows a cluster begins anew
+    description:
+      - The first step of the playbook C(central_recover). Writes nothing.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_central_confirm: *confirm

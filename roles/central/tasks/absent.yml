@@ -15,8 +15,23 @@
     label: "{{ item.name }}"
   when: "'ovn-central' in ansible_facts['packages']"
 
-- name: Remove the databases and their options
+- name: Remove the databases, their options and their certificate
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
   loop: "{{ __central_files }}"
+
+- name: Look for authorities that were made here
+  overlay.ovn.pki_info:
+    authorities_folder: "{{ __common_authorities }}"
+  register: __central_kept
+
+- name: Remove them, unless this host is meant to keep them
+  ansible.builtin.file:
+    path: "{{ __common_authorities }}/{{ item }}"
+    state: absent
+  loop: "{{ __central_kept.authorities | dict2items | rejectattr('value.given') | map(attribute='key') }}"
+  when: ovn_pki_host | default('') != inventory_hostname
+
+- name: Open the ports of the cluster
+  ansible.builtin.import_tasks: firewall_absent.yml

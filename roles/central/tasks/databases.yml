@@ -1,9 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Guard the ports of the cluster before they open
+  ansible.builtin.include_tasks: firewall.yml
+  when: __central_guarded
+
 - name: Begin a cluster, where there is to be one
   ansible.builtin.include_tasks: found.yml
-  when: __central_moves
+  when: __central_plan.moves
 
 - name: Write the options of the databases
   ansible.builtin.template:
@@ -11,39 +15,27 @@
     dest: /etc/default/ovn-central
     mode: "0644"
   register: __central_options
-  notify: Restart the OVN databases
-
-# Where the databases are one host's, those of a cluster are looked at in the end.
-- name: See whether a run that was broken off left the databases with older options
-  ansible.builtin.debug:
-    msg: "{{ __central_old | join(', ') }} started before the options were written."
-  changed_when: true
-  notify: Restart the OVN databases
-  when:
-    - not __central_several
-    - __central_options is not changed
-    - __central_old | length > 0
-  vars:
-    __central_old: "{{ __central_looked.results | selectattr('behind', 'defined') | map(attribute='behind') | flatten }}"
 
 # Without this file the unit of ovn-northd stops the databases, too, whenever it ends.
 - name: Write where ovn-northd finds the databases
   ansible.builtin.copy:
-    content: "--ovnnb-db={{ [__common_northbound] | flatten | join(',') }} --ovnsb-db={{ [__common_southbound] | flatten | join(',') }}\n"
+    content: >
+      --ovnnb-db={{ __common_central.admin.northbound | join(',') }}
+      --ovnsb-db={{ __common_central.admin.southbound | join(',') }}
     dest: "{{ __central_northd_file }}"
     mode: "0644"
-  when: __central_several
+  when: __common_central.admin.northbound | length > 0
 
-- name: Let ovn-northd find the databases of a single host by itself
-  ansible.builtin.file:
-    path: "{{ __central_northd_file }}"
-    state: absent
-  when: not __central_several
-  notify: Restart the OVN databases
+# After the options: with those of a member, ovn-ctl would put such a database aside.
+- name: Let the last member have its databases for itself
+  overlay.ovn.cluster_member:
+    name: "{{ item }}"
+    state: standalone
+  loop: "{{ __central_steps | selectattr('action', 'equalto', 'alone') | map(attribute='name') }}"
 
 - name: Let the others join
   ansible.builtin.include_tasks: join.yml
-  when: __central_moves
+  when: __central_plan.moves and __central_several
 
 - name: Start the central services
   ansible.builtin.include_role:
@@ -52,25 +44,29 @@
   vars:
     common_services: "{{ __central_services }}"
 
-- name: Restart what has new options
-  ansible.builtin.meta: flush_handlers
+- name: Wait for them
+  ansible.builtin.include_tasks: settle.yml
+  when: not ansible_check_mode
 
-# Servers that listened with TLS before would go on with it, on the same ports.
+- name: Restart what has new options
+  ansible.builtin.include_tasks: restart.yml
+  when: __central_plan.restarts | length > 0
+
 - name: Let clients connect with TLS, or no longer
   ansible.builtin.include_tasks: listen.yml
-  when:
-    # Members of a cluster have plain TCP, and take such rows from their leader only.
-    - not __central_several
-    # No handler: with TLS the rows are looked at in each run.
-    - __common_tls or __central_options is changed  # noqa: no-handler
-    # What a check run foresees to start does not answer yet.
-    - not (ansible_check_mode and __central_options is changed)
+  when: __central_plan.listeners | length > 0
 
-- name: Wait for the cluster
-  ansible.builtin.include_tasks: settle.yml
-  when:
-    - __central_several
-    - not ansible_check_mode
+- name: Let the members speak TLS with each other, or no longer, one after the other
+  ansible.builtin.include_tasks: rejoin.yml
+  loop: "{{ __central_plan.rejoins }}"
+  loop_control:
+    loop_var: central_turn
+    label: "{{ central_turn.host }}"
+  run_once: true
+
+- name: Guard no ports that need it no longer
+  ansible.builtin.include_tasks: firewall_absent.yml
+  when: not __central_guarded
 
 - name: Say what nobody waits for
   ansible.builtin.debug:
@@ -91,13 +87,3 @@
   loop: "{{ __central_listeners }}"
   loop_control:
     label: "{{ item.name }}"
-
-- name: Wait until ovn-northd is at work
-  ansible.builtin.command:
-    argv: [ovn-appctl, -t, ovn-northd, status]
-  register: __central_northd
-  changed_when: false
-  until: __central_northd.stdout is search('active|standby')
-  retries: 60
-  delay: 1
-  when: not ansible_check_mode

@@ -1,11 +1,14 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# central_patience: how many seconds the members of a cluster may take to find a leader.
+# central_wait_for: what the hosts of this run have been started for, and is worth a minute. central_logs: whether logs are read.
 - name: Look at the databases of all central hosts, also of those that this run leaves out
   overlay.ovn.cluster_info:
     rows: "{{ __central_several }}"
-    wait_timeout: "{{ central_patience }}"
+    logs: "{{ central_logs | default(false) }}"
+    peers: "{{ __common_central_addresses.values() | list }}"
+    wait_for: "{{ central_wait_for | default('leader') if item in ansible_play_hosts else 'leader' }}"
+    wait_timeout: "{{ 60 if central_wait_for is defined and item in ansible_play_hosts else 10 }}"
   loop: "{{ __common_central_hosts }}"
   delegate_to: "{{ item }}"
   run_once: true

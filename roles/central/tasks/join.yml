@@ -11,7 +11,7 @@
 - name: See what they are by now
   ansible.builtin.include_tasks: plan.yml
   vars:
-    central_patience: 60
+    central_wait_for: members
   when: not ansible_check_mode
 
 - name: Let the cluster forget the servers that were lost at this address
@@ -34,3 +34,4 @@
   loop: "{{ __central_joins }}"
   loop_control:
     label: "{{ item.name }}"
+  register: __central_joined

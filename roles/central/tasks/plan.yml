@@ -6,10 +6,9 @@
 
 - name: See what each host has to do
   ansible.builtin.set_fact:
-    __central_plan: "{{ plan }}"
-    __central_moves: "{{ plan.steps.values() | flatten | length > 0 }}"
-  vars:
-    plan: "{{ __central_looked.results | overlay.ovn.cluster_plan(__common_central.places, ansible_play_hosts) }}"
+    __central_plan: >-
+      {{ __central_looked.results | overlay.ovn.cluster_plan(
+           __common_central.places, ansible_play_hosts, __common_tls, ovn_central_inactivity_probe | default(60000) | int) }}
   run_once: true
 
 - name: Refuse databases that cannot be one cluster

@@ -9,11 +9,6 @@
       Set ovn_central_address for it. Nothing was changed on this host.
     quiet: true
 
-- name: Refuse TLS where the databases are a cluster
-  ansible.builtin.import_role:
-    name: overlay.ovn.common
-    tasks_from: tls
-
 - name: Refuse options of ovn-ctl that would keep the databases from starting, or from being found
   ansible.builtin.assert:
     that: __central_faults | length == 0
@@ -22,8 +17,14 @@
 
 - name: See who is to do what
   ansible.builtin.include_tasks: plan.yml
-  vars:
-    central_patience: 10
+
+- name: Refuse TLS without a certificate
+  ansible.builtin.assert:
+    that: __central_here.has_certificate or not __common_tls or __pki_looked is defined
+    fail_msg: >-
+      {{ inventory_hostname }} has no certificate. Run the role overlay.ovn.pki before this one, as the playbook site does, or set
+      ovn_tls: false. Nothing was changed on this host.
+    quiet: true
 
 - name: Install OVN's central packages
   ansible.builtin.include_role:
@@ -31,7 +32,7 @@
     tasks_from: packages
   vars:
     common_packages: "{{ __central_packages }}"
-    common_start: "{{ not __central_several }}"
+    common_start: false
 
 - name: Run the databases and ovn-northd
   ansible.builtin.include_tasks: databases.yml

@@ -4,8 +4,6 @@
 # To be run on all central hosts. Those that ovn_hosts names leave the databases' clusters.
 - name: Look at the databases
   ansible.builtin.import_tasks: gather.yml
-  vars:
-    central_patience: 10
 
 - name: See who can go
   ansible.builtin.set_fact:

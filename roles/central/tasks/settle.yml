@@ -1,22 +1,15 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Wait until the databases are members
-  overlay.ovn.cluster_info:
-    wait_timeout: 60
-  register: __central_settled
+- name: Wait until the databases are served, and ovn-northd answers
+  ansible.builtin.import_tasks: plan.yml
+  vars:
+    central_wait_for: all
 
 - name: Fail where they are not
   ansible.builtin.assert:
-    that: __central_settled.databases | rejectattr('status', 'equalto', 'cluster member') | length == 0
-    fail_msg: "After 60 s {{ inventory_hostname }} is no member of the cluster. {{ __central_settled.findings | join('. ') }}."
+    that: __central_here.ready
+    fail_msg: >-
+      After 60 s the central services of {{ inventory_hostname }} are not at work.
+      {{ __central_here.findings | join('. ') or 'ovn-northd does not answer' }}. See: journalctl -u 'ovn-*'
     quiet: true
-
-- name: Restart what has new options, one host after the other
-  ansible.builtin.include_tasks: turn.yml
-  loop: "{{ ansible_play_hosts }}"
-  loop_control:
-    loop_var: central_turn
-  when:
-    - central_turn == inventory_hostname
-    - __central_settled.behind | length > 0

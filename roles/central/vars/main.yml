@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-__central_packages: [ovn-central, python3-ovsdbapp]
+__central_packages: "{{ ['ovn-central', 'python3-ovsdbapp'] + (['nftables'] if __central_guarded else []) }}"
 __central_address: "{{ __common_central_addresses[inventory_hostname] | default('') }}"
 __central_listen: "{{ __common_central.places[inventory_hostname] | default('') }}"
 __central_pending: "{{ ansible_check_mode and 'ovn-central' not in ansible_facts['packages'] | default([]) }}"
@@ -18,10 +18,28 @@ __central_services:
   - {name: ovn-northd}
 __central_units: {OVN_Northbound: ovn-ovsdb-server-nb, OVN_Southbound: ovn-ovsdb-server-sb, ovn-northd: ovn-northd}
 __central_northd_file: /etc/ovn/ovn-northd-db-params.conf
-__central_files: [/var/lib/ovn/ovnnb_db.db, /var/lib/ovn/ovnsb_db.db, /etc/default/ovn-central, "{{ __central_northd_file }}"]
-__central_faults: "{{ ovn_central_options | default([]) | overlay.ovn.central_faults(__central_address) }}"
+__central_files:
+  - /var/lib/ovn/ovnnb_db.db
+  - /var/lib/ovn/ovnsb_db.db
+  - /etc/default/ovn-central
+  - "{{ __central_northd_file }}"
+  # The host may go on as a chassis, and is to have no more rights than one.
+  - "{{ __common_pki }}/central"
+__central_backups: "{{ ovn_central_backup_dir | default('/var/backups/ovn') }}"
+
+# One process serves chassis, ovn-northd and the cluster, and takes the same certificates on all its ports.
+__central_guarded: "{{ __common_tls and __central_several and ovn_central_firewall | default(true) | bool }}"
+__central_firewall: overlay-ovn-central-firewall.service
+__central_firewall_files: [/etc/ovn/central-firewall.nft, "/etc/systemd/system/{{ __central_firewall }}"]
+__central_admitted: >-
+  {{ (__common_central_addresses.values() | list + __central_plan.sources + ovn_central_admitted | default([])) | select | unique | sort }}
+__central_here: "{{ __central_looked.results | selectattr('item', 'equalto', inventory_hostname) | first }}"
+__central_faults: "{{ ovn_central_options | default([]) | overlay.ovn.central_faults(__central_address, __common_tls) }}"
 # The databases whose listeners somebody else makes, with nb_connection and sb_connection: nobody can wait for those.
-__central_listeners: "{{ ovn_central_options | default([]) | overlay.ovn.central_listeners }}"
+__central_listeners: "{{ ([] if __common_tls else ovn_central_options | default([])) | overlay.ovn.central_listeners }}"
+# A cluster on its way to plain TCP needs the certificates until its last member is there.
+__central_certificates: "{{ __common_central_files if __common_tls or __central_several and __central_here.has_certificate else '' }}"
 __central_arguments: >-
-  {{ __central_listen | overlay.ovn.central_arguments(__central_others | map('extract', __common_central.places), __common_central_files)
+  {{ __central_listen | overlay.ovn.central_arguments(
+       __central_others | map('extract', __common_central.places), __central_certificates, __common_tls)
      + ovn_central_options | default([]) }}

@@ -578,10 +578,10 @@ argument_specs:
             type: dict
       ovn_tls:
         description:
-          - Whether the databases and their clients speak TLS, with certificates of the role P(overlay.ovn.pki#role). For one central host
-            so far.
+          - Whether the databases and their clients speak TLS, with certificates of the role P(overlay.ovn.pki#role).
+          - Without it, whoever reaches the ports of the databases owns the networks.
         type: bool
-        default: false
+        default: true
       ovn_wait_timeout:
         description:
           - How many seconds it waits until the host is registered in the southbound database.

@@ -10,13 +10,15 @@ __chassis_services:
   - {name: ovn-controller}
 
 # What Open vSwitch and ovn-controller connect with: the files that the inventory names, else those of the role "pki".
-__chassis_ssl_files: "{{ ovn_ovs_ssl | default(__chassis_certificates if __common_tls else {}) }}"
+__chassis_ssl_files: >-
+  {{ ovn_ovs_ssl | default(__chassis_certificates if __common_tls and 'ssl:' in ovn_southbound_connection | default('ssl:') | string
+                           else {}) }}
 __chassis_certificates:
   private_key: "{{ __common_pki }}/chassis/current/key.pem"
   certificate: "{{ __common_pki }}/chassis/current/cert.pem"
   ca_cert: "{{ __common_pki }}/chassis/current/ca.pem"
 # A check run makes no certificates: where one is missing, nothing can connect with it.
-__chassis_unsigned: "{{ ansible_check_mode and __pki_asked | default({}) is changed }}"
+__chassis_unsigned: "{{ ansible_check_mode and __pki_looked.results | default([]) | rejectattr('usable') | length > 0 }}"
 
 __chassis_settings: "{{ ovn_chassis_settings | default({}, true) }}"
 # What the play says of this host counts, too: the variables of all hosts would not have it.

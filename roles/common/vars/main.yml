@@ -5,7 +5,6 @@
 __common_central_hosts: "{{ groups[ovn_central_group | default('ovn_central')] | default([]) }}"
 __common_chassis_hosts: "{{ groups[ovn_chassis_group | default('ovn_chassis')] | default([]) }}"
 __common_gateway_hosts: "{{ groups[ovn_gateways_group | default('ovn_gateways')] | default([], true) or __common_chassis_hosts }}"
-__common_first_central: "{{ __common_central_hosts | first }}"
 
 # The hosts, and the instances, that a playbook for some of them is run for: a list, or a text with commas or lines.
 __common_asked: "{{ ovn_hosts | default([]) | overlay.ovn.names }}"
@@ -16,7 +15,7 @@ __common_lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
 
 # The host that northbound tasks run on. Of several central hosts any will do that answers and has the databases.
 __common_working_central: >-
-  {{ (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_tls, __common_lost)).hosts | first }}
+  {{ (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_lost)).hosts | first }}
 __common_northbound_host: "{{ ovn_northbound_host | default(__common_working_central, true) }}"
 __common_northbound: "{{ ovn_northbound_connection | default(__common_central.northbound) }}"
 __common_southbound: "{{ ovn_southbound_connection | default(__common_central.southbound) }}"
@@ -36,25 +35,31 @@ __common_central_addresses: "{{ __common_central.addresses }}"
 __common_central: "{{ hostvars | overlay.ovn.central_databases(__common_central_hosts, __common_tls) }}"
 
 # Whether the databases that this collection sets up speak TLS, and where the role "pki" keeps the files for that.
-__common_tls: "{{ ovn_tls | default(false) | bool }}"
+__common_tls: "{{ ovn_tls | default(true) | bool }}"
 __common_pki: /etc/ovn/pki
+__common_authorities: "{{ ovn_pki_folder | default(__common_pki ~ '/authorities') }}"
+# The hosts that the playbook site gives certificates.
+__common_client_hosts: "{{ groups[ovn_clients_group | default('ovn_clients')] | default([]) }}"
+__common_certified: "{{ (__common_central_hosts + __common_chassis_hosts + __common_client_hosts) | unique }}"
 # The environment of northbound tasks: what they show who they are with, on the host that they run on.
 __common_credentials: >-
   {{ {
-    'OVN_CA_CERT': ovn_ca_cert | default(__common_central_files and __common_central_files ~ 'authority.pem'),
-    'OVN_CERTIFICATE': ovn_certificate | default(__common_central_files and __common_central_files ~ 'cert.pem'),
-    'OVN_PRIVATE_KEY': ovn_private_key | default(__common_central_files and __common_central_files ~ 'key.pem'),
+    'OVN_CA_CERT': ovn_ca_cert | default(__common_client_files and __common_client_files ~ 'authority.pem'),
+    'OVN_CERTIFICATE': ovn_certificate | default(__common_client_files and __common_client_files ~ 'cert.pem'),
+    'OVN_PRIVATE_KEY': ovn_private_key | default(__common_client_files and __common_client_files ~ 'key.pem'),
     'OVN_VERIFY_HOST': (ovn_verify_host | default(true) | string | lower) if ovn_verify_host is defined else '',
   } | dict2items | selectattr('value') | items2dict }}
-__common_central_files: "{{ __common_pki ~ '/central/current/' if __common_tls else '' }}"
-# Who connects to the southbound database over the network may change what is his own only. The socket has no such rule.
-__common_southbound_socket: "{{ ['unix:/var/run/ovn/ovnsb_db.sock'] if __common_tls else __common_southbound }}"
+__common_central_files: "{{ __common_pki }}/central/current/"
+# On the controller, credentials of AWX come first.
+__common_client_files: >-
+  {{ __common_central_files if __common_tls and 'ssl:' in ovn_northbound_connection | default('ssl:') | string
+     and not (ovn_northbound_host | default('') == 'localhost' and lookup('ansible.builtin.env', 'OVN_CA_CERT')) else '' }}
 
 # A check run cannot look into what is not installed yet, and there is nothing to take away where nothing was installed.
 __common_bare: "{{ ansible_check_mode or ovn_state | default('present') == 'absent' }}"
 __common_host_missing: "{{ __common_bare and 'ovn-host' not in ansible_facts['packages'] | default(['ovn-host']) }}"
 __common_northbound_missing: >-
-  {{ __common_bare and (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_tls, __common_lost)).missing }}
+  {{ __common_bare and (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_lost)).missing }}
 
 # The networks whose rows have names of their own.
 __common_base_names: >-

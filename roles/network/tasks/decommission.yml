@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # To be run after the tasks of leave.yml.
+# With TLS, who connects where chassis do may change what is his own only. Central hosts have a way without that rule.
 - name: Remove the chassis from the southbound database
   overlay.ovn.chassis_removal:
     name: "{{ item }}"
@@ -10,12 +11,12 @@
     # Its own ovn-controller may have done it just now.
     missing_ok: "{{ item in __network_known.chassis | map(attribute='name') }}"
     nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound_socket }}"
+    sb_connection: "{{ __common_central.admin.southbound if __common_client_files else __common_southbound }}"
   loop: "{{ __network_chosen }}"
   check_mode: "{{ __network_dry }}"
   diff: true
   register: __network_removed
-  delegate_to: "{{ __common_northbound_host }}"
+  delegate_to: "{{ __common_working_central if __common_client_files else __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
 - name: Say what is left to do

@@ -3,7 +3,7 @@
 ---
 - name: Say what a check run leaves out
   ansible.builtin.debug:
-    msg: The northbound database on {{ __common_first_central }} is not set up yet, so networks are left out of this run.
+    msg: The northbound database on {{ __common_working_central }} is not set up yet, so networks are left out of this run.
   when: __common_northbound_missing
   run_once: true
 

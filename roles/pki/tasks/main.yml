@@ -1,46 +1,29 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Install openssl
-  ansible.builtin.include_role:
-    name: overlay.ovn.common
-    tasks_from: packages
-  vars:
-    common_packages: [openssl]
+- name: Look for the authorities
+  ansible.builtin.import_tasks: plan.yml
 
-- name: Make the authorities
-  overlay.ovn.pki_authority:
-    name: "{{ item }}"
-  loop: "{{ __pki_authorities }}"
-  register: __pki_made
-  run_once: true
-  delegate_to: "{{ __pki_host }}"
+- name: Make those that are missing
+  ansible.builtin.include_tasks: authorities.yml
+  when: __pki_plan.missing
 
 - name: See whose certificates are missing, or end soon
-  overlay.ovn.pki_certificate: &certificate
-    folder: "{{ __common_pki }}/{{ item.name }}"
-    common_name: "{{ item.common_name }}"
-    names: "{{ item.names }}"
-    authority: "{{ __pki_certificates[item.name] }}"
-    ca_certs: "{{ item.trusts | map('extract', __pki_certificates) }}"
-  loop: "{{ __pki_identities }}"
-  loop_control:
-    label: "{{ item.name }}"
-  register: __pki_asked
+  ansible.builtin.import_tasks: certificates.yml
+  vars:
+    pki_round: see what is missing
+    pki_looking: true
 
-- name: Sign them
-  overlay.ovn.pki_authority:
-    name: "{{ item }}"
-    requests: "{{ __pki_asked_by_all | selectattr('item.name', 'equalto', item) | map(attribute='request') }}"
-  loop: "{{ __pki_asked_by_all | map(attribute='item.name') | unique }}"
-  register: __pki_signed
+- name: Give them new ones
+  ansible.builtin.include_tasks: issue.yml
+  when: __pki_looked.results | selectattr('changed') | length > 0
+
+- name: Say that former authorities are still trusted
+  ansible.builtin.debug:
+    msg: >-
+      The authorities on {{ __pki_plan.keeper }} sign now, and what those before them have signed still opens the databases. To end that:
+      the playbook rotate with -e ovn_rotate=authorities.
+  when:
+    - __pki_plan.keeper | length > 0
+    - __pki_plan.trusted != __pki_plan.signing
   run_once: true
-  delegate_to: "{{ __pki_host }}"
-
-- name: Put the certificates in their places
-  overlay.ovn.pki_certificate:
-    <<: *certificate
-    certificate: "{{ (__pki_signed.results | selectattr('item', 'equalto', item.name) | first).signed[item.common_name] }}"
-  loop: "{{ __pki_asked.results | selectattr('request') | map(attribute='item') }}"
-  loop_control:
-    label: "{{ item.name }}"

@@ -1,26 +1,33 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-__pki_host: "{{ ovn_pki_host | default(__common_first_central) }}"
 __pki_authorities: [central, chassis]
+# Who may have the authorities.
+__pki_keepers: "{{ (__common_central_hosts + [ovn_pki_host | default('')]) | select | unique }}"
+__pki_missed: "{{ __common_certified | difference(ansible_play_hosts) | sort }}"
+__pki_force: "{{ ovn_central_force | default(false) | bool }}"
+
 # Who the host is towards others, each with the authorities whose hosts it lets in, or connects to.
 __pki_central:
   name: central
-  common_name: "{{ inventory_hostname }}"
-  names: "{{ [__common_central_addresses[inventory_hostname] | default(''), inventory_hostname] | select | unique }}"
+  common_name: "{{ inventory_hostname[:64] }}"
+  names: >-
+    {{ ([__common_central_addresses[inventory_hostname] | default(''), inventory_hostname] + ovn_pki_names | default([]))
+       | select | unique }}
   trusts: [central, chassis]
 __pki_chassis:
   name: chassis
   common_name: "{{ __common_system_id }}"
   names: []
   trusts: [central]
-# They read the networks from the northbound database, which knows no difference between those that it lets in.
-__pki_name_servers: "{{ groups[ovn_dns_group | default('ovn_dns')] | default([]) }}"
+# The northbound database knows no difference between those that it lets in. Name servers read the networks there.
+__pki_northbound: >-
+  {{ __common_central_hosts + __common_client_hosts + [ovn_northbound_host | default('')]
+     + groups[ovn_dns_group | default('ovn_dns')] | default([]) }}
 __pki_identities: >-
-  {{ ([__pki_central] if inventory_hostname in __common_central_hosts + [__common_northbound_host] + __pki_name_servers else [])
+  {{ ([__pki_central] if inventory_hostname in __pki_northbound else [])
      + ([__pki_chassis] if inventory_hostname in __common_chassis_hosts else []) }}
-__pki_certificates: "{{ dict(__pki_authorities | zip(__pki_made.results | map(attribute='certificate'))) }}"
-# What all hosts of this run ask for, by authority.
-__pki_asked_by_all: >-
-  {{ ansible_play_hosts | map('extract', hostvars, ['__pki_asked', 'results']) | flatten
-     | rejectattr('skipped', 'defined') | selectattr('request') }}
+
+# What all hosts of this run ask for.
+__pki_requests: >-
+  {{ (hostvars | overlay.ovn.host_values(ansible_play_hosts, '__pki_looked', 'results')).values() | flatten | selectattr('request') }}

@@ -10,11 +10,6 @@
     loop_var: preflight_central
   when: __common_central_hosts | length > 1
 
-- name: Refuse TLS where the databases are a cluster
-  ansible.builtin.import_role:
-    name: overlay.ovn.common
-    tasks_from: tls
-
 - name: Refuse an inventory whose lists and hosts do not fit together
   ansible.builtin.fail:
     msg: "{{ __common_faults }}"
@@ -28,3 +23,10 @@
       ovn_networks: "{{ ovn_networks | default([]) }}"
       ovn_instances: "{{ ovn_instances | default([]) }}"
       ovn_state: "{{ ovn_state | default(none) }}"
+      tls: "{{ __preflight_tls if __common_tls else {} }}"
+    __preflight_tls:
+      ovn_northbound_connection: "{{ ovn_northbound_connection | default([]) }}"
+      ovn_southbound_connection: "{{ ovn_southbound_connection | default([]) }}"
+      uncertified: >-
+        {{ '' if ovn_ca_cert is defined or not __common_client_files or __common_northbound_host in __common_certified
+           else __common_northbound_host }}

@@ -28,8 +28,9 @@ from ansible.plugins.callback import CallbackBase
 
 DATABASE = {"model": "standalone", "has_rows": None, "running": True, "cluster_id": "", "server_id": "", "address": "", "status": None,
             "role": None, "term": None, "leader": None, "servers": [], "connections": []}
-# It listens in plain TCP, as site.yml has it without ovn_tls.
+# It listens in plain TCP, as site.yml has it with ovn_tls: false.
 REMOTES = ["ptcp:6642:198.18.0.1"]
+AUTHORITIES = {name: f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE-----" for name in ("central", "chassis")}
 PACKAGES = ("openvswitch-switch", "ovn-host", "ovn-central", "python3-ovsdbapp", "python3-pyroute2")
 FACTS = {"os_family": "Debian", "distribution": "Debian", "distribution_version": "13", "default_ipv4": {"address": "198.18.0.1"},
          "all_ipv4_addresses": ["198.18.0.1"]}
@@ -53,13 +54,14 @@ def answer(module: str, arguments: dict) -> dict:
         return {**same, "stat": {"exists": True, "isdir": False, "checksum": "0", "path": "", "mode": "0644"}}
     if name == "cluster_info":
         databases = [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")]
-        return {**same, "databases": databases, "behind": [], "findings": []}
+        return {**same, "databases": databases, "behind": [], "findings": [], "ready": True, "has_certificate": True, "sources": []}
     if name == "command" and (arguments.get("argv") or [""])[:2] == ["systemctl", "show"]:
         return {**same, "rc": 0, "stdout_lines": ["ActiveState=active", "UnitFileState=enabled"] * len(arguments["argv"][3:])}
-    if name == "pki_authority":
-        return {**same, "certificate": "-", "signed": {}}
+    if name == "pki_info":
+        authorities = {name: {"certificate": pem, "written": 0, "given": False} for name, pem in AUTHORITIES.items()}
+        return {**same, "authorities": authorities, "trusted": {name: [pem] for name, pem in AUTHORITIES.items()}, "findings": []}
     if name == "pki_certificate":
-        return {**same, "request": None}
+        return {**same, "request": None, "usable": True, "reason": ""}
     if name == "nics":
         present = [nic for nic in arguments["nics"] if nic.get("state", "present") == "present"]
         return {**same, "diff": [], "left_out": [], "down": [], "others": [], "nics": [{"iface_id": nic["iface_id"]} for nic in present]}

@@ -9,76 +9,16 @@ import json
 import os
 import re
 import signal
-import socket
 import subprocess
-import time
 from pathlib import Path
 
 import pytest
-from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster import info, member
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import read_log, write_log
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Refused
 
 from ...support.servers import SCHEMAS
-
-NAME = "OVN_Northbound"
-ROW = ["ovn-nbctl", "--no-leader-only", "--bare", "--columns=_uuid", "list", "Logical_Switch"]
-
-
-class Host:
-    """The northbound database of one central host."""
-
-    def __init__(self, folder: Path, schemas: Path):
-        folder.mkdir()
-        self.folder, self.schemas, self.process = folder, schemas, None
-        self.file, self.socket, self.address = folder / "ovnnb_db.db", folder / "ovnnb_db.sock", f"tcp:127.0.0.1:{_free_port()}"
-
-    def start(self) -> None:
-        self.process = subprocess.Popen([
-            "ovsdb-server", "-vconsole:off", f"--remote=punix:{self.socket}", f"--unixctl={self.folder}/ovnnb_db.ctl", self.file,
-        ])
-        deadline = time.monotonic() + 20
-        while not self.socket.exists():
-            assert time.monotonic() < deadline and self.process.poll() is None
-            time.sleep(0.05)
-
-    def stop(self) -> None:
-        if self.process:
-            self.process.kill()
-            self.process.wait()
-
-    def run(self, command: list[str]) -> str:
-        return subprocess.run([command[0], f"--db=unix:{self.socket}", *command[1:]], check=True, capture_output=True, text=True).stdout
-
-    def member(self, check: bool = False, **options) -> dict:
-        given = {"name": NAME, "database_folder": self.folder, "run_folder": self.folder, "schema_folder": self.schemas, **options}
-        return member.run_cluster_member(_params(member.ARGUMENTS, given), check)
-
-    def look(self, **options) -> tuple[dict, list[str]]:
-        given = {"database_folder": self.folder, "run_folder": self.folder, "wait_timeout": 20, **options}
-        found = info.run_cluster_info(_params(info.ARGUMENTS, given), False)
-        return found["databases"][0], [finding for finding in found["findings"] if NAME in finding]
-
-
-def _free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as taken:
-        return taken.getsockname()[1]
-
-
-def _params(arguments: dict, given: dict) -> dict:
-    plain = {name: str(each) if isinstance(each, Path) else each for name, each in given.items()}
-    checked = ArgumentSpecValidator(arguments).validate(plain)
-    assert not checked.error_messages
-    return checked.validated_parameters
-
-
-@pytest.fixture(name="hosts")
-def _hosts(tmp_path, schema_root):
-    hosts = [Host(tmp_path / name, (schema_root / SCHEMAS[NAME]).parent) for name in "abc"]
-    yield hosts
-    for host in hosts:
-        host.stop()
+from .conftest import NAME, ROW
 
 
 def test_a_database_with_rows_becomes_a_cluster_that_survives_a_lost_disk(hosts, schema_root):
@@ -142,30 +82,56 @@ def test_a_founding_that_is_killed_loses_no_row(hosts, schema_root, tmp_path, mo
     assert first.look()[0]["status"] == "cluster member" and first.run(ROW) == row
 
 
-def test_of_a_cluster_that_lost_most_of_its_servers_the_rows_begin_another_one(hosts):
-    """As docs/control-plane.md says it."""
-    first, second, third = hosts
-    first.member(address=first.address, election_timer=1000)
-    first.start()
-    cluster = first.look()[0]["cluster_id"]
-    for host in (second, third):
-        host.member(address=host.address, remotes=[first.address], cluster_id=cluster)
-        host.start()
-        assert host.look()[0]["status"] == "cluster member"
-    leader = next(host for host in hosts if host.look()[0]["role"] == "leader")
-    leader.run(["ovn-nbctl", "ls-add", "kept"])
-    row = leader.run(ROW)
-    for host in hosts:
+def test_of_a_cluster_that_lost_most_of_its_servers_the_rows_begin_another_one(members):
+    """Clients would refuse it, if its log were shorter than the one that they have seen."""
+    leader = members[0]
+    row, before = leader.run(ROW), leader.look(logs=True)[0]
+    assert before["log_end"] == {"term": before["term"], "index": before["index"]}
+    with pytest.raises(Refused, match="has other servers"):
+        leader.member(state="standalone")
+    for host in members:
         host.stop()
-    alone = leader.folder / "alone.db"
-    subprocess.run(["ovsdb-tool", "cluster-to-standalone", alone, leader.file], check=True)
-    alone.replace(leader.file)
-    assert leader.look(rows=True)[0]["has_rows"]
-    assert leader.member(address=leader.address, election_timer=1000)["changed"]
-    leader.socket.unlink()
+    assert [leader.member(check, state="standalone", force=True)["changed"] for check in (True, False, True, False)] == [True, True, False, False]
+    leader.member(address=leader.address, election_timer=1000)
     leader.start()
     found = leader.look()[0]
-    assert found["status"] == "cluster member" and found["cluster_id"] != cluster and leader.run(ROW) == row
+    assert found["cluster_id"] != before["cluster_id"] and found["index"] > before["index"] and leader.run(ROW) == row
+    subprocess.run(["ovsdb-tool", "check-cluster", leader.file], check=True, timeout=20)
+
+
+def test_what_a_later_leader_has_taken_back_is_not_recovered(members):
+    """It stays in the file, before the entry that has its place."""
+    leader = members[0]
+    row = leader.run(ROW)
+    leader.run(["ovn-nbctl", "--no-leader-only", "ls-add", "never"])
+    leader.stop()
+    log = read_log(leader.file)
+    write_log(leader.file, [*log, {"term": log[-1]["term"] + 1, "index": next(each["index"] for each in log if "never" in str(each.get("data")))}])
+    leader.member(state="standalone", force=True)
+    leader.start()
+    assert leader.run(ROW) == row
+
+
+def test_all_members_leave_but_the_last(members):
+    *going, last = members
+    for host in going:
+        host.look()
+        assert [host.member(check, state="left")["changed"] for check in (True, False, True, False)] == [True, True, False, False]
+        assert host.process.wait(10) == 0 and not host.file.exists()
+    assert len(last.look()[0]["servers"]) == 1 and last.run(ROW)
+    with pytest.raises(Refused, match="cannot leave"):
+        last.member(state="left")
+
+
+@pytest.mark.once
+def test_a_server_that_hangs_is_told_by_its_host_and_by_its_leader(members):
+    leader, _other, paused = members
+    paused.process.send_signal(signal.SIGSTOP)
+    leader.run(["ovn-nbctl", "--no-leader-only", "ls-add", "missed"])
+    assert "runs, and does not answer" in paused.look()[1][0]
+    found, findings = max((host.look() for host in members[:2]), key=lambda look: look[0]["role"] == "leader")
+    assert findings == [f"{NAME}: no connection to the server {each['id']} at {paused.address}" for each in found["servers"] if each["lag"] != 0]
+    assert findings and found["storage"] == "ok" and found["file_size"] > 0
 
 
 def packages(folder: Path, schemas: Path, version: str) -> Path:
@@ -187,7 +153,8 @@ def test_a_cluster_that_waits_for_the_schema_of_new_packages_says_how_it_gets_it
     assert found["installed_schema_version"] == old != "" and findings == []
     first.run(["ovn-nbctl", "set-connection", "ptcp:16641:127.0.0.1"])
     listening = second.look()[0]
-    assert (listening["remotes"], listening["connections"]) == ([f"punix:{second.socket}"], ["ptcp:16641:127.0.0.1"]), "site.yml compares them"
+    assert listening["remotes"] == [f"punix:{second.socket}"], "site.yml compares them"
+    assert listening["connections"] == [{"target": "ptcp:16641:127.0.0.1", "role": "", "inactivity_probe": None, "owner": None}]
 
     newer, older = packages(tmp_path / "newer", first.schemas, "99.0.0"), packages(tmp_path / "older", first.schemas, "1.10.0")
     found, findings = second.look(schema_folder=newer)

@@ -10,8 +10,10 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import (
     central_arguments,
     central_databases,
+    central_faults,
     central_listeners,
     northbound_hosts,
+    tls_faults,
 )
 
 HOSTS = ["h1", "h2", "h3"]
@@ -33,20 +35,21 @@ FRESH_FILE = {**WORKS, "__common_database": {"stat": {"exists": False}}}
     ((DEAD, DEAD, DEAD), "h1", False),
 ])
 def test_the_first_host_does_not_stand_for_all(seen, host, missing):
-    found = northbound_hosts(dict(zip(HOSTS, seen)), HOSTS, False)
+    found = northbound_hosts(dict(zip(HOSTS, seen)), HOSTS)
     assert (found["hosts"][0], found["missing"]) == (host, missing) and sorted(found["hosts"]) == HOSTS
 
 
 def test_facts_in_a_cache_do_not_answer():
     hosts = dict(zip(HOSTS, (WORKS, WORKS, WORKS)))
-    assert northbound_hosts(hosts, HOSTS, False, ["h1"]) == {"hosts": ["h2", "h3", "h1"], "missing": False}
+    assert northbound_hosts(hosts, HOSTS, ["h1"]) == {"hosts": ["h2", "h3", "h1"], "missing": False}
 
 
-@pytest.mark.parametrize(("tls", "begun", "missing"), [(False, False, True), (False, True, False), (True, True, True)])
-def test_options_that_a_check_run_only_foresees(tls, begun, missing):
-    """A database that does not listen yet cannot be asked. One that is a host's alone, or a cluster, listens already, unless TLS is new."""
-    variables = {**WORKS, "__central_options": {"changed": True}, "__central_plan": {"begun": begun}}
-    assert northbound_hosts({"h1": variables}, ["h1"], tls)["missing"] is missing
+@pytest.mark.parametrize(("serving", "usable", "missing"), [(False, True, True), (True, True, False), (True, False, True)])
+def test_options_and_certificates_that_a_check_run_only_foresees(serving, usable, missing):
+    """A database that does not listen yet cannot be asked. A certificate that is merely due keeps no network out of the plan."""
+    variables = {**WORKS, "__central_options": {"changed": True}, "__central_plan": {"serving": serving},
+                 "__pki_looked": {"changed": True, "results": [{"usable": usable}]}}
+    assert northbound_hosts({"h1": variables}, ["h1"])["missing"] is missing
 
 
 def test_endpoints_are_those_of_all_hosts_or_none():
@@ -58,11 +61,22 @@ def test_endpoints_are_those_of_all_hosts_or_none():
 
 
 def test_a_host_beside_others_can_only_join_them():
-    assert not [each for each in central_arguments("a", [], "") if "cluster" in each]
-    assert {"--db-nb-cluster-remote-addr=b", "--db-sb-cluster-remote-addr=b"} <= set(central_arguments("a", ["b", "c"], ""))
+    assert not [each for each in central_arguments("a", [], "", False) if "cluster" in each]
+    assert {"--db-nb-cluster-remote-addr=b", "--db-sb-cluster-remote-addr=b"} <= set(central_arguments("a", ["b", "c"], "", False))
 
 
 def test_with_tls_nothing_listens_without_and_no_chassis_is_let_into_the_northbound_database():
-    arguments = central_arguments("a", [], "/pki/")
+    arguments = central_arguments("a", [], "/pki/", True)
     assert central_listeners(arguments) == []
     assert {"--ovn-nb-db-ssl-ca-cert=/pki/authority.pem", "--ovn-sb-db-ssl-ca-cert=/pki/ca.pem"} <= set(arguments)
+
+
+def test_no_option_begins_a_second_cluster_or_opens_a_port_beside_tls():
+    assert "second cluster" in central_faults(["--db-nb-cluster-remote-addr="], "a")[0]
+    assert "to everybody" in central_faults(["--db-nb-create-insecure-remote"], "a", True)[0]
+    assert not central_faults(["--db-nb-create-insecure-remote=yes"], "a", False)
+
+
+def test_who_could_not_reach_databases_with_tls_is_named():
+    faults = tls_faults({"ovn_northbound_connection": "ssl:a:6641", "ovn_southbound_connection": ["tcp:a:6642"], "uncertified": "jump"})
+    assert [fault.path for fault in faults] == ["ovn_southbound_connection", "ovn_northbound_host"]

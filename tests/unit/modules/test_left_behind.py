@@ -10,6 +10,8 @@ import json
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.listeners import OWNER
+
 from ...support.cloud import Cloud
 from .test_status import attend
 
@@ -35,7 +37,7 @@ def _sockets(cloud, monkeypatch):
 
 def test_tls_is_refused_where_chassis_would_not_hear_of_it(cloud):
     run = cloud.play("site.yml", *TLS, "--limit", "central,h0")
-    assert run.status != 0 and not run.on("pki_authority"), run.text
+    assert run.status != 0 and not run.on("pki_certificate"), run.text
     said = " ".join(run.text.split())
     assert "chassis: h1 (left out of this run)." in said and "listen on ptcp:6642:198.18.0.1 no longer" in said
 
@@ -45,15 +47,16 @@ def test_a_run_that_tells_all_chassis_is_not_refused(cloud):
     assert run.status == 0 and set(run.on("chassis")) == {"h0", "h1"}, run.text
 
 
-def listening(*rows: str) -> dict:
+def listening(target: str, owner: str | None = None) -> dict:
     """What is seen of a southbound database that listens where rows say."""
+    rows = [{"target": target, "owner": owner, "role": "ovn-controller"}]
     database = {"name": "OVN_Southbound", "remotes": ["db:OVN_Southbound,SB_Global,connections"], "connections": rows}
     return {"__central_seen": {"databases": [database]}}
 
 
 def test_a_run_that_reaches_no_chassis_is_refused_only_where_a_port_goes(cloud):
     closed = {"ovn_central_options": ["--db-sb-create-insecure-remote=no"]}
-    cases = [{}, {"ovn_tls": True, "ovn_central_force": True}, listening("ptcp:6642"), {**closed, **listening("pssl:6642:198.18.0.1")}]
+    cases = [{}, {"ovn_tls": True, "ovn_central_force": True}, listening("ptcp:6642"), {**closed, **listening("pssl:6642:198.18.0.1", OWNER)}]
     role = {"name": "overlay.ovn.central", "tasks_from": "preflight"}
     plays = [{"hosts": "central", "tasks": [{"ansible.builtin.include_role": role, "vars": its}]} for its in cases]
     run = cloud.play(plays, "--limit", "central")
@@ -62,7 +65,7 @@ def test_a_run_that_reaches_no_chassis_is_refused_only_where_a_port_goes(cloud):
 
 
 def test_a_host_that_comes_back_gets_its_certificate_and_a_check_run_does_without(cloud):
-    missing = json.dumps({"__pki_asked": {"changed": "{{ inventory_hostname == 'h1' }}", "results": []}})
+    missing = json.dumps({"__pki_looked": {"results": [{"changed": False, "usable": "{{ inventory_hostname != 'h1' }}"}]}})
     run = cloud.play("restore.yml", *TLS, "--check", "-e", missing, "-e", "ovn_hosts=h1", "-e", "ovn_wait_timeout=1")
     assert run.on("pki_certificate") and run.on("chassis") == ["h1"], run.text
     assert "sb_connection" not in next(each for each in run.modules if each["module"].endswith(".chassis"))["options"]

@@ -12,7 +12,7 @@ import pytest
 
 import ansible_collections.overlay.ovn as collection
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import NOTHING, summary, with_entries
-from ansible_collections.overlay.ovn.plugins.module_utils.run_plan import OF_HOST, OPTIONS, SHARED, run_plan
+from ansible_collections.overlay.ovn.plugins.module_utils.run_plan import OF_HOST, OTHERS, SHARED, run_plan
 
 from .test_role_network import ROLE, Site
 
@@ -46,7 +46,7 @@ def test_a_hundred_hosts_are_a_page():
     assert len(lines) == 22 and lines[-1] == "... and 80 more hosts with changes."
 
 
-@pytest.mark.parametrize("name", [*SHARED, *OF_HOST, OPTIONS])
+@pytest.mark.parametrize("name", [*SHARED, *OF_HOST, *OTHERS])
 def test_the_roles_register_what_is_put_together(name):
     assert any(f"register: {name}\n" in path.read_text() for path in (ROOT / "roles").glob("*/tasks/*.yml"))
 

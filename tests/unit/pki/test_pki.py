@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 import os
+import shutil
 import ssl
 import subprocess
 
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
+from ansible_collections.overlay.ovn.plugins.module_utils.pki import info
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import ARGUMENTS as AUTHORITY
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import run_pki_authority
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.identity import ARGUMENTS as CERTIFICATE
@@ -32,7 +34,7 @@ class Pki:
 
     def host(self, check=False, **options) -> dict:
         given = {"folder": str(self.folder / "host"), "common_name": "host1", "names": ["198.18.0.11", "host1"], **options}
-        return run_pki_certificate(filled(CERTIFICATE, authority=self.authority()["certificate"], **given), check)
+        return run_pki_certificate(filled(CERTIFICATE, **{"authority": self.authority()["certificate"], **given}), check)
 
     def served(self, **options) -> dict:
         """Ask, have it signed, and take it. Returns the last result."""
@@ -55,7 +57,7 @@ def test_a_host_gets_a_certificate_and_then_nothing_is_left_to_do(pki):
     assert pki.host(check=True)["changed"] and not (pki.folder / "host").exists()
     assert pki.served()["changed"]
     for check in (True, False):
-        assert pki.host(check=check) == {"changed": False, "reason": "", "request": None}
+        assert pki.host(check=check) == {"changed": False, "usable": True, "reason": "", "request": None}
     assert os.stat(pki.current / "key.pem").st_mode & 0o777 == 0o600
     assert os.stat(pki.folder / "authorities" / "central").st_mode & 0o777 == 0o700
 
@@ -89,9 +91,9 @@ def test_whom_it_trusts_changes_with_the_same_key(pki):
     key, other = (pki.current / "key.pem").read_text(), pki.authority("chassis")["certificate"]
     both = [pki.authority()["certificate"], other]
     assert pki.host(ca_certs=both)["changed"] and not pki.host(ca_certs=both)["changed"]
-    assert (pki.current / "ca.pem").read_text() == "".join(both) and (pki.current / "key.pem").read_text() == key
+    assert (pki.current / "ca.pem").read_text() == "".join(sorted(both)) and (pki.current / "key.pem").read_text() == key
     pki.host(ca_certs=both[:1])
-    assert len([each for each in os.listdir(pki.folder / "host") if each != "current"]) == 2, "older ones go"
+    assert len([each for each in os.listdir(pki.folder / "host") if each[0].isdigit()]) == 2, "older ones go"
 
 
 def test_what_cannot_be_is_refused(pki):
@@ -105,3 +107,52 @@ def test_what_cannot_be_is_refused(pki):
         pki.host(certificate=pki.authority(requests=[old])["signed"]["host1"])
     with pytest.raises(Refused, match="asks for a certificate of 'host1'"):
         pki.authority(requests=[{**old, "common_name": "host9"}])
+
+
+def test_a_new_authority_is_trusted_before_it_signs_and_the_old_one_goes_last(pki):
+    pki.served()
+    old, before = pki.authority()["certificate"], (pki.current / "cert.pem").read_text()
+    new = pki.authority(renew=True)["certificate"]
+    assert not pki.host(check=True)["usable"]
+    assert pki.host(authority=old + new, renew=True)["request"]
+    assert new in (pki.current / "ca.pem").read_text() and (pki.current / "cert.pem").read_text() == before
+    pki.served(authority=old + new, renew=True)
+    assert not (pki.folder / "host" / "retired").exists()
+    assert pki.host() == {"changed": True, "usable": True, "reason": "", "request": None}
+    assert (pki.current / "ca.pem").read_text() == new and (pki.folder / "host" / "retired").exists()
+
+
+def test_an_authority_of_the_users_own_signs_and_is_never_replaced(pki):
+    own = pki.folder / "authorities" / "central"
+    own.mkdir(parents=True)
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/O=Example/CN=Root CA", "-keyout", own / "key.pem",
+                    "-out", own / "cert.pem"], check=True, capture_output=True)
+    assert pki.authority(renew=True) == {"changed": False, "certificate": (own / "cert.pem").read_text(), "signed": {}}
+    assert pki.served()["changed"] and not pki.host()["changed"]
+    (own / "key.pem").unlink()
+    with pytest.raises(Refused, match="nothing can be signed for host1"):
+        pki.served(renew=True)
+
+
+def test_files_of_the_users_own_are_checked_and_taken(pki):
+    pki.served()
+    own = shutil.copytree(pki.current, pki.folder / "own")
+    pki.served(renew=True)
+    files = {"certificate_file": str(own / "cert.pem"), "private_key_file": str(own / "key.pem")}
+    for options, words in (
+        ({"private_key_file": str(pki.current / "key.pem")}, "is not for the key"), ({"names": ["198.18.0.12"]}, "does not have 198.18.0.12"),
+        ({"names": [], "common_name": "host2"}, "CN has to be host2"), ({"authority": pki.authority("chassis")["certificate"]}, "has to be signed"),
+    ):
+        with pytest.raises(Refused, match=words):
+            pki.host(check=True, **{**files, **options})
+    assert [pki.host(check, **files)["changed"] for check in (True, False, True, False)] == [True, True, False, False]
+    assert (pki.current / "key.pem").read_text() == (own / "key.pem").read_text()
+
+
+@pytest.mark.parametrize(("days", "warnings", "findings"), [(62, 0, 0), (59, 1, 0), (29, 1, 1)])
+def test_an_end_is_told_in_time(pki, days, warnings, findings):
+    folder = str(pki.folder / "central")
+    signed = pki.authority(requests=[pki.host(folder=folder)["request"]], certificate_days=days)["signed"]["host1"]
+    pki.host(folder=folder, certificate=signed)
+    told = info.run_pki_info(filled(info.ARGUMENTS, folder=str(pki.folder), authorities_folder=str(pki.folder / "authorities")), False)
+    assert (len(told["warnings"]), len(told["findings"])) == (warnings, findings)

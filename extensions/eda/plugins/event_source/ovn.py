@@ -72,12 +72,14 @@ EXAMPLES = r"""
 sys.path.append(str(Path(os.path.abspath(__file__)).parents[7]))
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError  # noqa: E402
-from ansible_collections.overlay.ovn.plugins.module_utils.events import Watch  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.module_utils.events import Watch, require_current  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, Tls, parse_endpoints  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.transport import RpcError  # noqa: E402
 
 # Seconds: between two looks at whether to go on, and before the next attempt to connect.
 PATIENCE, PAUSE = 1, 2
+# After how many looks the server is asked whether it still hears of its cluster.
+LOOKS = 10
 
 
 async def main(queue: asyncio.Queue, args: dict[str, Any]) -> None:
@@ -102,12 +104,15 @@ async def follow(queue: asyncio.Queue, kind: Callable, endpoints: list[Endpoint]
     for endpoint in itertools.cycle(endpoints):
         watch = None
         try:
+            await asyncio.to_thread(require_current, endpoint, tls)
             watch = await asyncio.to_thread(kind, endpoint, tls, known)
             happened = watch.missed
-            while True:
+            for look in itertools.count(1):
                 for event in happened:
                     await queue.put(event)
                 known = watch.facts
+                if not happened and look % LOOKS == 0:
+                    await asyncio.to_thread(require_current, endpoint, tls)
                 happened = await asyncio.to_thread(watch.events, PATIENCE)
         except (OSError, RpcError, OvnError) as exc:
             print(f"overlay.ovn.ovn: {endpoint}: {exc}. Connecting again.", file=sys.stderr)

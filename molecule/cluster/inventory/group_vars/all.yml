@@ -1,6 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# Until the tests turn it on.
+ovn_tls: false
+ovn_central_election_timer: 2000
+
 ovn_networks:
   - {name: net1, network: UPLINK, ipv4_address: 10.10.1.1/24, ipv6_address: none, ipv4_nat: true}
 

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from lab import PROJECT, STATE, Instance, comes_true, host, underlay_addresses
+from lab import PROJECT, Instance, comes_true, first_process, host
 
 TAP = "tap-vm1"
 MAC = "02:42:0e:00:00:21"
@@ -25,7 +25,7 @@ PATIENCE = 480
 
 
 def command(console: Path, peers: list[str]) -> list[str]:
-    pid = (STATE / underlay_addresses()["host1"] / "pid").read_text(encoding="ascii").strip()
+    pid = first_process("host1")
     # The userspace datapath of the lab cannot finish checksums that a NIC leaves to the next one.
     offloads = ",".join(f"{each}=off" for each in ("csum", "guest_csum", "gso", "guest_tso4", "guest_tso6", "guest_ecn", "guest_ufo"))
     return [

@@ -42,8 +42,7 @@ def weak_columns(schema: Schema, table: str) -> list[Column]:
 def referring(schema: Schema, rows: Mapping[str, RowChange], columns: Callable[[str], list[str]]) -> list[dict]:
     """The questions for what may refer to rows, by their UUIDs, in such columns."""
     tables = {change.table for change in rows.values()}
-    places = [(name, column) for name in schema.tables for column in weak_columns(schema, name)
-              if column.key.ref_table in tables] if tables else []
+    places = [(name, column) for table in sorted(tables) for name, column in schema.referrers(table) if not column.key.strong]
     if len(rows) > MOST:
         return [op.select(name, [[column.name, "!=", ["set", []]]], columns(name)) for name, column in places]
     return [op.select(name, [[column.name, "includes", ["set", [["uuid", uuid]]]]], columns(name)) for name, column in places

@@ -8,8 +8,9 @@ They are looked for generation by generation: a thousand rows take as many reque
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
+from functools import cache
 
 from ...ovsdb import operations as op
 from ...ovsdb.schema import Column, Schema
@@ -33,10 +34,8 @@ class Descendants:
         self.held: dict[str, dict[str, frozenset]] = {}
         # What lives only at a row, by its UUID: its children, not theirs.
         self.children: dict[str, list[Existing]] = {}
-        self._hanging = {name: child_columns(self.schema, table) for name, table in self.schema.tables.items()}
-        held = {column.key.ref_table for table in self.schema.tables.values() for column in table.columns.values()
-                if column.is_set and column.key.strong}
-        self._described = {name: self._describing(name, held) for name in self.schema.tables}
+        self._hanging = cache(lambda table: child_columns(self.schema, self.schema[table]))
+        self._described = cache(self._describing)
 
     def find(self, doomed: Iterable[Existing], have: Have) -> Have:
         rows = list({each.uuid: each for each in doomed}.values())
@@ -69,23 +68,23 @@ class Descendants:
 
     def _with_places(self, generation: list[Existing]) -> dict[str, dict]:
         """The columns of these rows that hold others; those of children are not read before."""
-        whole = {each.uuid: {} if self._hanging[each.table] else each.columns for each in generation}
-        asked = [each for each in generation if self._hanging[each.table]]
-        queries = [op.select(each.table, [op.by_uuid(each.uuid)], [*self._hanging[each.table], *self._described[each.table]]) for each in asked]
+        whole = {each.uuid: {} if self._hanging(each.table) else each.columns for each in generation}
+        asked = [each for each in generation if self._hanging(each.table)]
+        queries = [op.select(each.table, [op.by_uuid(each.uuid)], [*self._hanging(each.table), *self._described(each.table)]) for each in asked]
         for each, rows in zip(asked, self.database.read_in_pieces(queries)):
             for row in rows:
                 whole[each.uuid] = row
-                self.held[each.uuid] = {name: row[name] for name in self._hanging[each.table]}
+                self.held[each.uuid] = {name: row[name] for name in self._hanging(each.table)}
         return whole
 
-    def _places(self, row: dict, table: str, columns: dict[str, list[str]]) -> list[tuple[str, str]]:
-        return [(self.schema[table][name].key.ref_table, uuid) for name in columns[table] if name in row for uuid in sorted(members(row[name]))]
+    def _places(self, row: dict, table: str, columns: Callable[[str], list[str]]) -> list[tuple[str, str]]:
+        return [(self.schema[table][name].key.ref_table, uuid) for name in columns(table) if name in row for uuid in sorted(members(row[name]))]
 
-    def _describing(self, table: str, held: set[str]) -> list[str]:
+    def _describing(self, table: str) -> list[str]:
         """The columns that refer to a row which hangs nowhere and lives by such references."""
         return [name for name, column in self.schema[table].columns.items()
-                if column.is_optional and column.key.strong
-                and not self.schema[column.key.ref_table].is_root and column.key.ref_table not in held]
+                if column.is_optional and column.key.strong and not self.schema[column.key.ref_table].is_root
+                and not any(other.is_set and other.key.strong for _table, other in self.schema.referrers(column.key.ref_table))]
 
     def _users(self, rows: list[Existing]) -> dict[str, list[tuple[Existing, str]]]:
         """Rows that refer to these in a column that must not dangle, and the column."""
@@ -100,8 +99,8 @@ class Descendants:
         return users
 
     def _needing(self, to: str) -> list[Place]:
-        return [(name, column) for name, table in self.schema.tables.items() for column in table.columns.values()
-                if column.key.strong and column.key.ref_table == to and not (self.optimistic and column.name in self._hanging[name])]
+        return [(name, column) for name, column in self.schema.referrers(to)
+                if column.key.strong and not (self.optimistic and column.name in self._hanging(name))]
 
     def _referring(self, place: Place, uuids: dict[str, None]) -> Iterator[tuple[str, Existing]]:
         """What refers at a place to these rows: a look for each is a pass, so one is enough for many."""

@@ -1,0 +1,45 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""One central host becomes three, these get TLS, become five, and three again. Each file goes on where the one before has ended."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+
+from conftest import CENTRAL, CONTROL, DATABASES, FILES, THREE, Site, unnoticed
+from lab import CHASSIS, host
+
+FIVE = Site([*CHASSIS, "host4", "host5"])
+
+
+def test_one_host_becomes_three() -> None:
+    plain = Site(tls=False)
+    plain.refuses("It begins on host1, which this run leaves out", "site.yml", *CENTRAL, "--limit", "host2")
+    with unnoticed("one central host becomes three", plain, on="host1"):
+        plain.converges(*CONTROL)
+    assert all(host("host1").run(f"ls /var/lib/ovn/ovn{database}_db.db.backup-*").rc == 0 for database in DATABASES)
+
+
+def test_the_cluster_gets_tls() -> None:
+    THREE.refuses("and not tell these chassis", "site.yml", *CENTRAL)
+    with unnoticed("the cluster goes from TCP to TLS"):
+        THREE.converges()
+
+
+def test_three_become_five_and_three_again() -> None:
+    with unnoticed("three become five", FIVE):
+        FIVE.converges(*CONTROL)
+    THREE.refuses("the playbook central_remove with -e ovn_hosts=198.18.0.14", "site.yml", *CENTRAL)
+    with unnoticed("five become three"):
+        FIVE.succeeds("central_remove.yml", "-e", "ovn_hosts=host4,host5")
+        THREE.converges(*CONTROL)
+    assert host("host5").run(f"ls {FILES} || ls /etc/ovn/pki/central || nft list table inet overlay_ovn_central").rc != 0
+
+
+def test_all_members_restart_at_once() -> None:
+    """The kernel has no rules then, as after a boot."""
+    command = "systemctl stop ovn-central overlay-ovn-central-firewall && nft flush ruleset && systemctl start ovn-central"
+    with unnoticed("all members restart"), ThreadPoolExecutor() as pool:
+        list(pool.map(lambda name: host(name).check_output(command), CHASSIS))
+    assert all(host(name).run("nft list table inet overlay_ovn_central").rc == 0 for name in CHASSIS)

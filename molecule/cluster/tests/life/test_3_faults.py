@@ -1,0 +1,144 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Faults that nobody planned, while somebody writes: what a task has acknowledged is there, once."""
+
+from __future__ import annotations
+
+import json
+import os
+import random
+import signal
+import statistics
+import subprocess
+import sys
+import time
+from collections import Counter
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from conftest import SCENARIO, THREE
+from lab import CHASSIS, comes_true, first_process, host, rows, underlay
+
+# The election timer of the inventory, and the second that servers add to it by chance (ovsdb(7)).
+ELECTION = 2 + 1
+SERVERS = "$(cat /run/ovn/ovn?b_db.pid)"
+CUT = "table inet cut { chain input { type filter hook input priority -10; tcp dport 6643-6644 drop; tcp sport 6643-6644 drop; }; }"
+RESTART = "systemctl reset-failed 'ovn-*'; systemctl restart ovn-ovsdb-server-nb ovn-ovsdb-server-sb"
+# How each begins, and ends. A server that could not write has to start anew.
+FAULTS = {
+    "paused": (f"kill -STOP {SERVERS}", f"kill -CONT {SERVERS}"),
+    "cut off": (f"nft '{CUT}'", "nft delete table inet cut"),
+    "disk full": ("cat /dev/zero > /var/lib/ovn/filler; true", f"rm /var/lib/ovn/filler; {RESTART}"),
+}
+
+
+class Writer:
+    """Tasks of networks and of topology in turn, from the network of the host outside."""
+
+    def __init__(self) -> None:
+        command = ["nsenter", f"--target={first_process('outside')}", "--net", sys.executable, SCENARIO / "tests" / "writer.py"]
+        self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+                                        env={**os.environ, "PYTHONPATH": os.environ["ANSIBLE_COLLECTIONS_PATH"]})
+        files = f"/proc/{first_process('host1')}/root/etc/ovn/pki/central/current"
+        self.connection = {"nb_connection": [f"ssl:{underlay(name)}:6641" for name in CHASSIS], "ca_cert": f"{files}/authority.pem",
+                           "certificate": f"{files}/cert.pem", "private_key": f"{files}/key.pem"}
+        self.tasks: list[tuple[str, dict]] = []
+        self.switch = ""
+        self.acknowledged: list[str] = []
+
+    def begin(self, timeout: int = 30) -> None:
+        number = len(self.tasks)
+        network = {"name": f"written{number}", "network": "none", "ipv4_address": f"10.20.{number}.1/24", "ipv6_address": "none"}
+        self.switch = f"overlay-written{number}-ls-int"
+        self.tasks.append(("networks", {"networks": [network]}) if number % 2 else ("topology", {"topology": {"switches": [{"name": self.switch}]}}))
+        self.send(*self.tasks[-1], timeout=timeout)
+
+    def send(self, module: str, options: dict, **more) -> None:
+        print(json.dumps([module, {**options, **self.connection, **more}]), file=self.process.stdin, flush=True)
+
+    def end(self) -> dict:
+        outcome = json.loads(self.process.stdout.readline())
+        assert not outcome["error"].startswith("Unforeseen"), outcome
+        self.acknowledged += [] if outcome["error"] else [self.switch]
+        return outcome
+
+    def is_on(self, name: str) -> bool:
+        there = Counter(row["name"] for row in rows("ovn-nbctl", "logical_switch", "name", on=name))
+        return set(there.values()) == {1} and there.keys() >= set(self.acknowledged)
+
+
+@pytest.fixture(name="writer")
+def _writer() -> Iterator[Writer]:
+    writer = Writer()
+    with writer.process:
+        yield writer
+        assert comes_true(THREE.is_whole, 90) and all(comes_true(lambda name=name: writer.is_on(name)) for name in CHASSIS)
+        for task in writer.tasks:
+            writer.send(*task, state="absent")
+            assert not writer.end()["error"]
+    assert THREE.reaches_chassis()
+
+
+@pytest.fixture(name="_small_disks")
+def small_disks() -> Iterator[None]:
+    def move(command: str) -> None:
+        for name in CHASSIS:
+            host(name).check_output(f"systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb && cp /var/lib/ovn/*.db /tmp && {command} "
+                                    f"/var/lib/ovn && mv /tmp/*.db /var/lib/ovn && {RESTART}")
+        assert comes_true(THREE.is_whole, 60)
+
+    move("mount -t tmpfs -o size=100m small")
+    yield
+    move("umount")
+
+
+def server(name: str) -> int:
+    """The northbound server of a host, as this machine numbers it: no shell is quick enough to end it in the middle of a task."""
+    first = first_process(name)
+    children = Path(f"/proc/{first}/task/{first}/children").read_text(encoding="ascii").split()
+    return next(int(each) for each in children if b"ovnnb_db.ctl" in Path(f"/proc/{each}/cmdline").read_bytes())
+
+
+def test_the_leader_is_killed_in_a_hundred_tasks(writer: Writer, record_property) -> None:
+    """At any moment of the time that such a task takes."""
+    usual, seconds = [], []
+    for _number in range(6):
+        writer.begin()
+        usual.append(writer.end()["seconds"])
+    for number in range(100):
+        leader = comes_true(lambda: THREE.leader("nb"))
+        host(leader).check_output("systemctl reset-failed 'ovn-*'")
+        victim = server(leader)
+        writer.begin()
+        time.sleep(random.uniform(0, min(usual[number % 2::2])))
+        os.kill(victim, signal.SIGKILL)
+        outcome = writer.end()
+        assert not outcome["error"], outcome
+        seconds.append(outcome["seconds"])
+    record_property("100 leaders killed", f"{sum(each > 1 for each in seconds)} tasks waited for an election; median "
+                                          f"{statistics.median(seconds):.2f} s, longest {max(seconds):.2f} s")
+    assert max(seconds) < 2 * ELECTION, sorted(seconds)[-5:]
+
+
+def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) -> None:
+    """Each step begins a fault on a host, or ends one. With two there is no quorum: a task may fail then, and may not hang."""
+    seed = int(os.environ.get("OVN_TEST_SEED") or random.randrange(10**6))
+    chance, faulty, steps = random.Random(seed), {}, []
+    try:
+        for _number in range(50):
+            name = chance.choice(sorted(faulty) if len(faulty) > 1 or faulty and chance.random() < 0.5 else CHASSIS)
+            command = FAULTS[faulty.pop(name)][1] if name in faulty else FAULTS[faulty.setdefault(name, chance.choice(sorted(FAULTS)))][0]
+            steps.append(dict(faulty))
+            host(name).check_output(command)
+            writer.begin(timeout=2 if len(faulty) > 1 else 30)
+            outcome = writer.end()
+            assert outcome["seconds"] < 90 and (len(faulty) > 1 or not outcome["error"]), (seed, steps[-4:], outcome)
+            for well in set(CHASSIS) - set(faulty) if len(faulty) < 2 else ():
+                assert comes_true(lambda well=well: writer.is_on(well)), (seed, steps[-4:])
+    finally:
+        for name, fault in faulty.items():
+            host(name).check_output(FAULTS[fault][1])
+    record_property(f"50 steps of faults, seed {seed}", f"{len(writer.acknowledged)} tasks acknowledged; "
+                                                        f"{sum(len(each) > 1 for each in steps)} steps with two hosts at fault")

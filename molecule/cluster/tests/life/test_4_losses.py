@@ -1,0 +1,109 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Disks, hosts, rows and the quorum are lost."""
+
+from __future__ import annotations
+
+from conftest import CENTRAL, CONTROL, FILES, THREE, Site, changed, unnoticed
+from lab import CHASSIS, comes_true, host, rows
+
+STOP = "systemctl stop ovn-central ovn-northd ovn-ovsdb-server-nb ovn-ovsdb-server-sb"
+NORTHBOUND, SCHEMA = "/var/lib/ovn/ovnnb_db.db", "/usr/share/ovn/ovn-nb.ovsschema"
+CONFIRM = ("-e", "ovn_central_confirm=true")
+LATER, ALONE = Site(["host2", "host3", "host4"]), Site(["host2"])
+
+
+def dump() -> list[str]:
+    """All that users have written, with UUIDs."""
+    text = host("host2").check_output("ovsdb-client --no-leader-only --format=json dump unix:/run/ovn/ovnnb_db.sock")
+    return [table for table in text.splitlines() if "NB_Global" not in table]
+
+
+def test_a_member_is_down_and_comes_back_without_its_disk() -> None:
+    """What else it could come back with is refused."""
+    row = """'["OVN_Northbound", {"op": "insert", "table": "Logical_Switch", "row": {}}]'"""
+    with unnoticed("a member loses its disk"):
+        host("host3").check_output(f"{STOP} && rm {FILES}")
+        THREE.refuses("central host host3: OVN_Northbound: its server does not run", "status.yml")
+        assert not changed(Site(dead="host3").succeeds("site.yml", *CENTRAL))
+        for made, words in (
+            (f"ovsdb-tool create-cluster {NORTHBOUND} {SCHEMA} ssl:198.18.0.13:6643", "there are 2 clusters"),
+            (f"ovsdb-tool create {NORTHBOUND} {SCHEMA} && ovsdb-tool transact {NORTHBOUND} {row}", "host3 has rows of its own"),
+        ):
+            host("host3").check_output(made)
+            THREE.refuses(words, "site.yml", *CENTRAL)
+            host("host3").check_output(f"rm {NORTHBOUND}")
+        host("host2").check_output(STOP)
+        Site(dead="host2").refuses("host3 cannot join: the cluster of host1 has no leader", "site.yml", *CENTRAL)
+        host("host2").check_output("systemctl start ovn-central")
+        THREE.converges(*CENTRAL, "--limit", "host3")
+
+
+def test_members_restart_only_while_all_are_there_and_leaders_last() -> None:
+    host("host2").check_output("touch /etc/default/ovn-central")
+    Site(dead="host3").refuses("host2 would have to restart, and the cluster lacks host3", "site.yml", *CENTRAL)
+    leaders = {THREE.leader("nb"), THREE.leader("sb")}
+    for name in CHASSIS:
+        host(name).check_output("touch /etc/default/ovn-central")
+    with unnoticed("members restart one by one"):
+        THREE.succeeds("site.yml", *CENTRAL)
+    order = sorted(CHASSIS, key=lambda name: host(name).file("/run/ovn/ovnnb_db.pid").mtime)
+    assert set(order[-len(leaders):]) == leaders
+
+
+def test_the_cluster_goes_back_to_a_backup() -> None:
+    restore, before = ("central_restore.yml", "-e", "ovn_restore=last"), dump()
+    with unnoticed("backup, compaction and restore"):
+        THREE.succeeds("backup.yml", "-e", "ovn_central_compact=true")
+        assert comes_true(THREE.is_whole)
+        host("host2").check_output("ovn-nbctl --no-leader-only --wait=hv ls-add mistake -- clear Logical_Router overlay-net1-lr external_ids")
+        THREE.refuses("What was written since is lost. To do it: -e ovn_central_confirm=true", *restore)
+        assert changed(THREE.succeeds(*restore, "--check")) == set(CHASSIS) and dump() != before
+        THREE.succeeds(*restore, *CONFIRM)
+    assert dump() == before and not changed(THREE.succeeds("site.yml", *CENTRAL))
+
+
+def test_the_host_with_the_authorities_is_replaced_under_another_address() -> None:
+    with unnoticed("a dead member is replaced by another host", LATER):
+        host("host1").check_output(STOP)
+        Site(dead="host1").succeeds("central_remove.yml", "-e", "ovn_hosts=host1")
+        LATER.refuses("all have to hear of the new ones", "site.yml", *CENTRAL, "--limit", "host4")
+        assert "what those before them have signed still opens" in LATER.converges(*CONTROL).text
+
+
+def test_the_quorum_is_lost() -> None:
+    """Of the two files that are left, one has missed the last change."""
+    left = Site(["host2", "host3", "host5"])
+    LATER.refuses("there is nothing to recover", "central_recover.yml")
+    with unnoticed("recovery from a lost quorum", left):
+        host("host2").check_output(STOP)
+        assert comes_true(lambda: LATER.leader("nb"))
+        host("host3").check_output("ovn-nbctl --no-leader-only create Address_Set name=last")
+        host("host4").check_output(STOP)
+        left.refuses("OVN_Northbound begins anew with the rows of host3", "central_recover.yml")
+        assert changed(left.succeeds("central_recover.yml", "--check")) == set(left.centrals)
+        left.succeeds("central_recover.yml", *CONFIRM)
+        assert left.reaches_chassis(), "though they have seen a longer log, and were told nothing"
+    assert rows("ovn-nbctl", "address_set", "name", where="name=last", on="host5")
+
+
+def test_three_become_one_which_goes_back_to_a_backup() -> None:
+    three = Site(["host2", "host3", "host5"])
+    three.refuses("no central host would stay", "central_remove.yml", "-e", "ovn_hosts=host2,host3,host5")
+    with unnoticed("three become one", ALONE):
+        three.succeeds("central_remove.yml", "-e", "ovn_hosts=host3,host5")
+        ALONE.converges(*CONTROL)
+    assert not host("host2").check_output("ss -Hltn 'sport = :6643 or sport = :6644 or sport = :16642'")
+    with unnoticed("restore on one host", ALONE):
+        ALONE.succeeds("central_restore.yml", "-e", "ovn_restore=last", *CONFIRM)
+    assert not rows("ovn-nbctl", "address_set", "name", where="name=last", on="host2")
+
+
+def test_one_becomes_three_with_tls_and_these_give_it_up() -> None:
+    host("host1").check_output(f"rm {FILES}")
+    with unnoticed("one becomes three, with TLS"):
+        THREE.succeeds("site.yml", *CONTROL)
+    plain = Site(tls=False)
+    with unnoticed("the cluster goes from TLS to TCP", plain):
+        plain.converges(*CONTROL)

@@ -1,0 +1,117 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""One database as all central hosts have it, by what cluster_info says of each. Pure."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from .files import CLUSTERED, STANDALONE
+from .places import CLUSTER_PORTS
+from .status import MEMBER
+
+
+@dataclass
+class Site:
+    """One database on all central hosts. C(looks) has what cluster_info says of it; None for a host that does not answer.
+
+    C(addresses) are those that its servers are to have, and C(running) are the hosts of this run.
+    """
+
+    name: str
+    looks: dict[str, dict | None]
+    addresses: dict[str, str]
+    running: list[str]
+    # The hosts that can speak TLS.
+    certified: frozenset[str] = frozenset()
+    counted: list[dict] = field(default_factory=list)
+    cluster_id: str = ""
+    leader: str = ""
+    teller: str = ""
+
+    def __post_init__(self) -> None:
+        """The servers that the cluster counts are those that the leader does, or else who knows a leader. C(teller) is its host."""
+        knowing = [(host, each) for host, each in self.seen.items() if is_working(each)]
+        for host, each in sorted(knowing, key=lambda known: (known[1]["role"] != "leader", -known[1]["term"]))[:1]:
+            self.counted, self.cluster_id, self.leader, self.teller = each["servers"], each["cluster_id"], each["leader"], host
+
+    @property
+    def seen(self) -> dict[str, dict]:
+        return {host: look for host, look in self.looks.items() if look}
+
+    @property
+    def members(self) -> dict[str, dict]:
+        """Those who have the file of a member. Where nobody has a cluster's id, nobody has ever been let in."""
+        clustered = {host: look for host, look in self.seen.items() if look["model"] == CLUSTERED and not self.removed(look)}
+        return clustered if any(look["cluster_id"] for look in clustered.values()) else {}
+
+    def removed(self, look: dict) -> bool:
+        """Whether the cluster no longer counts the server of a file, which is not that of another cluster."""
+        ours = self.counted and look["cluster_id"] == self.cluster_id
+        return bool(ours) and not any(look["server_id"].startswith(each["id"]) for each in self.counted)
+
+    @property
+    def filled(self) -> list[str]:
+        """The hosts whose rows are in no cluster."""
+        return [host for host, look in self.seen.items() if look["model"] == STANDALONE and look["has_rows"]]
+
+    @property
+    def founder(self) -> str:
+        """Who begins the cluster: nobody, where there is one."""
+        return "" if self.members else (self.filled or sorted(self.looks))[0]
+
+    @property
+    def joining(self) -> list[str]:
+        return [host for host in self.seen if host not in self.members and host != self.founder and host in self.running]
+
+    @property
+    def switching(self) -> list[str]:
+        """The members that speak plain TCP and are to speak TLS, or the other way round."""
+        return [host for host, look in self.members.items() if scheme(look["address"]) != scheme(self.addresses[host])]
+
+    @property
+    def failing(self) -> list[str]:
+        """The hosts without which the cluster is not whole."""
+        counted = {self.host_of(each) for each in self.counted} or set(self.members)
+        return [host for host in self.looks if host in counted and not (host in self.members and is_working(self.members[host]))]
+
+    def host_of(self, server: dict) -> str | None:
+        """Where a server is, whatever it speaks."""
+        return next((host for host, address in self.addresses.items() if address[3:] == server["address"][3:]), None)
+
+    def discarded(self, host: str) -> str | None:
+        """The server whose file is worth nothing any more."""
+        return self.seen[host]["server_id"] or None if self.seen.get(host) else None
+
+    def ghosts(self, host: str) -> list[str]:
+        """The servers that the cluster counts at the address of a host, and that are not there any more."""
+        own = self.members.get(host, {}).get("server_id", "")
+        return [each["id"] for each in self.counted if self.host_of(each) == host and not own.startswith(each["id"])]
+
+
+def looks_of(results: list[dict]) -> dict[str, dict | None]:
+    """What cluster_info said of each central host, of a loop's results; none for a host that does not answer."""
+    return {each["item"]: None if each.get("unreachable") else each for each in results}
+
+
+def sites(looks: dict[str, dict | None], addresses: dict[str, str], running: list[str], tls: bool = False) -> list[Site]:
+    found = []
+    for name, port in CLUSTER_PORTS.items():
+        own = {host: look and next(each for each in look["databases"] if each["name"] == name) for host, look in looks.items()}
+        wanted = {host: f"{'ssl' if tls else 'tcp'}:{address}:{port}" for host, address in addresses.items()}
+        found.append(Site(name, own, wanted, running, frozenset(host for host, look in looks.items() if look and look.get("has_certificate"))))
+    return found
+
+
+def is_working(look: dict) -> bool:
+    return look["status"] == MEMBER and bool(look["leader"])
+
+
+def scheme(address: str) -> str:
+    return address.partition(":")[0]
+
+
+def place_of(address: str) -> str:
+    """The middle of tcp:ADDRESS:PORT."""
+    return address.partition(":")[2].rpartition(":")[0]

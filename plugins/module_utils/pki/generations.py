@@ -1,0 +1,45 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Files that belong together, and change all at once, by one link.
+
+Daemons read such files again when these are new; one that finds a key beside the certificate of another takes neither, and looks no more
+(lib/stream-ssl.c of Open vSwitch).
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import tempfile
+import time
+from pathlib import Path
+
+# The files, by what is in them; C(current) leads to the folder that holds them.
+KEY, CERTIFICATE, AUTHORITY, TRUSTED = "key.pem", "cert.pem", "authority.pem", "ca.pem"
+CURRENT = "current"
+GENERATION = re.compile(r"\d{8}T\d{6}-\w+")
+
+
+def read_files(folder: Path) -> dict[str, str]:
+    """What each file holds; nothing where it is not there."""
+    return {name: (folder / name).read_text() if (folder / name).exists() else "" for name in (KEY, CERTIFICATE, AUTHORITY, TRUSTED)}
+
+
+def put(folder: Path, files: dict[str, str]) -> None:
+    """Write all files to a folder of their own, and have C(current) lead there. The folder before stays for who is reading."""
+    folder.mkdir(mode=0o755, parents=True, exist_ok=True)
+    new = Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%dT%H%M%S-"), dir=folder))
+    for name, text in files.items():
+        (new / name).touch(mode=0o600 if name == KEY else 0o644)
+        (new / name).write_text(text)
+    new.chmod(0o755)
+    before = (folder / CURRENT).resolve()
+    link = folder / f"{CURRENT}.new"
+    link.unlink(missing_ok=True)
+    link.symlink_to(new.name)
+    os.replace(link, folder / CURRENT)
+    for old in folder.iterdir():
+        if GENERATION.fullmatch(old.name) and old.name not in (before.name, new.name):
+            shutil.rmtree(old, ignore_errors=True)

@@ -1,0 +1,81 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a host has of authorities and certificates, when these end, and whether its servers show them."""
+
+from __future__ import annotations
+
+import ssl
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+from ..errors import NotReached
+from ..ovsdb.endpoint import Tls, parse_endpoint
+from ..ovsdb.transport import open_socket
+from .authority import in_use
+from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, read_files
+from .identity import DAY
+from .openssl import PEM, certificates, own_files, read_certificate
+
+ARGUMENTS = {
+    "folder": {"type": "path", "default": "/etc/ovn/pki"},
+    "authorities_folder": {"type": "path", "default": "/etc/ovn/pki/authorities"},
+    "endpoints": {"type": "list", "elements": "str", "default": []},
+    "wait_timeout": {"type": "int", "default": 30},
+}
+NAMES = ("central", "chassis")
+# How many days before its end a certificate is a warning, and a finding.
+WARNING, FINDING = 60, 30
+
+
+def run_pki_info(params: dict, _check_mode: bool) -> dict:
+    """The result of the module."""
+    with own_files():
+        own = {name: read_files(Path(params["folder"], name, CURRENT)) for name in NAMES}
+        kept = {name: found for name in NAMES if (found := _authority(Path(params["authorities_folder"], name)))}
+    for endpoint in params["endpoints"]:
+        _await_shown(endpoint, Path(params["folder"], "central", CURRENT), params["wait_timeout"])
+    central = certificates(own["central"][AUTHORITY])
+    trusted = {"central": central, "chassis": [each for each in certificates(own["central"][TRUSTED]) if each not in central]}
+    ends = [*_ends("certificate", {name: [files[CERTIFICATE]] for name, files in own.items()}), *_ends("authority", trusted)]
+    return {
+        "changed": False, "authorities": kept, "trusted": trusted, "ends": ends,
+        "warnings": [_told(each) for each in ends if each["days"] < WARNING],
+        "findings": [_told(each) for each in ends if each["days"] < FINDING],
+    }
+
+
+def _authority(folder: Path) -> dict | None:
+    file = in_use(folder) / CERTIFICATE
+    return {"certificate": file.read_text(), "written": file.stat().st_mtime, "given": file.parent == folder} if file.exists() else None
+
+
+def _ends(kind: str, found: dict[str, list[str]]) -> Iterator[dict]:
+    for name, pems in found.items():
+        for pem in filter(None, pems):
+            ends = read_certificate(pem).ends
+            yield {"kind": kind, "name": name, "date": time.strftime("%Y-%m-%d", time.gmtime(ends)), "days": int((ends - time.time()) // DAY)}
+
+
+def _told(end: dict) -> str:
+    remedy = "site" if end["kind"] == "certificate" else "rotate with -e ovn_rotate=authorities"
+    return f"the {end['name']} {end['kind']} {'has ended' if end['days'] < 0 else 'ends'} on {end['date']}: the playbook {remedy} replaces it"
+
+
+def _await_shown(endpoint: str, folder: Path, seconds: int) -> None:
+    """Raises NotReached unless the server there shows the certificate of this folder."""
+    tls = Tls(str(folder / AUTHORITY), str(folder / CERTIFICATE), str(folder / KEY))
+    wanted = [ssl.PEM_cert_to_DER_cert(each) for each in PEM.findall(read_files(folder)[CERTIFICATE])]
+    deadline = time.monotonic() + seconds
+    while True:
+        try:
+            with open_socket(parse_endpoint(endpoint, "endpoints"), tls, time.monotonic() + 10) as opened:
+                if isinstance(opened, ssl.SSLSocket) and opened.getpeercert(binary_form=True) in wanted:
+                    return
+            reason = "it shows another"
+        except OSError as exc:
+            reason = str(exc)
+        if time.monotonic() > deadline:
+            raise NotReached(f"After {seconds} s {endpoint} does not show the certificate in {folder}: {reason}. Restart ovn-central on this host.")
+        time.sleep(0.2)

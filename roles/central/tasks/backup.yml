@@ -1,0 +1,21 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Name the backup alike on all hosts
+  ansible.builtin.set_fact:
+    __central_backup: "{{ ovn_central_backup_name | default(now(true, '%Y%m%dT%H%M%SZ')) }}"
+  run_once: true
+
+# One host at a time: a server does nothing else meanwhile.
+- name: Back up the databases, and read them back
+  overlay.ovn.database_backup:
+    folder: "{{ __central_backups }}"
+    name: "{{ __central_backup }}"
+    keep: "{{ ovn_central_backup_keep | default(omit) }}"
+    compact: "{{ ovn_central_compact | default(omit) }}"
+  throttle: 1
+  register: __central_backed
+
+- name: Say where it is
+  ansible.builtin.debug:
+    msg: "{{ __central_backed.path }}{{ '' if __central_backed is changed else ' was there already, and stays as it is' }}"

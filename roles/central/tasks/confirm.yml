@@ -1,0 +1,17 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Refuse what cannot be done
+  ansible.builtin.fail:
+    msg: "{{ __central_rebuild.faults }}"
+  when: __central_rebuild.faults | length > 0
+  run_once: true
+
+- name: Say what may be lost
+  ansible.builtin.assert:
+    that: ansible_check_mode or ovn_central_confirm | default(false) | bool
+    success_msg: "{{ told }}"
+    fail_msg: "{{ told }} To do it: -e ovn_central_confirm=true. Nothing was changed."
+  run_once: true
+  vars:
+    told: "{{ __central_rebuild.sources | map(attribute='text') | join(' ') }}"

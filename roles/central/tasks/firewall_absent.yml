@@ -1,0 +1,27 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Look for rules that guard the ports of a cluster
+  ansible.builtin.stat:
+    path: "{{ __central_firewall_files | last }}"
+  register: __central_guard
+
+- name: Take them away
+  when: __central_guard.stat.exists
+  block:
+    - name: Load them no longer
+      ansible.builtin.systemd_service:
+        name: "{{ __central_firewall }}"
+        state: stopped
+        enabled: false
+
+    - name: Take them out of the kernel
+      ansible.builtin.command:
+        argv: [nft, "add table inet overlay_ovn_central; delete table inet overlay_ovn_central"]
+      changed_when: true
+
+    - name: Remove their files
+      ansible.builtin.file:
+        path: "{{ item }}"
+        state: absent
+      loop: "{{ __central_firewall_files }}"

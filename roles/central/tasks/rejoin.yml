@@ -1,0 +1,26 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# central_turn: a host, and how its databases join. Where the run ends in between, the next one finds a host without a file.
+- name: Give one member its new address
+  run_once: true
+  delegate_to: "{{ central_turn.host }}"
+  block:
+    - name: Leave the cluster
+      overlay.ovn.cluster_member:
+        name: "{{ item }}"
+        state: left
+      loop: "{{ central_turn.daemons }}"
+
+    - name: Join it again
+      overlay.ovn.cluster_member:
+        name: "{{ item.name }}"
+        address: "{{ item.address }}"
+        remotes: "{{ item.remotes }}"
+        cluster_id: "{{ item.cluster_id }}"
+      loop: "{{ central_turn.databases }}"
+      loop_control:
+        label: "{{ item.name }}"
+
+- name: Start it
+  ansible.builtin.import_tasks: turn.yml

@@ -1,0 +1,24 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Sets __central_rebuild, for rebuild.yml. Writes nothing.
+- name: Look at the databases
+  ansible.builtin.import_tasks: gather.yml
+
+- name: Look for backups
+  ansible.builtin.find:
+    paths: "{{ __central_backups }}"
+    patterns: ovn?b_db.db
+    recurse: true
+    depth: 2
+  register: __central_found
+
+- name: See which one is meant
+  ansible.builtin.set_fact:
+    __central_rebuild: >-
+      {{ __central_looked.results | overlay.ovn.cluster_rebuild(
+           hostvars | overlay.ovn.host_values(ansible_play_hosts, '__central_found', 'files'), ovn_restore | default('') | string) }}
+  run_once: true
+
+- name: Ask whether it is to be done
+  ansible.builtin.import_tasks: confirm.yml

@@ -1,0 +1,25 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Look who keeps the authorities, and whom the central hosts trust
+  overlay.ovn.pki_info:
+    authorities_folder: "{{ __common_authorities }}"
+  loop: "{{ __pki_keepers }}"
+  delegate_to: "{{ item }}"
+  run_once: true
+  ignore_unreachable: true
+  # Else a host that is dead ends the run of a task that runs once, though it is ignored.
+  ignore_errors: true  # noqa: ignore-errors
+  register: __pki_seen
+
+- name: See who signs
+  ansible.builtin.set_fact:
+    __pki_plan: >-
+      {{ __pki_seen.results | overlay.ovn.pki_plan(__common_central_hosts, ovn_pki_host | default(''), __pki_missed, __pki_force) }}
+  run_once: true
+
+- name: Refuse authorities that would lock hosts out, or let chassis in
+  ansible.builtin.fail:
+    msg: "{{ __pki_plan.faults }}"
+  when: __pki_plan.faults | length > 0
+  run_once: true

@@ -1,0 +1,92 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A backup is there when it is needed, and what is none never takes the place of a database."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import time
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster import backup
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
+
+from .conftest import NAME, ROW, Host, params
+
+
+def folders(host: Host) -> dict:
+    return {"database_folder": host.folder, "run_folder": host.folder, "schema_folder": host.schemas}
+
+
+def back_up(host: Host, check: bool = False, **options) -> dict:
+    return backup.run_database_backup(params(backup.BACKUP, {**folders(host), "folder": host.folder / "backups", **options}), check)
+
+
+def restore(host: Host, src: Path, check: bool = False, **options) -> dict:
+    return backup.run_database_restore(params(backup.RESTORE, {**folders(host), "name": NAME, "src": src, **options}), check)
+
+
+@pytest.fixture(name="host")
+def _host(members):
+    """A follower, with a southbound database."""
+    host = members[1]
+    file = host.folder / "ovnsb_db.db"
+    subprocess.run(["ovsdb-tool", "create", file, host.schemas / "ovn-sb.ovsschema"], check=True)
+    command = ["ovsdb-server", "-vconsole:off", f"--remote=punix:{file.with_suffix('.sock')}", f"--unixctl={file.with_suffix('.ctl')}", file]
+    with subprocess.Popen(command) as server:
+        subprocess.run(["ovsdb-client", "--timeout=20", "wait", f"unix:{file.with_suffix('.sock')}", "OVN_Southbound", "connected"], check=False)
+        yield host
+        server.kill()
+
+
+def test_rows_come_back_with_their_uuids(host):
+    row = host.run(ROW)
+    results = [back_up(host, check, name="before", compact=True) for check in (True, False, True, False)]
+    assert results[0] == results[1] and [each["changed"] for each in results] == [True, True, False, False]
+    source = Path(results[0]["path"], host.file.name)
+    host.run(["ovn-nbctl", "--no-leader-only", "ls-del", "kept"])
+    with pytest.raises(Refused, match="a member of a cluster"):
+        restore(host, source)
+    results = [restore(host, source, check, force=True) for check in (True, False, True, False)]
+    assert [each["changed"] for each in results] == [True, True, False, False] and Path(results[1]["backup"]).exists()
+    host.start()
+    assert host.run(ROW) == row != ""
+
+
+def test_old_backups_go_for_good_ones_only(host, members):
+    names = ["mine", *(f"2026010{day}T000000Z" for day in (1, 2, 3))]
+    assert [back_up(host, name=name, keep=2)["removed"] for name in names] == [[], [], [], [names[1]]]
+    with pytest.raises(InvalidInput, match="is no name of a backup"):
+        back_up(host, name="../elsewhere")
+    for other in set(members) - {host}:
+        other.stop()
+    while host.look(wait_timeout=0)[0]["status"] == "cluster member":
+        time.sleep(0.2)
+    with pytest.raises(Refused, match="its rows may be old"):
+        back_up(host, keep=1)
+    assert {each.name for each in (host.folder / "backups").iterdir()} == {"mine", *names[2:]}
+
+
+def test_what_is_no_backup_of_this_database_is_refused_while_the_server_goes_on(host, tmp_path):
+    folder, bad = Path(back_up(host)["path"]), tmp_path / "bad"
+    good = (folder / host.file.name).read_bytes()
+    for text, words in (
+        (good[:-10], "cut short"), (good.replace(b'"kept"', b'"kepd"'), "checksums"), (good[:good.rindex(b"OVSDB JSON")], "ends before its rows"),
+        (b"", "ends before its rows"), (b"words\n", "no database"), ((folder / "ovnsb_db.db").read_bytes(), "a backup of OVN_Southbound"),
+        (host.file.read_bytes(), "the file of a cluster's server"),
+    ):
+        bad.write_bytes(text)
+        with pytest.raises(Refused, match=words):
+            restore(host, bad, force=True)
+    with pytest.raises(Refused, match="No such file"):
+        restore(host, tmp_path / "none", force=True)
+    schema = json.loads((host.schemas / "ovn-nb.ovsschema").read_text())
+    (tmp_path / "ovn-nb.ovsschema").write_text(json.dumps({**schema, "version": "99.0.0"}))
+    with pytest.raises(Refused, match="the packages of this host have 99.0.0"):
+        restore(host, folder / host.file.name, force=True, schema_folder=tmp_path)
+    assert host.process.poll() is None
+    assert restore(host, folder / host.file.name, force=True, schema_folder=tmp_path, convert=True)["changed"]

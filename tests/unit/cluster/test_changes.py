@@ -1,0 +1,78 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a running cluster does for TLS, in which order, and with whose rows it begins anew."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.filter.cluster import cluster_plan, cluster_rebuild
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.listeners import OWNER
+
+from .test_plan import ADDRESSES, HOSTS, NOTHING, OTHER, counted, member, stopped
+
+pytestmark = pytest.mark.once
+
+
+def results(*looks: dict | None, scheme: str = "tcp") -> list[dict]:
+    """Both databases are alike."""
+    def moved(server: dict, port: str) -> dict:
+        return {**server, "address": server["address"].replace("6643", port).replace("tcp", scheme)}
+
+    def databases(look: dict) -> list[dict]:
+        return [{"name": name, "remotes": [], "connections": [], **moved(look, port), "servers": [moved(each, port) for each in look["servers"]]}
+                for name, port in (("OVN_Northbound", "6643"), ("OVN_Southbound", "6644"))]
+
+    return [{"item": host, **({"databases": databases(look), "behind": ["ovn-northd"], "sources": []} if look else {"unreachable": True})}
+            for host, look in zip(HOSTS, looks)]
+
+
+def test_members_change_to_tls_one_by_one_and_the_leader_last():
+    plan = cluster_plan(results(*map(member, HOSTS)), ADDRESSES, HOSTS, True)
+    assert not plan["faults"] and not plan["moves"]
+    assert [each["host"] for each in plan["rejoins"]] == [each["host"] for each in plan["restarts"]] == ["host2", "host3", "host1"]
+    assert plan["rejoins"][1]["databases"][0]["remotes"] == ["tcp:198.18.0.11:6643", "ssl:198.18.0.12:6643"]
+
+
+def test_a_change_that_ended_after_a_member_had_left_goes_on():
+    two = counted("host1", "host3")
+    plan = cluster_plan(results(member("host1", two), NOTHING, member("host3", two)), ADDRESSES, HOSTS, True)
+    assert not plan["faults"] and plan["steps"]["host2"][0]["address"] == "tcp:198.18.0.12:6643"
+
+
+@pytest.mark.parametrize(("scheme", "tls", "third", "running", "said"), [
+    ("tcp", True, None, HOSTS[:2], "this run does not reach host3"),
+    ("ssl", True, NOTHING, HOSTS[2:], "the firewalls of host1 and host2 have to let it in"),
+    ("ssl", False, NOTHING, HOSTS, "host3 cannot join in plain TCP"),
+])
+def test_what_would_part_the_members_is_refused(scheme, tls, third, running, said):
+    two = counted("host1", "host2")
+    assert said in cluster_plan(results(member("host1", two), member("host2", two), third, scheme=scheme), ADDRESSES, running, tls)["faults"]
+
+
+def test_listeners_of_others_stay_and_a_role_that_was_taken_away_comes_back():
+    rows = [{"target": target, "owner": owner, "role": "", "inactivity_probe": 60000}
+            for target, owner in (("pssl:6642:0.0.0.0", OWNER), ("pssl:6642:198.18.0.11", OWNER), ("ptcp:7000", None))]
+    plan = cluster_plan(results(member("host1", connections=rows), member("host2"), member("host3")), ADDRESSES, HOSTS, True)
+    assert [(each["state"], each["target"], each["role"]) for each in plan["listeners"] if each["name"] == "OVN_Southbound"] == [
+        ("absent", "pssl:6642:198.18.0.11", ""), ("present", "pssl:6642:0.0.0.0", "ovn-controller"), ("present", "pssl:16642:0.0.0.0", "")]
+
+
+def test_a_later_term_beats_a_longer_log():
+    """What a leader has written while it was cut off, nobody was told to be there."""
+    cut_off, later = stopped("host1", log_end={"term": 3, "index": 90}), stopped("host2", log_end={"term": 4, "index": 80})
+    assert [each["host"] for each in cluster_rebuild(results(cut_off, later))["sources"]] == ["host2", "host2"]
+    assert "not all of one cluster" in cluster_rebuild(results(cut_off, {**later, "cluster_id": OTHER}))["faults"]
+    assert "no answer from host3" in cluster_rebuild(results(cut_off, later, None))["faults"]
+    assert "nothing to recover" in cluster_rebuild(results(*map(member, HOSTS)))["faults"]
+
+
+def test_the_last_backup_is_the_newest_whole_one_of_any_host():
+    def files(*names: str) -> list[dict]:
+        return [{"path": f"/b/{name}/ovn{short}_db.db"} for name in names for short in ("nb", "sb")]
+
+    backups = {"host1": files("20260101T000000Z", "mine", ".new", "20260103T000000Z")[:-1], "host2": files("20260102T000000Z")}
+    source = cluster_rebuild(results(NOTHING, NOTHING), backups, "last")["sources"][0]
+    assert (source["host"], source["src"]) == ("host2", "/b/20260102T000000Z/ovnnb_db.db")
+    assert "There are: mine, 20260102T000000Z, 20260101T000000Z." in cluster_rebuild(results(NOTHING), backups, "")["faults"]

@@ -1,0 +1,54 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Tasks, their waits and events go on with the other members where one hangs or is lost."""
+
+from __future__ import annotations
+
+import signal
+import time
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.events import require_current
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, Tls
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.watch import watch_until
+
+from .conftest import NAME
+
+
+def session(members, timeout: float = 30) -> Session:
+    return Session(NAME, [Endpoint("unix", str(host.socket)) for host in members], option="nb_connection", timeout=timeout)
+
+
+def test_a_member_that_hangs_does_not_cost_each_task_a_third_of_its_timeout(members):
+    members[-1].process.send_signal(signal.SIGSTOP)
+    started = time.monotonic()
+    with session(members[::-1], timeout=90) as each:
+        assert each.schema.name == NAME and time.monotonic() - started < 20
+
+
+def test_a_wait_outlives_its_server(members):
+    leader = members[0]
+
+    def ready(rows: dict) -> bool:
+        if leader.process.poll() is None:
+            leader.stop()
+            with session(members) as writer:
+                writer.commit([{"op": "insert", "table": "Logical_Switch", "row": {"name": "awaited"}}])
+        return any(row.name == "awaited" for row in rows["Logical_Switch"])
+
+    with session(members) as each:
+        assert watch_until(each, {"Logical_Switch": ["name"]}, ready, 40)
+
+
+def test_events_are_not_awaited_of_a_member_that_is_cut_off(members):
+    endpoint = Endpoint("unix", str(members[2].socket))
+    require_current(endpoint, Tls())
+    for host in members[:2]:
+        host.stop()
+    with pytest.raises(OSError, match="cut off"):
+        for _attempt in range(100):
+            require_current(endpoint, Tls())
+            time.sleep(0.2)

@@ -1,0 +1,58 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Whatever becomes of the host with the authorities, no host is locked out without a word."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.trust import pki_plan
+
+pytestmark = pytest.mark.once
+NAMES = ("central", "chassis")
+
+
+def pem(name: str) -> str:
+    return f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE-----\n"
+
+
+def host(keeps: int = 0, trusts: tuple[int, ...] = (1,)) -> dict:
+    """Authorities go by their generations."""
+    return {"authorities": {name: {"certificate": pem(f"{name}{keeps}"), "written": keeps, "given": False} for name in NAMES if keeps},
+            "trusted": {name: [pem(f"{name}{each}") for each in trusts] for name in NAMES}}
+
+
+def plan(*looks: dict | None, named: str = "", missed: tuple[str, ...] = (), force: bool = False) -> dict:
+    """The hosts a and b are central hosts, c is none."""
+    faults, planned = pki_plan(dict(zip("abc", looks)), ["a", "b"], named, list(missed), force)
+    return {**planned, "faults": " ".join(map(str, faults))}
+
+
+def test_a_new_first_host_makes_no_second_authority():
+    planned = plan(host(trusts=()), host(keeps=1), missed=("x",))
+    assert (planned["keeper"], planned["missing"], planned["faults"]) == ("b", False, "")
+
+
+def test_while_the_keeper_is_down_all_stays_as_it_is():
+    planned = plan(None, host(), missed=("a",))
+    assert (planned["keeper"], planned["missing"], planned["faults"], planned["trusted"]["central"]) == ("", False, "", pem("central1"))
+    assert "No answer from a" in plan(None, host(trusts=()))["faults"]
+
+
+def test_new_authorities_need_all_hosts_or_explicit_words():
+    assert plan(host(), host())["missing"] and not plan(host(), host())["faults"]
+    assert "does not reach x" in plan(host(), host(), missed=("x",))["faults"]
+    assert "does not reach b:" in plan(host(), host(), missed=("b", "x"), force=True)["faults"]
+
+
+def test_authorities_move_to_another_host_whose_own_trust_is_not_asked():
+    planned = plan(host(keeps=1), host(), host(keeps=2, trusts=(9,)), named="c")
+    assert planned["trusted"]["central"] == pem("central1") + pem("central2") and planned["signing"]["central"] == pem("central2")
+    assert planned["former_keepers"] == ["a"]
+
+
+def test_one_authority_for_both_would_let_chassis_change_the_networks():
+    keeper = host(keeps=1)
+    keeper["authorities"]["chassis"]["certificate"] += pem("central1")
+    assert "have the same root" in plan(keeper, host())["faults"]
