@@ -260,6 +260,12 @@ options:
         chassis.
     type: bool
     default: false
+  rbac:
+    description:
+      - Whether the southbound database lets this host change its own chassis only. Rows that are in its way are then left to somebody
+        with more rights, and named in RV(stale); while there are any, the module does not wait.
+    type: bool
+    default: false
   system_id_file:
     description:
       - The file from which Open vSwitch's service takes the C(system-id) at each start, over what the database holds.
@@ -374,6 +380,12 @@ ovn_version:
   sample: 25.03.0
 replaced:
   description: What the host was called before, and the chassis that O(force=true) took away.
+  returned: when O(state=present)
+  type: list
+  elements: str
+  sample: []
+stale:
+  description: With O(rbac), the chassis that M(overlay.ovn.chassis_removal) has to remove before this one can register as it is now.
   returned: when O(state=present)
   type: list
   elements: str

@@ -92,6 +92,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+common_name:
+  description: Whose certificate the host had. Empty where it had none.
+  returned: success
+  type: str
 usable:
   description: Whether the host had a certificate that others take, be it near its end.
   returned: success

@@ -296,3 +296,10 @@
   changes: [host1, host2]
   loss: {b: 60, outside: 60}
   long: true
+
+- name: A host gets another host name
+  stage: hostname
+  by_hand: {host2: hostname second}
+  changes: [host2]
+  loss: {b: 10, outside: 10}
+  long: true

@@ -59,7 +59,7 @@ def _is_empty(variables: Mapping) -> bool:
     return (
         "ovn-central" not in facts_of(variables).get("packages", ["ovn-central"])
         or bool(options.get("changed")) and not plan.get("serving")
-        or not all(each["usable"] for each in looked.get("results", ()))
+        or not all(each["usable"] for each in looked.get("results", ()) if each["item"]["name"] == "central")
         or not file.get("stat", {}).get("exists", True)
     )
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from ..errors import InvalidInput, Refused
 from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, put, read_files
-from .openssl import certificates, name_faults, objection, openssl, own_files, read_certificate, spelt
+from .openssl import Certificate, certificates, name_faults, objection, openssl, own_files, read_certificate, spelt
 
 ARGUMENTS = {
     "folder": {"type": "path", "required": True},
@@ -47,10 +47,12 @@ def _run(folder: Path, params: dict, check_mode: bool) -> dict:
     """Whom the host trusts is written at once, so that all trust a new authority before any shows a certificate of it."""
     has = read_files(folder / CURRENT)
     files = {**has, AUTHORITY: "".join(certificates(params["authority"])), TRUSTED: "".join(certificates(*params["ca_certs"] or [params["authority"]]))}
-    unusable, reason = _lack(files, params)
+    shown = read_certificate(has[CERTIFICATE]) if has[KEY] and has[CERTIFICATE] else None
+    unusable, reason = _lack(shown, files, params)
     if params["certificate_file"]:
         files, reason = {**files, **_given(files, params)}, ""
-    result = {"changed": bool(reason) or files != has, "usable": not unusable, "reason": reason, "request": None}
+    result = {"changed": bool(reason) or files != has, "usable": not unusable, "reason": reason, "request": None,
+              "common_name": shown.common_name if shown else ""}
     if check_mode:
         return result
     if reason and params["certificate"]:
@@ -65,11 +67,10 @@ def _run(folder: Path, params: dict, check_mode: bool) -> dict:
     return result
 
 
-def _lack(files: dict[str, str], params: dict) -> tuple[bool, str]:
+def _lack(has: Certificate | None, files: dict[str, str], params: dict) -> tuple[bool, str]:
     """Whether the certificate is of no use as it is, and why another is needed; nothing where this one will do."""
-    if not files[KEY] or not files[CERTIFICATE]:
+    if not has:
         return True, "there is none yet"
-    has = read_certificate(files[CERTIFICATE])
     if objection(files[CERTIFICATE], files[AUTHORITY]):
         return True, "another authority signs now"
     if has.common_name != params["common_name"] and not (params["certificate_file"] and params["names"]):

@@ -62,3 +62,9 @@
       overlay.ovn.ovs_ssl:
         state: absent
       when: __chassis_ssl_files | length > 0
+
+- name: Remove the key of the chassis
+  ansible.builtin.file:
+    path: "{{ __common_pki }}/chassis"
+    state: absent
+  when: __common_rbac

@@ -67,6 +67,7 @@
     replace: "{{ __chassis_settings.replace | default(omit) }}"
     force: "{{ ovn_chassis_force | default(omit) }}"
     sb_connection: "{{ omit if __common_northbound_missing or __chassis_unsigned else __common_southbound }}"
+    rbac: "{{ __common_rbac }}"
     wait: true
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     ca_cert: "{{ __chassis_ssl_files.ca_cert | default(omit) }}"
@@ -76,6 +77,10 @@
     # The role "instance_nic" looks in check mode whether its bridge is among them.
     report_rows: 100
   register: __chassis_registered
+
+- name: Remove what keeps it from that
+  ansible.builtin.include_tasks: stale.yml
+  when: __chassis_registered.stale | length > 0
 
 - name: Make bridges, bonds, patches and managers
   ansible.builtin.include_tasks: bridges.yml

@@ -10,9 +10,7 @@ __chassis_services:
   - {name: ovn-controller}
 
 # What Open vSwitch and ovn-controller connect with: the files that the inventory names, else those of the role "pki".
-__chassis_ssl_files: >-
-  {{ ovn_ovs_ssl | default(__chassis_certificates if __common_tls and 'ssl:' in ovn_southbound_connection | default('ssl:') | string
-                           else {}) }}
+__chassis_ssl_files: "{{ ovn_ovs_ssl | default(__chassis_certificates if __common_rbac else {}) }}"
 __chassis_certificates:
   private_key: "{{ __common_pki }}/chassis/current/key.pem"
   certificate: "{{ __common_pki }}/chassis/current/cert.pem"

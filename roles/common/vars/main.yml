@@ -37,6 +37,8 @@ __common_central: "{{ hostvars | overlay.ovn.central_databases(__common_central_
 # Whether the databases that this collection sets up speak TLS, and where the role "pki" keeps the files for that.
 __common_tls: "{{ ovn_tls | default(true) | bool }}"
 __common_pki: /etc/ovn/pki
+# Whether chassis connect with its certificates, and may change what is their own only.
+__common_rbac: "{{ __common_tls and 'ssl:' in ovn_southbound_connection | default('ssl:') | string }}"
 __common_authorities: "{{ ovn_pki_folder | default(__common_pki ~ '/authorities') }}"
 # The hosts that the playbook site gives certificates.
 __common_client_hosts: "{{ groups[ovn_clients_group | default('ovn_clients')] | default([]) }}"
@@ -50,6 +52,10 @@ __common_credentials: >-
     'OVN_VERIFY_HOST': (ovn_verify_host | default(true) | string | lower) if ovn_verify_host is defined else '',
   } | dict2items | selectattr('value') | items2dict }}
 __common_central_files: "{{ __common_pki }}/central/current/"
+__common_admin_credentials:
+  OVN_CA_CERT: "{{ __common_central_files }}authority.pem"
+  OVN_CERTIFICATE: "{{ __common_central_files }}cert.pem"
+  OVN_PRIVATE_KEY: "{{ __common_central_files }}key.pem"
 # On the controller, credentials of AWX come first.
 __common_client_files: >-
   {{ __common_central_files if __common_tls and 'ssl:' in ovn_northbound_connection | default('ssl:') | string

@@ -11,13 +11,13 @@
     # Its own ovn-controller may have done it just now.
     missing_ok: "{{ item in __network_known.chassis | map(attribute='name') }}"
     nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_central.admin.southbound if __common_client_files else __common_southbound }}"
+    sb_connection: "{{ __common_central.admin.southbound if __common_rbac else __common_southbound }}"
   loop: "{{ __network_chosen }}"
   check_mode: "{{ __network_dry }}"
   diff: true
   register: __network_removed
-  delegate_to: "{{ __common_working_central if __common_client_files else __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_working_central if __common_rbac else __common_northbound_host }}"
+  environment: "{{ __common_admin_credentials if __common_rbac else __common_credentials }}"
 
 - name: Say what is left to do
   ansible.builtin.debug:

@@ -10,6 +10,19 @@
       authorities. Nothing was changed.
     quiet: true
 
+# With the certificate of a name that the role chassis then refuses, ovn-controller could write nothing.
+- name: Refuse to make another chassis of this one
+  ansible.builtin.assert:
+    that: former | length == 0 or ovn_chassis_force | default(false) | bool
+    fail_msg: >-
+      ovn_system_id: by its certificate this host is the chassis {{ former | join }} already. Go back to that name, remove it first
+      (decommission.yml), or replace it by {{ __common_system_id }} with -e ovn_chassis_force=true. Nothing was changed.
+    quiet: true
+  vars:
+    former: >-
+      {{ __pki_looked.results | selectattr('item.name', 'equalto', 'chassis') | map(attribute='common_name')
+         | difference(['', __common_system_id]) }}
+
 - name: Install openssl
   ansible.builtin.include_role:
     name: overlay.ovn.common
@@ -29,12 +42,14 @@
     requests: "{{ __pki_requests | selectattr('item.name', 'equalto', item) | map(attribute='request') }}"
   loop: "{{ __pki_requests | map(attribute='item.name') | unique }}"
   register: __pki_signed
+  # The keeper writes nothing.
+  changed_when: false
   run_once: true
   delegate_to: "{{ __pki_plan.keeper or inventory_hostname }}"
 
 - name: Put the certificates in their places
   ansible.builtin.include_tasks: certificates.yml
-  when: __pki_looked.results | selectattr('request') | length > 0
+  when: __pki_looked.results | selectattr('reason') | length > 0
   vars:
     pki_round: take what was signed
     pki_signed: "{{ __pki_signed.results | default([]) | items2dict('item', 'signed') }}"

@@ -21,6 +21,12 @@
     quiet: true
   run_once: true
 
+- name: See what the hosts have
+  ansible.builtin.import_tasks: certificates.yml
+  vars:
+    pki_round: see what is there
+    pki_looking: true
+
 - name: Make new authorities
   ansible.builtin.include_tasks: authorities.yml
   when: ovn_rotate | default('') == 'authorities'

@@ -61,12 +61,12 @@ def answer(module: str, arguments: dict) -> dict:
         authorities = {name: {"certificate": pem, "written": 0, "given": False} for name, pem in AUTHORITIES.items()}
         return {**same, "authorities": authorities, "trusted": {name: [pem] for name, pem in AUTHORITIES.items()}, "findings": []}
     if name == "pki_certificate":
-        return {**same, "request": None, "usable": True, "reason": ""}
+        return {**same, "request": None, "usable": True, "reason": "", "common_name": ""}
     if name == "nics":
         present = [nic for nic in arguments["nics"] if nic.get("state", "present") == "present"]
         return {**same, "diff": [], "left_out": [], "down": [], "others": [], "nics": [{"iface_id": nic["iface_id"]} for nic in present]}
     if name == "chassis":
-        return {**same, "diff": [], "replaced": []}
+        return {**same, "diff": [], "replaced": [], "stale": []}
     return {**same, "diff": [], "rc": 0, "stdout": "Status: active"}
 
 

@@ -48,7 +48,7 @@ def test_facts_in_a_cache_do_not_answer():
 def test_options_and_certificates_that_a_check_run_only_foresees(serving, usable, missing):
     """A database that does not listen yet cannot be asked. A certificate that is merely due keeps no network out of the plan."""
     variables = {**WORKS, "__central_options": {"changed": True}, "__central_plan": {"serving": serving},
-                 "__pki_looked": {"changed": True, "results": [{"usable": usable}]}}
+                 "__pki_looked": {"changed": True, "results": [{"usable": usable, "item": {"name": "central"}}]}}
     assert northbound_hosts({"h1": variables}, ["h1"])["missing"] is missing
 
 

@@ -91,7 +91,7 @@ def test_options_that_would_take_the_databases_down_are_refused_before_a_restart
 
 
 def test_nobody_waits_for_a_listener_that_rows_make(tmp_path):
-    host = {"ovn_central_address": "198.18.0.11", "ovn_central_options": ["--db-nb-create-insecure-remote=no"]}
+    host = {"ovn_central_address": "198.18.0.11", "ovn_tls": False, "ovn_central_options": ["--db-nb-create-insecure-remote=no"]}
     found = values(tmp_path, {"host1": host}, "central", "__central_faults", "__central_listeners")
     assert found["__central_faults"] == [] and [each["name"] for each in found["__central_listeners"]] == ["southbound"]
 

@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# The other scenarios have it.
+ovn_tls: false
+
 # playbooks/site.yml builds the cluster and wires the uplink. All that is in it is one document, for overlay.ovn.networks.
 ovn_uplinks: "{{ document.uplinks | map('dict2items') | map('selectattr', 'key', 'in', ['name', 'type', 'parent']) | map('items2dict') }}"
 ovn_networks: []

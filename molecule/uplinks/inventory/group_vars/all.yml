@@ -1,9 +1,6 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Between the hosts nothing of OVN is in plain text here.
-ovn_tls: true
-
 ovn_uplinks:
   - name: UPLINK
     type: physical

@@ -78,6 +78,13 @@ def rivals(chassis: Chassis, now: dict, known: list[Known]) -> set[str]:
     }
 
 
+def stale_rows(chassis: Chassis, now: dict, known: list[Known]) -> set[str]:
+    """The same under RBAC, where its own row is in the way too when the host has another name: ovn-controller may not change that, and
+    all else that it writes is refused with it."""
+    hostname = now.get(f"hostname-{chassis.system_id}", chassis.hostname)
+    return rivals(chassis, now, known) | {each.name for each in known if each.name == chassis.system_id and each.hostname != hostname}
+
+
 def own(names: Set[str], ips: Set[str], name: str, known: list[Known]) -> set[str]:
     """The chassis with that name, unless another host has it by now."""
     return {each.name for each in known if each.name == name and (each.hostname in names or set(each.ips) & ips)}

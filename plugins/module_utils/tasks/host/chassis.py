@@ -11,7 +11,7 @@ from ...arguments import APPEND, OPEN_VSWITCH, REPLACE, STATE, TLS, endpoints, m
 from ...connect import Connection
 from ...errors import InvalidInput, Unreachable, having_done
 from ...host.chassis import keys as chassis_keys
-from ...host.chassis.identity import file_steps, host_warnings, identity_faults, override_faults, rivals, was_chassis
+from ...host.chassis.identity import file_steps, host_warnings, identity_faults, override_faults, rivals, stale_rows, was_chassis
 from ...host.chassis.integration import moving_faults
 from ...host.chassis.release import installed_version, release_faults, release_warnings, shadow_warnings
 from ...host.chassis.southbound import (
@@ -43,6 +43,7 @@ ARGUMENTS = merge(
     WISHES,
     {
         "force": {"type": "bool", "default": False},
+        "rbac": {"type": "bool", "default": False},
         "system_id_file": {"type": "path", "default": "/etc/openvswitch/system-id.conf"},
         "sb_connection": endpoints("OVN_SB_DB", None),
         "wait": {"type": "bool", "default": False},
@@ -91,17 +92,18 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
         before=file_steps(params["system_id_file"], chassis.system_id),
     )
     replaced = was_chassis(chassis, now) | (rivals(chassis, now, known) if faults and known else set())
-    if faults and known:
+    stale = stale_rows(chassis, now, known) if params["rbac"] and known else set()
+    if faults and known and not params["rbac"]:
         with having_done("The host's settings are written; in the southbound database the chassis stay that have its name or address."):
             result = joined(result, remove_chassis(south, params["owner"], check_mode, lambda all_known: rivals(chassis, now, all_known)))
-    if params["wait"] and not check_mode:
+    if params["wait"] and not check_mode and not stale:
         wait_for_chassis(south, chassis.system_id, chassis.encap_ip, params["wait_timeout"], matches_northd=params["match_northd_version"])
         unasked = []
     restart = _restart_warnings(chassis, row["other_config"])
     warnings = unasked + release_warnings(params, version) + shadow_warnings(params, now, chassis.system_id) + restart
     warnings += host_warnings(chassis) + mapping_warnings(session)
     told = {"system_id": chassis.system_id, "replaced": sorted(replaced), "ovn_version": version, "restart_needed": bool(restart)}
-    return {**result, **told, "uplinks": _uplinks(now), "warnings": warnings}
+    return {**result, **told, "stale": sorted(stale), "uplinks": _uplinks(now), "warnings": warnings}
 
 
 def _uplinks(now: dict) -> list[str]:

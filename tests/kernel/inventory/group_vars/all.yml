@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+ovn_tls: false
+
 ovn_chassis_settings:
   monitor_all: true
   remote_probe_interval: 30000

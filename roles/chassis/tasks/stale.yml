@@ -1,0 +1,41 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Its connection has the rights of the name that its certificate had then.
+- name: Let ovn-controller connect under its new name
+  when: __chassis_registered.replaced | length > 0
+  block:
+    - name: End it, and keep its flows
+      ansible.builtin.command:
+        argv: [ovn-appctl, -t, ovn-controller, exit, --restart]
+      changed_when: false
+
+    - name: Start it again
+      ansible.builtin.systemd_service:
+        name: ovn-controller.service
+        state: restarted
+
+- name: Remove the rows that a chassis may not
+  overlay.ovn.chassis_removal:
+    name: "{{ item }}"
+    force: true
+    settle: 0
+    nb_connection: "{{ __common_central.admin.northbound }}"
+    sb_connection: "{{ __common_central.admin.southbound }}"
+  loop: "{{ __chassis_registered.stale }}"
+  delegate_to: "{{ __common_working_central }}"
+  environment: "{{ __common_admin_credentials }}"
+  when: not __common_northbound_missing
+
+- name: Wait until the chassis is registered
+  overlay.ovn.chassis_info:
+    sb_connection: "{{ __common_southbound }}"
+    ca_cert: "{{ __chassis_ssl_files.ca_cert }}"
+    certificate: "{{ __chassis_ssl_files.certificate }}"
+    private_key: "{{ __chassis_ssl_files.private_key }}"
+    verify_host: "{{ ovn_verify_host | default(omit) }}"
+  register: __chassis_again
+  until: __chassis_again.registration.registered | default(false)
+  retries: "{{ ovn_wait_timeout | default(60) }}"
+  delay: 1
+  when: not ansible_check_mode
