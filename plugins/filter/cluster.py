@@ -16,6 +16,7 @@ def cluster_plan(results: list[dict], addresses: dict[str, str], running: list[s
     looks = looks_of(results)
     found = sites(looks, addresses, running, tls)
     faults, steps = plan.cluster_plan(looks, addresses, running, tls)
+    faults += [fault for site in found if tls for fault in listeners.tls_faults(site)]
     return {
         "faults": _told(faults), "steps": steps, "moves": any(steps.values()),
         "restarts": plan.restarts(looks, found), "rejoins": plan.rejoins(found),
@@ -53,4 +54,4 @@ class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return {each.__name__: each for each in (cluster_plan, cluster_rebuild, cluster_removal, pki_plan)}
+        return {each.__name__: each for each in (cluster_plan, cluster_rebuild, cluster_removal, pki_plan, trust.pki_requests)}

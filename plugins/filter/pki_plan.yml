@@ -51,5 +51,6 @@ RETURN:
     description:
       - What is against it in C(faults), a text that is empty where nothing is.
       - The C(keeper), which is empty where it is among the C(dead), whether authorities are C(missing) there, and C(former_keepers).
+      - C(given) are the names of those that are the user's own.
       - C(signing) and C(trusted) have the certificates of authorities, for C(central) and for C(chassis).
     type: dict

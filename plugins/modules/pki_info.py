@@ -62,6 +62,11 @@ trusted:
   description: The certificates of the authorities that the daemons of a central host trust, a list for C(central) and one for C(chassis).
   returned: success
   type: dict
+retired:
+  description: Those that they have trusted before.
+  returned: success
+  type: list
+  elements: str
 ends:
   description: Of each certificate and trusted authority its C(kind), C(name), last C(date), and the C(days) until then.
   returned: success

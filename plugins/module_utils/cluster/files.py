@@ -56,16 +56,16 @@ def has_rows(path: Path, database: str) -> bool:
 
 
 def _transactions(path: Path) -> Iterator[dict]:
-    """As far as they can be read, as a server has it."""
+    """The records after the first, as far as they can be read, as a server has it."""
     with suppress(ValueError):
         yield from (record for _model, record in islice(records(path), 1, None))
 
 
 def read_log(path: Path) -> list[dict]:
     """The header of a member's file, and the entries of its log. Those that a later leader has taken back are in the file, and not here."""
-    header, *rest = (record for _model, record in records(path))
+    header = next(records(path))[1]
     entries: list[dict] = []
-    for record in rest:
+    for record in _transactions(path):
         if "index" in record:
             entries[record["index"] - header.get("prev_index", 0) - 1:] = [record]
     return [header, *entries]

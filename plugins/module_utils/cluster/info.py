@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import shutil
 import socket
+import subprocess
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator
@@ -36,6 +37,7 @@ ARGUMENTS = {
     "certificate_folder": {"type": "path", "default": "/etc/ovn/pki/central"},
 }
 NORTHD = "ovn-northd"
+FIREWALL = Path("/etc/ovn/central-firewall.nft")
 OF_STATUS = ("status", "role", "term", "leader", "election_timer", "index", "log_length", "unapplied")
 UNSERVED: dict = {"schema_version": "", "remotes": [], "connections": [], "clients": None, "storage": None}
 # Less room than this, beside as much as a new snapshot takes, is a disk that is full: bytes.
@@ -53,7 +55,7 @@ def run_cluster_info(params: dict, _check_mode: bool) -> dict:
     return {
         "changed": False, "databases": found, "northd": northd, "ready": ready, "behind": list(_behind(params)),
         "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
-        "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")],
+        "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + list(_of_firewall()),
     }
 
 
@@ -152,6 +154,12 @@ def _connections(place: Places) -> Iterator[dict]:
         probe, marks = row["inactivity_probe"], dict(row["external_ids"][1])
         yield {"target": row["target"], "role": row.get("role", ""), "inactivity_probe": probe if isinstance(probe, int) else None,
                "owner": marks.get(OWNER_MARK)}
+
+
+def _of_firewall() -> Iterator[str]:
+    nft = shutil.which("nft") or shutil.which("/usr/sbin/nft")
+    if FIREWALL.exists() and (not nft or subprocess.run([nft, "list table inet overlay_ovn_central"], capture_output=True, check=False).returncode):
+        yield f"the rules of {FIREWALL} are not loaded, so each chassis can change all of the southbound database: the playbook site loads them"
 
 
 def _of_disk(place: Places, storage: str | None) -> Iterator[str]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 
+from ..errors import Fault
 from .places import ADMIN_PORT, PORTS
 from .site import Site, place_of
 
@@ -35,6 +36,19 @@ def changes(site: Site, tls: bool, probe: int) -> Iterator[dict]:
     for target, role in targets.items():
         if target not in there or (there[target]["role"], there[target]["inactivity_probe"]) != (role, probe):
             yield {**step, "target": target, "role": role, "state": "present"}
+
+
+def tls_faults(site: Site) -> Iterator[Fault]:
+    """Rows of others that would take a port of ours, or leave the database open beside TLS."""
+    targets = wanted(site.name, [place_of(each) for each in site.addresses.values()])
+    ports = {target.split(":")[1] for target in targets}
+    rows = {each["target"]: each["owner"] for look in site.seen.values() for each in look.get("connections", ())}
+    for target in sorted(rows.keys() - targets.keys()):
+        how, port, place = [*target.split(":", 2), "", ""][:3]
+        is_open = how == "ptcp" and not place.startswith(("127.", "[::1]"))
+        if rows[target] != OWNER and (is_open or how in ("ptcp", "pssl") and port in ports):
+            yield Fault(site.name, f"a row of Connection that the role has not made, {target}, would {'let everybody in' if is_open else 'take its port'}. "
+                                   "Remove it (nb_connection or sb_connection, state: absent), or set ovn_tls: false.")
 
 
 def is_serving(site: Site, tls: bool) -> bool:

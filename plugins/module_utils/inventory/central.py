@@ -11,7 +11,7 @@ from itertools import product
 from pathlib import PurePosixPath
 
 from ..cluster.places import ADMIN_PORT
-from ..errors import Fault
+from ..errors import Fault, first_few
 from .hosts import address, facts_of, reached_by, told
 
 PORTS = {"northbound": 6641, "southbound": 6642}
@@ -69,6 +69,9 @@ def tls_faults(variables: Mapping) -> Iterator[Fault]:
     for name in ("ovn_northbound_connection", "ovn_southbound_connection"):
         if "tcp:" in str(variables.get(name)):
             yield Fault(name, "it says tcp:, and the databases speak TLS. Write ssl:, or set ovn_tls: false.")
+    if variables.get("ovn_ovs_ssl"):
+        yield Fault("ovn_ovs_ssl", f"ovn-controller on {first_few(variables['ovn_ovs_ssl'])} would show the databases that certificate. Name "
+                                   "certificates of yours in ovn_pki_files; where the databases are others', set ovn_tls: false.")
     if variables.get("uncertified"):
         yield Fault("ovn_northbound_host", f"{variables['uncertified']} has no certificate to show. Put it into the group ovn_clients, or name "
                                            "its files with ovn_ca_cert, ovn_certificate and ovn_private_key.")

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ..errors import InvalidInput, Refused
 from .generations import CERTIFICATE, CURRENT, KEY, put
-from .openssl import alternative, name_faults, openssl, own_files, read_certificate
+from .openssl import alternative, name_faults, openssl, own_files
 
 REQUEST = {
     "common_name": {"type": "str", "required": True},
@@ -92,14 +92,11 @@ def _make(authority: Path, name: str, days: int) -> None:
 
 
 def _sign(authority: Path, request: dict, days: int) -> str:
-    """The certificate for a request: it names the hosts that the task says, whatever the request asks for."""
+    """The certificate for a request: it has the names that the task says, whatever the request asks for."""
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as told:
         names = ",".join(map(alternative, request["names"]))
         told.write(OF_CERTIFICATE + (f"subjectAltName = {names}\n" if names else ""))
         told.flush()
-        signed = openssl("x509", "-req", "-CA", str(authority / CERTIFICATE), "-CAkey", str(authority / KEY), "-passin", "pass:", "-days", str(days),
-                         "-set_serial", f"0x{secrets.token_hex(16)}", "-extfile", told.name, given=request["pem"])
-    asked = read_certificate(signed).common_name
-    if asked != request["common_name"]:
-        raise Refused(f"requests: the one of {request['common_name']} asks for a certificate of {asked!r}.", "None is returned.")
-    return signed
+        return openssl("x509", "-req", "-CA", str(authority / CERTIFICATE), "-CAkey", str(authority / KEY), "-passin", "pass:", "-days", str(days),
+                       "-subj", f"/CN={request['common_name']}", "-set_serial", f"0x{secrets.token_hex(16)}", "-extfile", told.name,
+                       given=request["pem"])

@@ -28,7 +28,7 @@ ARGUMENTS = {
 RULES = {"required_together": [("certificate_file", "private_key_file")], "mutually_exclusive": [("certificate", "certificate_file")]}
 DAY = 86400
 NEXT = "next"
-# Written when an authority is trusted no longer. A daemon that is older still trusts it.
+# The authorities that are trusted no longer. A daemon that is older than this file still trusts them.
 RETIRED = "retired"
 SETTINGS = "[req]\ndistinguished_name = name\nprompt = no\n[name]\nCN = {name}\n"
 STAYS = "The certificate that was there stays."
@@ -123,7 +123,13 @@ def _require_signed(files: dict[str, str]) -> None:
         raise Refused(f"certificate: others would not take it. The authority needs all certificates up to its root: {against}", STAYS)
 
 
+def retired(folder: Path) -> list[str]:
+    return certificates((folder / RETIRED).read_text()) if (folder / RETIRED).exists() else []
+
+
 def _put(folder: Path, had: dict[str, str], files: dict[str, str]) -> None:
-    if set(certificates(had[TRUSTED])) - set(certificates(files[TRUSTED])):
-        (folder / RETIRED).touch()
+    before = retired(folder)
+    now = sorted({*before, *certificates(had[TRUSTED])} - set(certificates(files[TRUSTED])))
+    if now != before:
+        (folder / RETIRED).write_text("".join(now))
     put(folder, files)

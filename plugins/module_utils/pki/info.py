@@ -15,7 +15,7 @@ from ..ovsdb.endpoint import Tls, parse_endpoint
 from ..ovsdb.transport import open_socket
 from .authority import in_use
 from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, read_files
-from .identity import DAY
+from .identity import DAY, retired
 from .openssl import PEM, certificates, own_files, read_certificate
 
 ARGUMENTS = {
@@ -40,7 +40,7 @@ def run_pki_info(params: dict, _check_mode: bool) -> dict:
     trusted = {"central": central, "chassis": [each for each in certificates(own["central"][TRUSTED]) if each not in central]}
     ends = [*_ends("certificate", {name: [files[CERTIFICATE]] for name, files in own.items()}), *_ends("authority", trusted)]
     return {
-        "changed": False, "authorities": kept, "trusted": trusted, "ends": ends,
+        "changed": False, "authorities": kept, "trusted": trusted, "retired": retired(Path(params["folder"], "central")), "ends": ends,
         "warnings": [_told(each) for each in ends if each["days"] < WARNING],
         "findings": [_told(each) for each in ends if each["days"] < FINDING],
     }

@@ -162,6 +162,10 @@ argument_specs:
         description:
           - The name of a backup on any central host, or V(last). Without it they are listed.
         type: raw
+      ovn_restore_host:
+        description:
+          - The host whose copy of it is taken. Default is the first that has one.
+        type: str
       ovn_restore_convert:
         description:
           - Whether a backup of another release of OVN is converted.

@@ -7,6 +7,9 @@
   when: __central_rebuild.faults | length > 0
   run_once: true
 
+- name: Check address and options
+  ansible.builtin.import_tasks: check.yml
+
 - name: Say what may be lost
   ansible.builtin.assert:
     that: ansible_check_mode or ovn_central_confirm | default(false) | bool

@@ -33,6 +33,16 @@
     state: standalone
   loop: "{{ __central_steps | selectattr('action', 'equalto', 'alone') | map(attribute='name') }}"
 
+# Their old options may be why, and the cluster loses nothing by it.
+- name: Restart at once what has new options, and is no working member
+  ansible.builtin.systemd_service:
+    name: "{{ __central_units[item] }}.service"
+    state: restarted
+  loop: "{{ __central_here.databases | selectattr('status') | rejectattr('leader') | map(attribute='name') }}"
+  when:
+    - __central_options is changed or item in __central_here.behind
+    - __central_steps | length == 0
+
 - name: Let the others join
   ansible.builtin.include_tasks: join.yml
   when: __central_plan.moves and __central_several

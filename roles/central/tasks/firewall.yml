@@ -6,12 +6,15 @@
     src: "{{ item | basename }}.j2"
     dest: "{{ item }}"
     mode: "0644"
+    # From where a host connects that does not answer now, only the old file knows.
+    force: "{{ __central_plan.moves or __central_looked.results | selectattr('unreachable', 'defined') | length == 0 }}"
   loop: "{{ __central_firewall_files }}"
   register: __central_rules
 
 - name: Look whether the kernel has these rules
-  ansible.builtin.command:
-    argv: [nft, list, table, inet, overlay_ovn_central]
+  ansible.builtin.shell:
+    cmd: set -o pipefail; nft list table inet overlay_ovn_central | grep -F "$(grep -o 'comment .*' {{ __central_firewall_files | first }})"
+    executable: /bin/bash
   register: __central_loaded
   changed_when: false
   failed_when: false
@@ -24,6 +27,6 @@
     enabled: true
     daemon_reload: true
   when:
-    - __central_rules is changed or __central_admitted | join | hash('sha1') not in __central_loaded.stdout | default('')
+    - __central_rules is changed or __central_loaded.rc != 0
     # A check run has not written the unit.
     - not (ansible_check_mode and __central_rules is changed)

@@ -29,6 +29,13 @@
     force: true
   loop: "{{ __central_rebuild.sources | rejectattr('host', 'equalto', inventory_hostname) | map(attribute='name') }}"
 
+# Should the run end here, and the host start anew: with them ovn-ctl would put the rows aside, and look for the old cluster.
+- name: Take the options of a member away
+  ansible.builtin.file:
+    path: /etc/default/ovn-central
+    state: absent
+  when: inventory_hostname in __central_rebuild.sources | map(attribute='host')
+
 - name: Put the rows in place
   ansible.builtin.import_tasks: source.yml
   vars:

@@ -550,7 +550,7 @@ argument_specs:
             The files that Open vSwitch and ovn-controller make TLS connections with, as M(overlay.ovn.ovs_ssl) knows them. They must lie on
             the host.
           - The setting goes when O(ovn_state=absent), the files stay.
-          - With O(ovn_tls=true), by default those of the role P(overlay.ovn.pki#role).
+          - For O(ovn_tls=false). Else they are those of the role P(overlay.ovn.pki#role).
         type: dict
         options:
           private_key:

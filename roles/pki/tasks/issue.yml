@@ -39,8 +39,8 @@
   overlay.ovn.pki_authority:
     name: "{{ item }}"
     folder: "{{ __common_authorities }}"
-    requests: "{{ __pki_requests | selectattr('item.name', 'equalto', item) | map(attribute='request') }}"
-  loop: "{{ __pki_requests | map(attribute='item.name') | unique }}"
+    requests: "{{ __pki_requests[item] }}"
+  loop: "{{ __pki_requests | list }}"
   register: __pki_signed
   # The keeper writes nothing.
   changed_when: false

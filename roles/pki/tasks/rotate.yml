@@ -21,6 +21,15 @@
     quiet: true
   run_once: true
 
+- name: Refuse to leave an authority of the user's own as it is
+  ansible.builtin.assert:
+    that: ovn_rotate | default('') != 'authorities' or not __pki_plan.given or __pki_plan.trusted != __pki_plan.signing
+    fail_msg: >-
+      The authority {{ __pki_plan.given | join(' and ') }} is your own, so all that it has signed would go on opening the databases. Put
+      another into {{ __common_authorities }} on {{ __pki_plan.keeper }} first. Nothing was changed.
+    quiet: true
+  run_once: true
+
 - name: See what the hosts have
   ansible.builtin.import_tasks: certificates.yml
   vars:

@@ -29,5 +29,4 @@ __pki_identities: >-
      + ([__pki_chassis] if inventory_hostname in __common_chassis_hosts else []) }}
 
 # What all hosts of this run ask for.
-__pki_requests: >-
-  {{ (hostvars | overlay.ovn.host_values(ansible_play_hosts, '__pki_looked', 'results')).values() | flatten | selectattr('request') }}
+__pki_requests: "{{ hostvars | overlay.ovn.host_values(ansible_play_hosts, '__pki_looked', 'results') | overlay.ovn.pki_requests }}"

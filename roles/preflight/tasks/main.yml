@@ -27,6 +27,7 @@
     __preflight_tls:
       ovn_northbound_connection: "{{ ovn_northbound_connection | default([]) }}"
       ovn_southbound_connection: "{{ ovn_southbound_connection | default([]) }}"
+      ovn_ovs_ssl: "{{ hostvars | overlay.ovn.host_values(__common_chassis_hosts, 'ovn_ovs_ssl', 'certificate') if __common_rbac else {} }}"
       uncertified: >-
         {{ '' if ovn_ca_cert is defined or not __common_client_files or __common_northbound_host in __common_certified
            else __common_northbound_host }}

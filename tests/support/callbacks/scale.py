@@ -59,7 +59,8 @@ def answer(module: str, arguments: dict) -> dict:
         return {**same, "rc": 0, "stdout_lines": ["ActiveState=active", "UnitFileState=enabled"] * len(arguments["argv"][3:])}
     if name == "pki_info":
         authorities = {name: {"certificate": pem, "written": 0, "given": False} for name, pem in AUTHORITIES.items()}
-        return {**same, "authorities": authorities, "trusted": {name: [pem] for name, pem in AUTHORITIES.items()}, "findings": []}
+        return {**same, "authorities": authorities, "trusted": {name: [pem] for name, pem in AUTHORITIES.items()}, "retired": [],
+                "findings": []}
     if name == "pki_certificate":
         return {**same, "request": None, "usable": True, "reason": "", "common_name": ""}
     if name == "nics":

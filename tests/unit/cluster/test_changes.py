@@ -55,6 +55,7 @@ def test_listeners_of_others_stay_and_a_role_that_was_taken_away_comes_back():
     rows = [{"target": target, "owner": owner, "role": "", "inactivity_probe": 60000}
             for target, owner in (("pssl:6642:0.0.0.0", OWNER), ("pssl:6642:198.18.0.11", OWNER), ("ptcp:7000", None))]
     plan = cluster_plan(results(member("host1", connections=rows), member("host2"), member("host3")), ADDRESSES, HOSTS, True)
+    assert "ptcp:7000, would let everybody in" in plan["faults"]
     assert [(each["state"], each["target"], each["role"]) for each in plan["listeners"] if each["name"] == "OVN_Southbound"] == [
         ("absent", "pssl:6642:198.18.0.11", ""), ("present", "pssl:6642:0.0.0.0", "ovn-controller"), ("present", "pssl:16642:0.0.0.0", "")]
 

@@ -100,13 +100,14 @@ def test_of_a_cluster_that_lost_most_of_its_servers_the_rows_begin_another_one(m
 
 
 def test_what_a_later_leader_has_taken_back_is_not_recovered(members):
-    """It stays in the file, before the entry that has its place."""
+    """It stays in the file, before the entry that has its place. And the power fails while the next is written."""
     leader = members[0]
     row = leader.run(ROW)
     leader.run(["ovn-nbctl", "--no-leader-only", "ls-add", "never"])
     leader.stop()
     log = read_log(leader.file)
     write_log(leader.file, [*log, {"term": log[-1]["term"] + 1, "index": next(each["index"] for each in log if "never" in str(each.get("data")))}])
+    leader.file.write_bytes(leader.file.read_bytes() + b"OVSDB CLUSTER 4 0\n\0\0\0\0")
     leader.member(state="standalone", force=True)
     leader.start()
     assert leader.run(ROW) == row

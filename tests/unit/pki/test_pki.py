@@ -13,11 +13,12 @@ import subprocess
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
-from ansible_collections.overlay.ovn.plugins.module_utils.pki import info
+from ansible_collections.overlay.ovn.plugins.module_utils.pki import info, trust
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import ARGUMENTS as AUTHORITY
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import run_pki_authority
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.identity import ARGUMENTS as CERTIFICATE
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.identity import run_pki_certificate
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import openssl
 
 pytestmark = pytest.mark.once
 
@@ -105,8 +106,13 @@ def test_what_cannot_be_is_refused(pki):
     pki.host()
     with pytest.raises(Refused, match="it is not for the key that this host has made last"):
         pki.host(certificate=pki.authority(requests=[old])["signed"]["host1"])
-    with pytest.raises(Refused, match="asks for a certificate of 'host1'"):
-        pki.authority(requests=[{**old, "common_name": "host9"}])
+
+
+def test_no_host_gets_the_certificate_of_another(pki):
+    pem = openssl("req", "-new", "-newkey", "ed25519", "-nodes", "-keyout", str(pki.folder / "key"), "-subj", "/O=CN=host4/CN=host1")
+    answer = {"item": {"name": "central", "common_name": "host4", "names": []}, "request": {"common_name": "host1", "names": ["host1"], "pem": pem}}
+    signed = pki.authority(requests=trust.pki_requests({"host4": [answer]})["central"])["signed"]["host4"]
+    assert "host1" not in openssl("x509", "-noout", "-text", given=signed)
 
 
 def test_a_new_authority_is_trusted_before_it_signs_and_the_old_one_goes_last(pki):

@@ -17,10 +17,11 @@ def pem(name: str) -> str:
     return f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE-----\n"
 
 
-def host(keeps: int = 0, trusts: tuple[int, ...] = (1,)) -> dict:
+def host(keeps: int = 0, trusts: tuple[int, ...] = (1,), retired: tuple[int, ...] = ()) -> dict:
     """Authorities go by their generations."""
     return {"authorities": {name: {"certificate": pem(f"{name}{keeps}"), "written": keeps, "given": False} for name in NAMES if keeps},
-            "trusted": {name: [pem(f"{name}{each}") for each in trusts] for name in NAMES}}
+            "trusted": {name: [pem(f"{name}{each}") for each in trusts] for name in NAMES},
+            "retired": [pem(f"{name}{each}") for each in retired for name in NAMES]}
 
 
 def plan(*looks: dict | None, named: str = "", missed: tuple[str, ...] = (), force: bool = False) -> dict:
@@ -56,3 +57,10 @@ def test_one_authority_for_both_would_let_chassis_change_the_networks():
     keeper = host(keeps=1)
     keeper["authorities"]["chassis"]["certificate"] += pem("central1")
     assert "have the same root" in plan(keeper, host())["faults"]
+
+
+def test_a_host_that_has_been_away_brings_no_retired_authority_back():
+    for keeps in (0, 2):
+        planned = plan(host(keeps=1), host(keeps=keeps, trusts=(2,), retired=(1,)))
+        assert (planned["keeper"], planned["trusted"]["chassis"]) == ("b", pem("chassis2"))
+    assert "were retired" in plan(host(keeps=1), host(trusts=(2,), retired=(1,)), named="a")["faults"]

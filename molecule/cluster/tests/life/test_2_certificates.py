@@ -116,5 +116,7 @@ def test_a_certificate_of_the_users_own_is_taken_and_its_end_is_told() -> None:
     folder = signed("own", "/etc/ovn/pki/authorities/chassis/current", "clientAuth", last_day)
     given = {"ovn_pki_files": {"chassis": {"certificate": f"{folder}/cert.pem", "private_key": f"{folder}/key.pem"}}}
     THREE.succeeds("site.yml", *CENTRAL, "--limit", "host1", "-e", json.dumps(given))
-    THREE.refuses("host host1: the chassis certificate ends on", "status.yml")
+    host("host1").check_output("nft flush ruleset")
+    told = THREE.play("status.yml")
+    assert told.rc != 0 and "host host1: the chassis certificate ends on" in told.text and "firewall.nft are not loaded" in told.text
     assert changed(THREE.succeeds("site.yml", *CENTRAL)) == {"host1"}
