@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Give all hosts new keys and certificates, while all connections stay. With -e ovn_rotate=authorities the authorities are new, too, and what
+# Give all hosts new keys and certificates, while connections stay. With -e ovn_rotate=authorities the authorities are new, too, and what
 # the former ones have signed opens nothing afterwards: for a host that is in other hands. A run that was broken off can be run again.
 - name: Check what the run was started with
   hosts: all:localhost

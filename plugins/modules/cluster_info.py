@@ -177,6 +177,10 @@ ready:
   description: Whether both databases are served, as working members where they are in a cluster, and ovn-northd runs.
   returned: success
   type: bool
+guarded:
+  description: Whether the kernel has the rules with which the role P(overlay.ovn.central#role) guards a cluster. Null where it has written none.
+  returned: success
+  type: bool
 has_certificate:
   description: Whether there is one in O(certificate_folder).
   returned: success

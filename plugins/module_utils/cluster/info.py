@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 import socket
 import subprocess
@@ -38,6 +39,7 @@ ARGUMENTS = {
 }
 NORTHD = "ovn-northd"
 FIREWALL = Path("/etc/ovn/central-firewall.nft")
+UNGUARDED = f"the rules of {FIREWALL} are not loaded, so each chassis can change all of the southbound database: the playbook site loads them"
 OF_STATUS = ("status", "role", "term", "leader", "election_timer", "index", "log_length", "unapplied")
 UNSERVED: dict = {"schema_version": "", "remotes": [], "connections": [], "clients": None, "storage": None}
 # Less room than this, beside as much as a new snapshot takes, is a disk that is full: bytes.
@@ -50,12 +52,12 @@ def run_cluster_info(params: dict, _check_mode: bool) -> dict:
     found = [_database(places(params, name), params, deadline) for name in DATABASES]
     if params["wait_for"] == "all":
         _wait(lambda: _northd(folder), deadline)
-    northd = _northd(folder)
+    northd, guarded = _northd(folder), _is_guarded()
     ready = bool(northd) and all(each["schema_version"] and (each["model"] == STANDALONE or is_working(each)) for each in found)
     return {
-        "changed": False, "databases": found, "northd": northd, "ready": ready, "behind": list(_behind(params)),
+        "changed": False, "databases": found, "northd": northd, "ready": ready, "guarded": guarded, "behind": list(_behind(params)),
         "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
-        "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + list(_of_firewall()),
+        "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + ([UNGUARDED] if guarded is False else []),
     }
 
 
@@ -156,10 +158,14 @@ def _connections(place: Places) -> Iterator[dict]:
                "owner": marks.get(OWNER_MARK)}
 
 
-def _of_firewall() -> Iterator[str]:
-    nft = shutil.which("nft") or shutil.which("/usr/sbin/nft")
-    if FIREWALL.exists() and (not nft or subprocess.run([nft, "list table inet overlay_ovn_central"], capture_output=True, check=False).returncode):
-        yield f"the rules of {FIREWALL} are not loaded, so each chassis can change all of the southbound database: the playbook site loads them"
+def _is_guarded() -> bool | None:
+    """Whether the kernel has the rules of the file, by the checksum that they have as a comment. None where there is no such file."""
+    if not FIREWALL.exists():
+        return None
+    loaded = ""
+    with suppress(OSError):
+        loaded = subprocess.run(["/usr/sbin/nft", "list table inet overlay_ovn_central"], capture_output=True, text=True, check=False).stdout
+    return any(each in loaded for each in re.findall(r'comment "\w+"', FIREWALL.read_text(encoding="utf-8")))
 
 
 def _of_disk(place: Places, storage: str | None) -> Iterator[str]:

@@ -76,7 +76,7 @@
 
 - name: Guard no ports that need it no longer
   ansible.builtin.include_tasks: firewall_absent.yml
-  when: not __central_guarded
+  when: not __central_guarded and __central_here.guarded is not none
 
 - name: Say what nobody waits for
   ansible.builtin.debug:

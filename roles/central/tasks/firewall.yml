@@ -3,30 +3,39 @@
 ---
 - name: Write who may reach the inner ports of the databases
   ansible.builtin.template:
-    src: "{{ item | basename }}.j2"
-    dest: "{{ item }}"
+    src: central-firewall.nft.j2
+    dest: "{{ __central_firewall }}"
     mode: "0644"
+    validate: /usr/sbin/nft --check --file %s
     # From where a host connects that does not answer now, only the old file knows.
     force: "{{ __central_plan.moves or __central_looked.results | selectattr('unreachable', 'defined') | length == 0 }}"
-  loop: "{{ __central_firewall_files }}"
   register: __central_rules
 
-- name: Look whether the kernel has these rules
-  ansible.builtin.shell:
-    cmd: set -o pipefail; nft list table inet overlay_ovn_central | grep -F "$(grep -o 'comment .*' {{ __central_firewall_files | first }})"
-    executable: /bin/bash
-  register: __central_loaded
-  changed_when: false
-  failed_when: false
-  check_mode: false
+# The kernel comes last: a run that ends before has not been done.
+- name: Put these rules into force
+  when: __central_rules is changed or not __central_here.guarded
+  block:
+    - name: Make the folders for additions to units
+      ansible.builtin.file:
+        path: "{{ item | dirname }}"
+        state: directory
+        mode: "0755"
+      loop: "{{ __central_firewall_units }}"
 
-- name: Load them, now and before the databases start
-  ansible.builtin.systemd_service:
-    name: "{{ __central_firewall }}"
-    state: restarted
-    enabled: true
-    daemon_reload: true
-  when:
-    - __central_rules is changed or __central_loaded.rc != 0
-    # A check run has not written the unit.
-    - not (ansible_check_mode and __central_rules is changed)
+    - name: Have them loaded before the database starts, and after the host's own
+      ansible.builtin.template:
+        src: "{{ item | basename }}.j2"
+        dest: "{{ item }}"
+        mode: "0644"
+      loop: "{{ __central_firewall_units }}"
+
+    - name: Tell systemd
+      ansible.builtin.systemd_service:
+        daemon_reload: true
+      # For a check run, which leaves the next task out.
+      changed_when: true
+
+    - name: Load them now
+      ansible.builtin.command:
+        argv: [/usr/sbin/nft, --file, "{{ __central_firewall }}"]
+      changed_when: true

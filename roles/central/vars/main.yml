@@ -29,8 +29,10 @@ __central_backups: "{{ ovn_central_backup_dir | default('/var/backups/ovn') }}"
 
 # One process serves chassis, ovn-northd and the cluster, and takes the same certificates on all its ports.
 __central_guarded: "{{ __common_tls and __central_several and ovn_central_firewall | default(true) | bool }}"
-__central_firewall: overlay-ovn-central-firewall.service
-__central_firewall_files: [/etc/ovn/central-firewall.nft, "/etc/systemd/system/{{ __central_firewall }}"]
+__central_firewall: /etc/ovn/central-firewall.nft
+__central_firewall_units:
+  - /etc/systemd/system/ovn-ovsdb-server-sb.service.d/overlay-ovn-guarded.conf
+  - /etc/systemd/system/nftables.service.d/overlay-ovn-central.conf
 __central_admitted: >-
   {{ (__common_central_addresses.values() | list + __central_plan.sources + ovn_central_admitted | default([])) | select | unique | sort }}
 __central_here: "{{ __central_looked.results | selectattr('item', 'equalto', inventory_hostname) | first }}"

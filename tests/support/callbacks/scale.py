@@ -54,7 +54,7 @@ def answer(module: str, arguments: dict) -> dict:
         return {**same, "stat": {"exists": True, "isdir": False, "checksum": "0", "path": "", "mode": "0644"}}
     if name == "cluster_info":
         databases = [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")]
-        return {**same, "databases": databases, "behind": [], "findings": [], "ready": True, "has_certificate": True, "sources": []}
+        return {**same, "databases": databases, "behind": [], "findings": [], "ready": True, "guarded": None, "has_certificate": True, "sources": []}
     if name == "command" and (arguments.get("argv") or [""])[:2] == ["systemctl", "show"]:
         return {**same, "rc": 0, "stdout_lines": ["ActiveState=active", "UnitFileState=enabled"] * len(arguments["argv"][3:])}
     if name == "pki_info":

@@ -64,10 +64,10 @@ def test_no_port_takes_plain_tcp_or_a_certificate_that_is_not_right() -> None:
     assert not opens("host1", signed("server", central, "serverAuth"))
 
 
-@pytest.mark.parametrize("meanwhile", ["true", "systemctl start nftables", "systemctl reload nftables"])
+@pytest.mark.parametrize("meanwhile", ["true", "systemctl start nftables", "systemctl reload nftables", "systemctl stop nftables"])
 def test_a_chassis_certificate_opens_the_port_of_chassis_alone(meanwhile: str) -> None:
     """The host's own firewall flushes all rules."""
-    host("host2").check_output(f"{meanwhile} && sleep 1")
+    host("host2").check_output(meanwhile)
     assert opens("host5", stolen()) == {6642}
 
 
