@@ -96,6 +96,10 @@ common_name:
   description: Whose certificate the host had. Empty where it had none.
   returned: success
   type: str
+differs:
+  description: Whether the files were not as they should be. For a task that only looks, and so reports no change.
+  returned: success
+  type: bool
 usable:
   description: Whether the host had a certificate that others take, be it near its end.
   returned: success

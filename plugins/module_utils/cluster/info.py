@@ -108,7 +108,7 @@ def _database(place: Places, params: dict, deadline: float) -> dict:
     except TIMEOUTS:
         running, status, served, hangs = True, None, UNSERVED, True
     file, installed = read_file(place.file), installed_version(place)
-    findings = ["its server runs, and does not answer"] if hangs else [*_findings(file, running, status), *_of_disk(place, served["storage"])]
+    findings = [*(["its server runs, and does not answer"] if hangs else _findings(file, running, status)), *_of_disk(place, served["storage"])]
     return {
         "name": place.database,
         "model": file.model,

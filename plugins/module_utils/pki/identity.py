@@ -51,7 +51,8 @@ def _run(folder: Path, params: dict, check_mode: bool) -> dict:
     unusable, reason = _lack(shown, files, params)
     if params["certificate_file"]:
         files, reason = {**files, **_given(files, params)}, ""
-    result = {"changed": bool(reason) or files != has, "usable": not unusable, "reason": reason, "request": None,
+    differs = bool(reason) or files != has
+    result = {"changed": differs, "differs": differs, "usable": not unusable, "reason": reason, "request": None,
               "common_name": shown.common_name if shown else ""}
     if check_mode:
         return result

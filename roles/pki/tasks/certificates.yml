@@ -21,5 +21,6 @@
     label: "{{ item.name }}"
   check_mode: "{{ ansible_check_mode or pki_looking | default(false) }}"
   register: __pki_looked
+  changed_when: __pki_looked.differs | default(false) and not pki_looking | default(false)
   vars:
     trusted: "{{ pki_trusted | default(__pki_plan.trusted) }}"

@@ -16,7 +16,7 @@
 
 - name: Give them new ones
   ansible.builtin.include_tasks: issue.yml
-  when: __pki_looked.results | selectattr('changed') | length > 0
+  when: __pki_looked.results | selectattr('differs') | length > 0
 
 - name: Say that former authorities are still trusted
   ansible.builtin.debug:

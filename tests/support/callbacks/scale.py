@@ -62,7 +62,7 @@ def answer(module: str, arguments: dict) -> dict:
         return {**same, "authorities": authorities, "trusted": {name: [pem] for name, pem in AUTHORITIES.items()}, "retired": [],
                 "findings": []}
     if name == "pki_certificate":
-        return {**same, "request": None, "usable": True, "reason": "", "common_name": ""}
+        return {**same, "request": None, "differs": False, "usable": True, "reason": "", "common_name": ""}
     if name == "nics":
         present = [nic for nic in arguments["nics"] if nic.get("state", "present") == "present"]
         return {**same, "diff": [], "left_out": [], "down": [], "others": [], "nics": [{"iface_id": nic["iface_id"]} for nic in present]}

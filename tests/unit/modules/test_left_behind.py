@@ -65,7 +65,7 @@ def test_a_run_that_reaches_no_chassis_is_refused_only_where_a_port_goes(cloud):
 
 
 def test_a_host_that_comes_back_gets_its_certificate_and_a_check_run_does_without(cloud):
-    missing = json.dumps({"__pki_looked": {"results": [{"item": {"name": "chassis"}, "changed": False, "usable": "{{ inventory_hostname != 'h1' }}"}]}})
+    missing = json.dumps({"__pki_looked": {"results": [{"item": {"name": "chassis"}, "differs": False, "usable": "{{ inventory_hostname != 'h1' }}"}]}})
     run = cloud.play("restore.yml", *TLS, "--check", "-e", missing, "-e", "ovn_hosts=h1", "-e", "ovn_wait_timeout=1")
     assert run.on("pki_certificate") and run.on("chassis") == ["h1"], run.text
     assert "sb_connection" not in next(each for each in run.modules if each["module"].endswith(".chassis"))["options"]

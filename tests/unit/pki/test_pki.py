@@ -58,7 +58,7 @@ def test_a_host_gets_a_certificate_and_then_nothing_is_left_to_do(pki):
     assert pki.host(check=True)["changed"] and not (pki.folder / "host").exists()
     assert pki.served()["changed"]
     for check in (True, False):
-        assert pki.host(check=check) == {"changed": False, "usable": True, "reason": "", "request": None, "common_name": "host1"}
+        assert pki.host(check=check) == {"changed": False, "differs": False, "usable": True, "reason": "", "request": None, "common_name": "host1"}
     assert os.stat(pki.current / "key.pem").st_mode & 0o777 == 0o600
     assert os.stat(pki.folder / "authorities" / "central").st_mode & 0o777 == 0o700
 
@@ -124,7 +124,7 @@ def test_a_new_authority_is_trusted_before_it_signs_and_the_old_one_goes_last(pk
     assert new in (pki.current / "ca.pem").read_text() and (pki.current / "cert.pem").read_text() == before
     pki.served(authority=old + new, renew=True)
     assert not (pki.folder / "host" / "retired").exists()
-    assert pki.host() == {"changed": True, "usable": True, "reason": "", "request": None, "common_name": "host1"}
+    assert pki.host() == {"changed": True, "differs": True, "usable": True, "reason": "", "request": None, "common_name": "host1"}
     assert (pki.current / "ca.pem").read_text() == new and (pki.folder / "host" / "retired").exists()
 
 

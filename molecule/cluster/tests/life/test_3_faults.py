@@ -18,7 +18,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from conftest import SCENARIO, THREE
+from conftest import SCENARIO, THREE, status
 from lab import CHASSIS, comes_true, first_process, host, rows, underlay
 
 # The election timer of the inventory, and the second that servers add to it by chance (ovsdb(7)).
@@ -101,6 +101,10 @@ def server(name: str) -> int:
     return next(int(each) for each in children if b"ovnnb_db.ctl" in Path(f"/proc/{each}/cmdline").read_bytes())
 
 
+def is_stalled(faulty: dict[str, str]) -> bool:
+    return len(faulty) > 1 or any(fault == "disk full" and "Role: leader" in status(name, "nb") for name, fault in faulty.items())
+
+
 def test_the_leader_is_killed_in_a_hundred_tasks(writer: Writer, record_property) -> None:
     """At any moment of the time that such a task takes."""
     usual, seconds = [], []
@@ -123,7 +127,8 @@ def test_the_leader_is_killed_in_a_hundred_tasks(writer: Writer, record_property
 
 
 def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) -> None:
-    """Each step begins a fault on a host, or ends one. With two there is no quorum: a task may fail then, and may not hang."""
+    """Each step begins a fault on a host, or ends one. With two there is no quorum, and a leader whose disk is full leads on and
+    writes nothing: a task may fail then, and may not hang."""
     seed = int(os.environ.get("OVN_TEST_SEED") or random.randrange(10**6))
     chance, faulty, steps = random.Random(seed), {}, []
     try:
@@ -132,10 +137,12 @@ def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) 
             command = FAULTS[faulty.pop(name)][1] if name in faulty else FAULTS[faulty.setdefault(name, chance.choice(sorted(FAULTS)))][0]
             steps.append(dict(faulty))
             host(name).check_output(command)
-            writer.begin(timeout=2 if len(faulty) > 1 else 30)
+            stalled = is_stalled(faulty)
+            writer.begin(timeout=2 if stalled else 30)
             outcome = writer.end()
-            assert outcome["seconds"] < 90 and (len(faulty) > 1 or not outcome["error"]), (seed, steps[-4:], outcome)
-            for well in set(CHASSIS) - set(faulty) if len(faulty) < 2 else ():
+            stalled = stalled or is_stalled(faulty)
+            assert outcome["seconds"] < 90 and (stalled or not outcome["error"]), (seed, steps[-4:], outcome)
+            for well in () if stalled else set(CHASSIS) - set(faulty):
                 assert comes_true(lambda well=well: writer.is_on(well)), (seed, steps[-4:])
     finally:
         for name, fault in faulty.items():
