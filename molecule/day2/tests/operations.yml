@@ -299,7 +299,7 @@
 
 - name: A host gets another host name
   stage: hostname
-  by_hand: {host2: hostname second}
+  by_hand: {host2: "ovs-vsctl set Open_vSwitch . external_ids:hostname=second.example.org"}
   changes: [host2]
   loss: {b: 10, outside: 10}
   long: true

@@ -26,7 +26,7 @@ def wanted(database: str, places: Collection[str]) -> dict[str, str]:
 
 def changes(site: Site, tls: bool, probe: int) -> Iterator[dict]:
     """Options for nb_connection or sb_connection, and the C(host) that takes them. What goes comes first, as it frees its port."""
-    host = site.teller or site.founder or next(iter(site.members))
+    host = site.teller or site.founder or min(site.members)
     there = {each["target"]: each for each in site.seen.get(host, {}).get("connections", ())}
     targets = wanted(site.name, [place_of(each) for each in site.addresses.values()]) if tls else {}
     step = {"name": site.name, "host": host, "owner": OWNER, "inactivity_probe": probe}

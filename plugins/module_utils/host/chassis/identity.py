@@ -11,6 +11,7 @@ import socket
 from collections.abc import Set
 
 from ...errors import Fault, InvalidInput
+from ...model.edits import Merge
 from ..links.actions import Step, WriteFile
 from .southbound import Known
 from .spec import Chassis
@@ -81,7 +82,8 @@ def rivals(chassis: Chassis, now: dict, known: list[Known]) -> set[str]:
 def stale_rows(chassis: Chassis, now: dict, known: list[Known]) -> set[str]:
     """The same under RBAC, where its own row is in the way too when the host has another name: ovn-controller may not change that, and
     all else that it writes is refused with it."""
-    hostname = now.get(f"hostname-{chassis.system_id}", chassis.hostname)
+    after = Merge(chassis.external_ids).apply(now)
+    hostname = after.get(f"hostname-{chassis.system_id}") or after.get("hostname") or chassis.hostname
     return rivals(chassis, now, known) | {each.name for each in known if each.name == chassis.system_id and each.hostname != hostname}
 
 
