@@ -63,12 +63,24 @@ def _transactions(path: Path) -> Iterator[dict]:
 
 def read_log(path: Path) -> list[dict]:
     """The header of a member's file, and the entries of its log. Those that a later leader has taken back are in the file, and not here."""
-    header = next(records(path))[1]
-    entries: list[dict] = []
+    return _replay(path)[0]
+
+
+def has_gap(path: Path) -> bool:
+    """Whether a member's file speaks of entries that it lacks. A full disk leaves such files, and no server starts with one."""
+    return _replay(path)[1]
+
+
+def _replay(path: Path) -> tuple[list[dict], bool]:
+    log = [next(records(path))[1]]
+    # Who has joined, and got the log from its beginning, has no snapshot.
+    start = log[0].get("prev_index", 1)
     for record in _transactions(path):
+        if max(record.get("index", 0) - 1, record.get("commit_index", 0)) >= start + len(log):
+            return log, True
         if "index" in record:
-            entries[record["index"] - header.get("prev_index", 0) - 1:] = [record]
-    return [header, *entries]
+            log[record["index"] - start:] = [record]
+    return log, False
 
 
 def log_end(path: Path) -> dict[str, int] | None:

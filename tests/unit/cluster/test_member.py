@@ -113,6 +113,17 @@ def test_what_a_later_leader_has_taken_back_is_not_recovered(members):
     assert leader.run(ROW) == row
 
 
+def test_a_file_that_a_full_disk_has_spoilt_is_told(members):
+    """There was no room for an entry, and enough for the note that it is committed."""
+    for host in members:
+        host.stop()
+        assert not host.look(wait_timeout=0)[0]["has_gap"]
+    host = members[0]
+    log = read_log(host.file)
+    write_log(host.file, [*log, {"commit_index": log[-1]["index"] + 1}])
+    assert host.look(wait_timeout=0)[0]["has_gap"] and read_log(host.file) == log
+
+
 def test_all_members_leave_but_the_last(members):
     *going, last = members
     for host in going:

@@ -96,6 +96,12 @@ def test_a_file_of_a_server_that_was_removed_is_discarded():
     assert not faults and (steps["host3"]["action"], steps["host3"]["discard"]) == ("join", server_id("host3"))
 
 
+def test_a_file_that_a_full_disk_has_spoilt_is_discarded_only_while_others_lead():
+    step = plan(member("host1"), member("host2"), stopped("host3", has_gap=True))[1]["host3"]
+    assert (step["action"], step["discard"], step["ghosts"]) == ("join", server_id("host3"), ["aaa3"])
+    assert actions(stopped("host1"), stopped("host2"), stopped("host3", has_gap=True)) == ["", "", ""]
+
+
 def test_who_was_never_let_in_is_no_member():
     """The run ended between the two files; then the founder's disk was lost."""
     faults, steps = plan(NOTHING, stopped("host2", cluster_id=""), NOTHING)

@@ -18,7 +18,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from conftest import SCENARIO, THREE, status
+from conftest import CENTRAL, SCENARIO, THREE, status
 from lab import CHASSIS, comes_true, first_process, host, rows, underlay
 
 # The election timer of the inventory, and the second that servers add to it by chance (ovsdb(7)).
@@ -105,6 +105,17 @@ def is_stalled(faulty: dict[str, str]) -> bool:
     return len(faulty) > 1 or any(fault == "disk full" and "Role: leader" in status(name, "nb") for name, fault in faulty.items())
 
 
+def mend(faulty: dict[str, str], name: str) -> bool:
+    """End a fault. Whether it has left a file with which no server starts: then all faults end, and site.yml is run."""
+    host(name).check_output(FAULTS[faulty.pop(name)][1])
+    if comes_true(lambda: status(name, "nb") and status(name, "sb"), 15):
+        return False
+    for other in list(faulty):
+        mend(faulty, other)
+    THREE.succeeds("site.yml", *CENTRAL)
+    return True
+
+
 def test_the_leader_is_killed_in_a_hundred_tasks(writer: Writer, record_property) -> None:
     """At any moment of the time that such a task takes."""
     usual, seconds = [], []
@@ -130,13 +141,16 @@ def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) 
     """Each step begins a fault on a host, or ends one. With two there is no quorum, and a leader whose disk is full leads on and
     writes nothing: a task may fail then, and may not hang."""
     seed = int(os.environ.get("OVN_TEST_SEED") or random.randrange(10**6))
-    chance, faulty, steps = random.Random(seed), {}, []
+    chance, faulty, steps, spoilt = random.Random(seed), {}, [], 0
     try:
         for _number in range(50):
             name = chance.choice(sorted(faulty) if len(faulty) > 1 or faulty and chance.random() < 0.5 else CHASSIS)
-            command = FAULTS[faulty.pop(name)][1] if name in faulty else FAULTS[faulty.setdefault(name, chance.choice(sorted(FAULTS)))][0]
+            if name in faulty:
+                spoilt += mend(faulty, name)
+            else:
+                faulty[name] = chance.choice([each for each in FAULTS if each != "disk full" or each not in faulty.values()])
+                host(name).check_output(FAULTS[faulty[name]][0])
             steps.append(dict(faulty))
-            host(name).check_output(command)
             stalled = is_stalled(faulty)
             writer.begin(timeout=2 if stalled else 30)
             outcome = writer.end()
@@ -145,7 +159,7 @@ def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) 
             for well in () if stalled else set(CHASSIS) - set(faulty):
                 assert comes_true(lambda well=well: writer.is_on(well)), (seed, steps[-4:])
     finally:
-        for name, fault in faulty.items():
-            host(name).check_output(FAULTS[fault][1])
-    record_property(f"50 steps of faults, seed {seed}", f"{len(writer.acknowledged)} tasks acknowledged; "
+        while faulty:
+            spoilt += mend(faulty, min(faulty))
+    record_property(f"50 steps of faults, seed {seed}", f"{len(writer.acknowledged)} tasks acknowledged; {spoilt} files spoilt; "
                                                         f"{sum(len(each) > 1 for each in steps)} steps with two hosts at fault")
