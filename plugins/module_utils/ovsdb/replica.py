@@ -52,7 +52,7 @@ def await_change(idl: Replica, deadline: float) -> bool:
 
 def replica(session: Session, columns: dict[str, list[str]]) -> Replica:
     """One of what the server of a session has; tables and columns that it lacks are left out."""
-    peer, schema = _peer(session), session.schema
+    schema = session.schema
     helper = SchemaHelper(None, session.raw_schema)
     for table, names in columns.items():
         known = [name for name in names if table in schema.tables and name in schema[table].columns]
@@ -63,7 +63,7 @@ def replica(session: Session, columns: dict[str, list[str]]) -> Replica:
         if not (tls.certificate and tls.private_key):
             raise NotReached("waiting over ssl: needs certificate and private_key; the library asks for them. The rows are written.")
         Stream.register_method("ssl", _stream(session, session.endpoint.host))
-    idl = Replica(peer, helper, leader_only=False)
+    idl = Replica(_peer(session), helper, leader_only=False)
     idl._session.reconnect.set_backoff(MAX_BACKOFF, MAX_BACKOFF)
     return idl
 

@@ -14,7 +14,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 
 from ...support.cloud import DOWN, Cloud
 from ...support.servers import SCHEMAS
-from ..cluster.test_member import Host, packages
+from ..cluster.conftest import Host
+from ..cluster.test_member import packages
 from .test_role_values import play
 
 pytestmark = pytest.mark.once

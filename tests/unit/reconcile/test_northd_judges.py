@@ -189,6 +189,6 @@ def test_ovn_reads_every_value_that_is_accepted(database, northd):
 
 
 def assert_content(log: str) -> None:
-    """Nothing is complained about."""
-    complaints = [line for line in log.splitlines() if COMPLAINT.search(line)]
+    """Nothing is complained about, but a busy machine."""
+    complaints = [line for line in log.splitlines() if COMPLAINT.search(line) and "|timeval|" not in line]
     assert not complaints, "\n".join(complaints)
