@@ -30,7 +30,7 @@ DATABASE = {"model": "standalone", "has_rows": None, "running": True, "cluster_i
             "role": None, "term": None, "leader": None, "servers": [], "connections": []}
 # It listens in plain TCP, as site.yml has it with ovn_tls: false.
 REMOTES = ["ptcp:6642:198.18.0.1"]
-AUTHORITIES = {name: f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE-----" for name in ("central", "chassis")}
+AUTHORITIES = {name: f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE-----\n" for name in ("central", "chassis")}
 PACKAGES = ("openvswitch-switch", "ovn-host", "ovn-central", "python3-ovsdbapp", "python3-pyroute2")
 FACTS = {"os_family": "Debian", "distribution": "Debian", "distribution_version": "13", "default_ipv4": {"address": "198.18.0.1"},
          "all_ipv4_addresses": ["198.18.0.1"]}
