@@ -20,7 +20,7 @@ DOCUMENTATION:
       required: true
     backups:
       description:
-        - The files of backups by host, as M(ansible.builtin.find) returns them. Without them the logs decide.
+        - The files of backups by host, as C(ansible.builtin.find) returns them. Without them the logs decide.
       type: dict
     asked:
       description:
