@@ -24,7 +24,9 @@
         tasks_from: status
 
 - name: Look at the certificates
-  hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: >-
+    {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
+       + groups[ovn_clients_group | default('ovn_clients')] | default([]) + groups[ovn_dns_group | default('ovn_dns')] | default([]) }}
   gather_facts: false
   tasks:
     - name: See when they end

@@ -10,7 +10,7 @@ DOCUMENTATION:
     - The playbook C(status) shows them.
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: hostvars, central, chassis
+  positional: hostvars, central, chassis, clients
   options:
     _input:
       description:
@@ -35,6 +35,12 @@ DOCUMENTATION:
       type: list
       elements: str
       required: true
+    clients:
+      description:
+        - Other hosts that have certificates.
+      type: list
+      elements: str
+      default: []
 
 EXAMPLES: |
   - name: Show the cluster, and fail where something is wrong

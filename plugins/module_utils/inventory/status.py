@@ -31,12 +31,12 @@ def status_pings(info: dict, instances: Iterable[dict], outside: Iterable[str] =
     return {host: pings[:MOST_PINGS] for host, pings in found.items()}
 
 
-def site_status(info: dict, hostvars: Mapping[str, Mapping], central: list[str], chassis: Iterable[str]) -> dict[str, list[str]]:
+def site_status(info: dict, hostvars: Mapping[str, Mapping], central: list[str], chassis: Iterable[str], clients: Iterable[str] = ()) -> dict[str, list[str]]:
     """The same as status(), of what the hosts have said in this run."""
     known = {host: hostvars[host] for host in chassis}
     pings = [each for variables in known.values() for each in (variables.get("__common_pings") or {}).get("results", [])]
     told = status(info, system_ids(known, known).values(), pings)
-    return {**told, "faults": [*told["faults"], *_of_members(hostvars, central), *_of_certificates(hostvars, sorted({*central, *known}))]}
+    return {**told, "faults": [*told["faults"], *_of_members(hostvars, central), *_of_certificates(hostvars, sorted({*central, *known, *clients}))]}
 
 
 def _of_members(hostvars: Mapping[str, Mapping], central: Iterable[str]) -> Iterator[str]:

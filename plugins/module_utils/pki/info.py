@@ -59,7 +59,7 @@ def _ends(kind: str, found: dict[str, list[str]]) -> Iterator[dict]:
 
 
 def _told(end: dict) -> str:
-    remedy = "site" if end["kind"] == "certificate" else "rotate with -e ovn_rotate=authorities"
+    remedy = "site (dns, on a name server)" if end["kind"] == "certificate" else "rotate with -e ovn_rotate=authorities"
     return f"the {end['name']} {end['kind']} {'has ended' if end['days'] < 0 else 'ends'} on {end['date']}: the playbook {remedy} replaces it"
 
 

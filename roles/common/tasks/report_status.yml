@@ -4,7 +4,8 @@
 - name: Tell how the cluster is
   run_once: true
   vars:
-    __common_told: "{{ __common_status | overlay.ovn.status(hostvars, __common_central_hosts, __common_chassis_hosts) }}"
+    __common_others: "{{ __common_client_hosts + groups[ovn_dns_group | default('ovn_dns')] | default([]) }}"
+    __common_told: "{{ __common_status | overlay.ovn.status(hostvars, __common_central_hosts, __common_chassis_hosts, __common_others) }}"
     __common_unmet: "{{ [__common_reached.msg] if (__common_reached | default({})).msg is defined else [] }}"
     __common_wrong: "{{ __common_told.faults + __common_unmet }}"
   block:

@@ -117,6 +117,9 @@ def test_a_certificate_of_the_users_own_is_taken_and_its_end_is_told() -> None:
     given = {"ovn_pki_files": {"chassis": {"certificate": f"{folder}/cert.pem", "private_key": f"{folder}/key.pem"}}}
     THREE.succeeds("site.yml", *CENTRAL, "--limit", "host1", "-e", json.dumps(given))
     host("host1").check_output("nft flush ruleset")
-    told = THREE.play("status.yml")
+    shutil.copytree(f"/proc/{first_process('host1')}/root/etc/ovn/pki/chassis/current", f"/proc/{first_process('host5')}/root{OWN}")
+    told = Site(clients=["host5"]).play("status.yml")
+    host("host5").check_output("rm -r /etc/ovn/pki/central")
+    assert "host host5: the central certificate ends on" in told.text
     assert told.rc != 0 and "host host1: the chassis certificate ends on" in told.text and "firewall.nft are not loaded" in told.text
     assert changed(THREE.succeeds("site.yml", *CENTRAL)) == {"host1"}
