@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import tempfile
 from collections.abc import Iterator, Sequence
@@ -31,11 +32,12 @@ class Site:
     centrals: Sequence[str] = CHASSIS
     tls: bool = True
     dead: str = ""
+    clients: Sequence[str] = ()
 
     def play(self, name: str, *options: str) -> Run:
         told = {"ovn_central_group": "cluster", "ovn_tls": self.tls, "unreachable": self.dead and underlay(self.dead)}
         with tempfile.NamedTemporaryFile("w", suffix=".json") as group:
-            json.dump({"cluster": {"hosts": dict.fromkeys(self.centrals)}}, group)
+            json.dump({"cluster": {"hosts": dict.fromkeys(self.centrals)}, "ovn_clients": {"hosts": dict.fromkeys(self.clients)}}, group)
             group.flush()
             return playbook(name, "--inventory", str(SCENARIO / "inventory"), "--inventory", group.name, "-e", json.dumps(told), *options)
 
@@ -48,10 +50,15 @@ class Site:
         run = self.play(name, *options)
         assert run.rc != 0 and words in " ".join(run.text.split()) and not any(run.changed.values()), run.text[-5000:]
 
-    def converges(self, *options: str) -> Run:
-        """A check run names the hosts that a run of site.yml changes, and a second run changes none."""
-        foreseen, done, again = (self.succeeds("site.yml", *options, *more) for more in (["--check", "--diff"], [], []))
+    def foresees(self, name: str, *options: str) -> Run:
+        """A check run names the hosts that the run changes."""
+        foreseen, done = self.succeeds(name, *options, "--check", "--diff"), self.succeeds(name, *options)
         assert changed(foreseen) == changed(done) != set()
+        return done
+
+    def converges(self, *options: str) -> Run:
+        """A run of site.yml is foreseen, and a second one changes nothing."""
+        done, again = self.foresees("site.yml", *options), self.succeeds("site.yml", *options)
         assert not changed(again), again.results
         assert comes_true(self.is_whole)
         return done
@@ -108,7 +115,7 @@ def unnoticed(what: str, then: Site = THREE, on: str = "host2") -> Iterator[None
 
 
 def pytest_terminal_summary(terminalreporter) -> None:
-    tell(terminalreporter, "cluster")
+    tell(terminalreporter, f"cluster-{os.environ.get('LAB_SUITE', 'trixie')}")
     for report in terminalreporter.stats.get("passed", ()):
         for name, value in report.user_properties:
             terminalreporter.write_line(f"{name}: {value}")

@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
-from conftest import CENTRAL, FILES, THREE, Site
-from lab import CHASSIS, host
+from conftest import CENTRAL, FILES, THREE, Site, changed
+from lab import CHASSIS, host, underlay
+
+AUTHORITIES, OWN = "/etc/ovn/pki/authorities", "/etc/ovn/pki/central/current"
 
 
 def test_all_databases_are_taken_away() -> None:
@@ -20,3 +22,19 @@ def test_three_hosts_become_a_cluster_from_nothing() -> None:
     host("host2").check_output("systemctl start ovn-central")
     Site(dead="host3").refuses("no other host knows the authorities", "site.yml", *CENTRAL)
     THREE.converges(*CENTRAL)
+
+
+def test_the_users_own_authorities_sign_on_another_host() -> None:
+    """Also for a host that only runs tasks."""
+    site, own = Site(clients=["host5"]), ("-e", "ovn_pki_host=outside")
+    for name in ("central", "chassis"):
+        host("outside").check_output(
+            f"mkdir -p {AUTHORITIES}/{name} && cd {AUTHORITIES}/{name} && "
+            f"openssl req -x509 -newkey rsa:2048 -nodes -days 3000 -subj /CN=own-{name} -keyout key.pem -out cert.pem")
+    site.foresees("site.yml", *CENTRAL, *own)
+    site.foresees("rotate.yml", "-e", "ovn_rotate=authorities", *own)
+    assert not changed(site.succeeds("site.yml", *CENTRAL, *own))
+    for name in CHASSIS:
+        assert host(name).run(f"ls {AUTHORITIES}/central").rc != 0
+        assert host(name).check_output(f"openssl x509 -noout -issuer -in {OWN}/cert.pem").endswith("own-central")
+        host("host5").check_output(f"ovsdb-client -p {OWN}/key.pem -c {OWN}/cert.pem -C {OWN}/authority.pem list-dbs ssl:{underlay(name)}:6641")

@@ -32,7 +32,7 @@ def test_three_become_five_and_three_again() -> None:
         FIVE.converges(*CONTROL)
     THREE.refuses("the playbook central_remove with -e ovn_hosts=198.18.0.14", "site.yml", *CENTRAL)
     with unnoticed("five become three"):
-        FIVE.succeeds("central_remove.yml", "-e", "ovn_hosts=host4,host5")
+        FIVE.foresees("central_remove.yml", "-e", "ovn_hosts=host4,host5")
         THREE.converges(*CONTROL)
     assert host("host5").run(f"ls {FILES} || ls /etc/ovn/pki/central || nft list table inet overlay_ovn_central").rc != 0
 

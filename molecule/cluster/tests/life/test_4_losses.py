@@ -11,7 +11,7 @@ from lab import CHASSIS, comes_true, host, rows
 STOP = "systemctl stop ovn-central ovn-northd ovn-ovsdb-server-nb ovn-ovsdb-server-sb"
 NORTHBOUND, SCHEMA = "/var/lib/ovn/ovnnb_db.db", "/usr/share/ovn/ovn-nb.ovsschema"
 CONFIRM = ("-e", "ovn_central_confirm=true")
-LATER, ALONE = Site(["host2", "host3", "host4"]), Site(["host2"])
+LATER, ALONE, OTHERS = Site(["host2", "host3", "host4"]), Site(["host2"]), Site(["host2", "host4", "host5"])
 
 
 def dump() -> list[str]:
@@ -55,7 +55,7 @@ def test_members_restart_only_while_all_are_there_and_leaders_last() -> None:
 def test_the_cluster_goes_back_to_a_backup() -> None:
     restore, before = ("central_restore.yml", "-e", "ovn_restore=last"), dump()
     with unnoticed("backup, compaction and restore"):
-        THREE.succeeds("backup.yml", "-e", "ovn_central_compact=true")
+        THREE.foresees("backup.yml", "-e", "ovn_central_compact=true")
         assert comes_true(THREE.is_whole)
         host("host2").check_output("ovn-nbctl --no-leader-only --wait=hv ls-add mistake -- clear Logical_Router overlay-net1-lr external_ids")
         THREE.refuses("What was written since is lost. To do it: -e ovn_central_confirm=true", *restore)
@@ -100,10 +100,25 @@ def test_three_become_one_which_goes_back_to_a_backup() -> None:
     assert not rows("ovn-nbctl", "address_set", "name", where="name=last", on="host2")
 
 
-def test_one_becomes_three_with_tls_and_these_give_it_up() -> None:
-    host("host1").check_output(f"rm {FILES}")
-    with unnoticed("one becomes three, with TLS"):
-        THREE.succeeds("site.yml", *CONTROL)
+def test_one_becomes_three_with_tls() -> None:
+    for name in ("host1", "host4"):
+        host(name).check_output(f"rm {FILES}")
+    with unnoticed("one becomes three, with TLS", OTHERS):
+        OTHERS.succeeds("site.yml", *CONTROL)
+
+
+def test_all_members_are_replaced_one_by_one() -> None:
+    """The last one that comes is the first one that went, without its files."""
+    site = OTHERS
+    with unnoticed("all members are replaced one by one"):
+        for going, coming in (("host2", "host3"), ("host4", "host1"), ("host5", "host2")):
+            site.foresees("central_remove.yml", "-e", f"ovn_hosts={going}")
+            site = Site(sorted({*site.centrals, coming} - {going}))
+            site.succeeds("site.yml", *CONTROL)
+    assert not changed(THREE.succeeds("site.yml", *CONTROL))
+
+
+def test_the_cluster_gives_up_tls() -> None:
     plain = Site(tls=False)
     with unnoticed("the cluster goes from TLS to TCP", plain):
         plain.converges(*CONTROL)
