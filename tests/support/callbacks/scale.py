@@ -34,6 +34,19 @@ AUTHORITIES = {name: f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE----
 PACKAGES = ("openvswitch-switch", "ovn-host", "ovn-central", "python3-ovsdbapp", "python3-pyroute2")
 FACTS = {"os_family": "Debian", "distribution": "Debian", "distribution_version": "13", "default_ipv4": {"address": "198.18.0.1"},
          "all_ipv4_addresses": ["198.18.0.1"]}
+# Those that are the same whatever is asked.
+ANSWERS = {
+    "setup": {"ansible_facts": FACTS},
+    "package_facts": {"ansible_facts": {"packages": {package: [{"version": "1"}] for package in PACKAGES}}},
+    "stat": {"stat": {"exists": True, "isdir": False, "checksum": "0", "path": "", "mode": "0644"}},
+    "find": {"files": []},
+    "cluster_info": {"databases": [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")],
+                     "behind": [], "findings": [], "ready": True, "guarded": None, "has_certificate": True, "sources": []},
+    "pki_info": {"authorities": {name: {"certificate": pem, "written": 0, "given": False} for name, pem in AUTHORITIES.items()},
+                 "trusted": {name: [pem] for name, pem in AUTHORITIES.items()}, "retired": [], "findings": []},
+    "pki_certificate": {"request": None, "differs": False, "usable": True, "reason": "", "common_name": ""},
+    "chassis": {"diff": [], "replaced": [], "stale": []},
+}
 
 
 def write(**line) -> None:
@@ -46,29 +59,14 @@ def answer(module: str, arguments: dict) -> dict:
     """What a host says to a module when there is nothing to do."""
     name = module.rpartition(".")[2]
     same = {"changed": False, "invocation": {"module_args": {}}}
-    if name == "setup":
-        return {**same, "ansible_facts": FACTS}
-    if name == "package_facts":
-        return {**same, "ansible_facts": {"packages": {package: [{"version": "1"}] for package in PACKAGES}}}
-    if name == "stat":
-        return {**same, "stat": {"exists": True, "isdir": False, "checksum": "0", "path": "", "mode": "0644"}}
-    if name == "cluster_info":
-        databases = [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")]
-        return {**same, "databases": databases, "behind": [], "findings": [], "ready": True, "guarded": None, "has_certificate": True, "sources": []}
     if name == "command" and (arguments.get("argv") or [""])[:2] == ["systemctl", "show"]:
         return {**same, "rc": 0, "stdout_lines": ["ActiveState=active", "UnitFileState=enabled"] * len(arguments["argv"][3:])}
-    if name == "pki_info":
-        authorities = {name: {"certificate": pem, "written": 0, "given": False} for name, pem in AUTHORITIES.items()}
-        return {**same, "authorities": authorities, "trusted": {name: [pem] for name, pem in AUTHORITIES.items()}, "retired": [],
-                "findings": []}
-    if name == "pki_certificate":
-        return {**same, "request": None, "differs": False, "usable": True, "reason": "", "common_name": ""}
+    if name == "database_backup":
+        return {**same, "path": f"{arguments['folder']}/{arguments['name']}"}
     if name == "nics":
         present = [nic for nic in arguments["nics"] if nic.get("state", "present") == "present"]
         return {**same, "diff": [], "left_out": [], "down": [], "others": [], "nics": [{"iface_id": nic["iface_id"]} for nic in present]}
-    if name == "chassis":
-        return {**same, "diff": [], "replaced": [], "stale": []}
-    return {**same, "diff": [], "rc": 0, "stdout": "Status: active"}
+    return {**same, **ANSWERS.get(name, {"diff": [], "rc": 0, "stdout": "Status: active"})}
 
 
 _execute = ActionBase._execute_module
