@@ -15,13 +15,14 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from lab import CHASSIS, INVENTORY, LAB, STATE, Instance, Run, first_process, host, playbook, restart, variables
+from lab import CHASSIS, INVENTORY, LAB, STATE, Instance, Run, break_off, first_process, host, playbook, restart, variables
 from loss import tell
 
 SCENARIO = Path(__file__).parents[1]
 OPERATIONS = yaml.safe_load((SCENARIO / "tests" / "operations.yml").read_text(encoding="utf-8"))
 # What the operations have made of the inventory's variables by now.
 SITE = STATE / "day2.json"
+OPTIONS = ("--inventory", str(SCENARIO / "inventory"), "-e", f"@{SITE}")
 PINGED = {"b": "10.10.1.20", "m": "10.10.1.30", "outside": "198.18.1.1"}
 # Seconds without an answer that a busy machine makes of none.
 LEAST = 1
@@ -82,10 +83,10 @@ def keep(variables_of: dict[str, Any]) -> None:
     SITE.write_text(json.dumps(variables_of))
 
 
-def play(name: str, variables_of: dict[str, Any], *options: str, killed_after: float | None = None) -> Run:
+def play(name: str, variables_of: dict[str, Any], *options: str) -> Run:
     """A playbook over the site that these variables describe."""
     keep(variables_of)
-    return playbook(name, "--inventory", str(SCENARIO / "inventory"), "-e", f"@{SITE}", *options, killed_after=killed_after)
+    return playbook(name, *OPTIONS, *options)
 
 
 def happen(step: Step, variables_of: dict[str, Any]) -> None:
@@ -100,8 +101,8 @@ def happen(step: Step, variables_of: dict[str, Any]) -> None:
         for name, command in product(each.get("hosts", []), each.get("plays", [])):
             book, *options = command.replace("HOST", name).split()
             if "broken_off" in each and command == each["plays"][0]:
-                tried = edited(variables_of, each.get("tried", {}))
-                play(book, tried, *options, killed_after=each["broken_off"])  # wherever it is by then
+                keep(edited(variables_of, each.get("tried", {})))
+                break_off(each["broken_off"], book, *OPTIONS, *options)
             done = play(book, variables_of, *options)
             assert done.rc == 0, done.text
 

@@ -5,7 +5,7 @@
 #   edit     what is changed in the inventory: VARIABLE, or VARIABLE.NAME.KEY... for the entries of lists; + appends an entry
 #   by_hand  what happens on a host before the run; restart: the host is started again; cards: a host gets another card on the uplink's wire
 #   plays    playbooks that are run before the run, each with its options, for each of the hosts in place of HOST; broken_off: the first
-#            of them is killed after so many seconds, and run again; tried: what the inventory said in the run that was killed
+#            of them is killed when it has said this, and run again; tried: what the inventory said in the run that was killed
 #   changes  the hosts on which something is foreseen, and done
 #   refused  the run fails with these words; served: what else there is to do is done all the same
 #   loss     for how many seconds in a row p may get no answer: from b, from m, and from outside. 1 where nothing is said
@@ -176,7 +176,7 @@
 - name: A move is broken off, and taken back
   stage: stays
   tried: {ovn_instances.m.host: host2}
-  broken_off: 25
+  broken_off: "changed: [host3]"
   hosts: [host2]
   plays: [site.yml]
   changes: []
@@ -285,7 +285,7 @@
   stage: evacuation
   hosts: [host3]
   plays: [evacuate.yml -e ovn_hosts=HOST, restore.yml -e ovn_hosts=HOST]
-  broken_off: 12
+  broken_off: "changed: ["
   changes: []
   loss: {outside: 5}
   long: true

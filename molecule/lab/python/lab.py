@@ -9,6 +9,7 @@ import csv
 import json
 import os
 import re
+import signal
 import subprocess
 import time
 from collections.abc import Callable
@@ -135,7 +136,7 @@ def _environment() -> dict[str, str]:
     """Ours, without what would change the form of Ansible's words."""
     environment = {**os.environ, "ANSIBLE_CALLBACK_RESULT_FORMAT": "json", "ANSIBLE_NOCOLOR": "1", "NO_COLOR": "1"}
     environment.pop("ANSIBLE_FORCE_COLOR", None)
-    environment.pop("ANSIBLE_CONFIG", None)
+    environment["ANSIBLE_CONFIG"] = str(PROJECT / "molecule" / "lab" / "ansible.cfg")
     return environment
 
 
@@ -149,11 +150,20 @@ class Run:
     results: list[dict[str, Any]] = field(default_factory=list)
 
 
-def playbook(name: str, *options: str, killed_after: float | None = None) -> Run:
+def _command(name: str, *options: str) -> list[str]:
+    return ["ansible-playbook", "--inventory", str(INVENTORY), "-v", *options, str(PROJECT / "playbooks" / name)]
+
+
+def break_off(words: str, name: str, *options: str) -> None:
+    """Run a playbook, and kill it when it has said these words."""
+    with subprocess.Popen(_command(name, *options), stdout=subprocess.PIPE, text=True, env=_environment(), start_new_session=True) as run:
+        assert any(words in line for line in run.stdout), f"{name} has ended without saying {words}"
+        os.killpg(run.pid, signal.SIGKILL)
+
+
+def playbook(name: str, *options: str) -> Run:
     """Run a playbook of the collection on the lab; its changed results come along as dicts."""
-    command = ["timeout", "--signal=KILL", str(killed_after)] if killed_after else []
-    command += ["ansible-playbook", "--inventory", str(INVENTORY), "-v", *options, str(PROJECT / "playbooks" / name)]
-    done = subprocess.run(command, capture_output=True, text=True, check=False, env=_environment())
+    done = subprocess.run(_command(name, *options), capture_output=True, text=True, check=False, env=_environment())
     recap = re.findall(r"^(\S+)\s+: ok=\d+\s+changed=(\d+)", done.stdout, re.MULTILINE)
     results = re.findall(r"^changed: \[.*\] (?:=> \(item=.*?\) )?=> (\{.*\})$", done.stdout, re.MULTILINE)
     return Run(
