@@ -33,8 +33,7 @@ test: ## run every check; one summary at the end
 	@$(T)/run-tests
 
 test-long: setup ## random unit tests at length, all operations of day two, failures of gateways, a cluster's life, a virtual machine: hours
-	@OVN_TEST_LONG=1 $(T)/run-tests controller unit molecule-day2 molecule-failover molecule-cluster molecule-vm
-	@LAB_SUITE=bookworm $(T)/run-tests molecule-cluster
+	@$(T)/run-tests long
 
 lint: setup ## ansible-lint, shellcheck, ruff, mypy, documentation and changelog
 	@$(T)/run-tests ansible-lint shellcheck ruff mypy docs changelog

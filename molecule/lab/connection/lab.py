@@ -12,6 +12,8 @@ short_description: Enter a host of the lab
 description:
   - Runs commands in a container by C(nsenter), some forty times quicker than C(podman exec).
   - Nothing of the controller's environment reaches the host.
+  - Where E(LAB_MODULE_CACHE) names an empty folder, each module is packed once for all runs, and compiled once on each host. That is
+    for scenarios, whose code does not change while they run, and not for what measures time.
 author: overlay.ovn contributors
 options:
   pidfile:
@@ -25,18 +27,26 @@ options:
 import os
 import subprocess
 import time
+from contextlib import suppress
 from typing import Any
 
+from ansible import constants
 from ansible.errors import AnsibleConnectionFailure
 from ansible.plugins.connection import ConnectionBase
 
 PATIENCE = 10
+MODULE_CACHE = os.environ.get("LAB_MODULE_CACHE")
 ENVIRONMENT = (
     "HOME=/root",
     "USER=root",
     "LANG=C.UTF-8",
     "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+    *(["PYTHONPATH=/usr/local/lib/lab/bytecode"] if MODULE_CACHE else []),
 )
+
+if MODULE_CACHE:
+    with suppress(FileExistsError):
+        os.symlink(MODULE_CACHE, os.path.join(constants.DEFAULT_LOCAL_TMP, "ansiballz_cache"))
 
 
 def _is_systemd(pid: int) -> bool:

@@ -35,5 +35,5 @@ def test_each_loss_stands_beside_the_last_runs(tmp_path):
 
 
 def test_long_tests_do_all_operations_of_day_two():
-    recipe = re.search(r"^test-long:.*\n\t(.+)$", (PLACE / "Makefile").read_text(), re.MULTILINE)[1]
-    assert "OVN_TEST_LONG=1" in recipe and {"unit", "molecule-day2"} <= set(recipe.split())
+    runner = (PLACE / "tests/tools/run-tests").read_text()
+    assert "export OVN_TEST_LONG=1" in runner and {"random", "day2"} <= set(re.search(r"^long=\((.+)\)$", runner, re.MULTILINE)[1].split())
