@@ -38,8 +38,8 @@ test-long: setup ## random unit tests at length, all operations of day two, fail
 lint: setup ## ansible-lint, shellcheck, ruff, mypy, documentation and changelog
 	@$(T)/run-tests ansible-lint shellcheck ruff mypy docs changelog
 
-docs: setup ## the documentation as a site, without a warning
-	@$(T)/run-tests docs docsite && echo 'It begins with .cache/docs/build/html/index.html'
+docs: setup ## the documentation as a site, without a warning; it and the pictures in a browser
+	@$(T)/run-tests docs docsite browser && echo 'It begins with .cache/docs/build/html/index.html'
 
 unit: setup ## unit tests against private ovsdb-servers; some of them in seconds: SUITE=trixie ARGS="-k qos"
 	@$(if $(or $(SUITE),$(ARGS)),$(T)/unit $(or $(SUITE),$(lastword $(OVN_TEST_SUITES))) $(ARGS),$(T)/run-tests unit)

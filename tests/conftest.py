@@ -88,3 +88,9 @@ def cluster(tmp_path_factory, schema_root):
     cluster = Cluster(tmp_path_factory.mktemp("c"), schema_root)
     yield cluster
     cluster.stop()
+
+
+@pytest.fixture
+def short_path(tmp_path_factory) -> Path:
+    """A directory whose sockets' paths are short enough to bind."""
+    return tmp_path_factory.mktemp("s")

@@ -147,6 +147,9 @@ tunnels:
     error:
       description: Why ovs-vswitchd cannot use it. Null when it can.
       type: str
+    statistics:
+      description: What Open vSwitch has counted, such as C(rx_packets) and C(tx_dropped). It is some seconds old.
+      type: dict
     bfd:
       description:
         - Whether the other end answers. The C(state), whether it is C(forwarding), the C(diagnostic) and how often it changed (C(flap_count)).
@@ -170,6 +173,12 @@ ports:
     link_state:
       description: V(up) or V(down).
       type: str
+    mtu:
+      description: The MTU of the interface.
+      type: int
+    statistics:
+      description: What Open vSwitch has counted, such as C(rx_packets) and C(tx_dropped). It is some seconds old.
+      type: dict
     installed:
       description: Whether ovn-controller has installed all flows of the interface.
       type: bool

@@ -110,6 +110,11 @@ options:
         and those that are new as absent. The last 50 are kept.
     type: bool
     default: false
+  return_previous:
+    description:
+      - Whether the result has the way back, in RV(previous). It needs no O(backup).
+    type: bool
+    default: false
   backup_dir:
     description:
       - The folder where they are kept.
@@ -125,6 +130,15 @@ options:
         is none shows all of them.
       - It takes the place of all entries in the task. Entries that others changed since are as they were before that change, too.
     type: str
+  graph:
+    description:
+      - Draw the networks as they are with this change, in a format of M(overlay.ovn.topology_graph). What comes, changes and goes is marked.
+      - It is made on copies of the databases, like the verdicts on O(expectations), and in check mode, too.
+    type: str
+    choices:
+      - html
+      - svg
+      - mermaid
   unmet:
     description:
       - What to do when one of O(expectations) will not be met.
@@ -237,13 +251,23 @@ plan:
     kinds: {Logical_Router: {add: 1}}
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
+previous:
+  description: The way back. Its lists are options of the task that takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 backup_file:
   description: Where the way back is kept.
   returned: when something was changed with O(backup)
   type: str
   sample: /var/lib/overlay-ovn/backups/2026-12-21T11-30-05-301174Z.json
+graph:
+  description: The picture, as text.
+  returned: with O(graph)
+  type: str
 expectations:
-  description: What becomes of each of O(expectations) with this change, as M(overlay.ovn.reachability) returns it.
+  description:
+    - What becomes of each of O(expectations) with this change, as M(overlay.ovn.reachability) returns it.
+    - C(changes) has those of its verdicts that are otherwise without this change, 20 at most.
   returned: with O(expectations)
   type: list
   elements: dict

@@ -38,6 +38,7 @@ options:
   strangers:
     description:
       - Whether to look for rows that others have hung at the switches, routers and port groups of networks.
+      - With O(sb_connection) also for Ethernet addresses that routers have learnt, and that are not true.
     type: bool
     default: false
   sb_connection:
@@ -97,6 +98,13 @@ strangers:
       description: The system that keeps it, and what says so. Empty where it bears no known mark or name.
       type: str
       sample: OpenStack (external_ids:neutron:port_name)
+wrong_mac_bindings:
+  description:
+    - Rows of the southbound table MAC_Binding that give a NIC, or a router on the same uplink, another Ethernet address than it has.
+    - Each has its C(uuid), C(logical_port), C(ip) and C(mac), and the one that is C(expected).
+  returned: with O(strangers=true)
+  type: list
+  elements: dict
 findings:
   description:
     - What is wrong with entries that the database remembers, such as one that somebody wrote by hand, or one that names what is gone.

@@ -13,6 +13,8 @@ description:
   - Judges expectations by the logical flows that OVN made of the northbound database. It sends no packet, and changes nothing.
   - It follows the first packet of each connection with C(ovn-trace), in both address families, and the answer to it. ACLs, routes, peers,
     translations, forwards and every backend of load balancers count.
+  - Where the flows let a packet pass, the southbound database is asked for the hosts on its way. Ports have to be bound and up, gateways
+    to be on a chassis that has a bridge mapping for the uplink, and chassis to share a transport zone.
   - It fails when an expectation is not met, and names the ACL, the missing route or the port that is down.
   - Works with any northbound database, whoever filled it. Instances, networks and ACLs are known by name where
     M(overlay.ovn.networks) made them.
@@ -26,7 +28,12 @@ extends_documentation_fragment:
 options:
   ignore_down:
     description:
-      - Whether ports that nothing is attached to are taken for up.
+      - Whether ports that nothing is attached to are taken for up, and hosts are not looked at.
+    type: bool
+    default: false
+  details:
+    description:
+      - Whether each connection is told with the entries, ports and flows that it rests on.
     type: bool
     default: false
   sb_connection:
@@ -38,6 +45,7 @@ options:
     default: [unix:/var/run/ovn/ovnsb_db.sock]
 notes:
   - The host that the task runs on needs C(ovn-trace), which every central host has.
+  - Whether a host is alive, and its tunnels carry packets, no database knows. The playbook C(explain) asks the hosts, too.
   - What is beyond the uplinks is not looked at, nor firewalls on the hosts or in the instances. The outside is taken to route to all
     addresses that a network does not hide, and answers to what was translated to come back.
 seealso:
@@ -94,6 +102,29 @@ expectations:
         reason:
           description: Why not.
           type: str
+        remedy:
+          description: What to do so that it does.
+          type: str
+        chassis:
+          description: The chassis on its way.
+          type: list
+          elements: str
+        entries:
+          description: The NICs, networks and ACLs on its way, as they were given to M(overlay.ovn.networks).
+          returned: with O(details)
+          type: dict
+        ports:
+          description:
+            - The ports of NICs and gateways on its way, each with C(name), C(addresses), C(up), C(chassis), C(requested_chassis) and,
+              of a gateway, C(uplink).
+          returned: with O(details)
+          type: list
+          elements: dict
+        flows:
+          description: The logical flows of ACLs, routes, policies and translations that its first packet met.
+          returned: with O(details)
+          type: list
+          elements: str
         path:
           description: The networks and routers that its first packet met.
           type: list

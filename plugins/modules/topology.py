@@ -95,6 +95,11 @@ options:
         row what the task changed as it was before, and rows that are new as absent. The last 50 are kept.
     type: bool
     default: false
+  return_previous:
+    description:
+      - Whether the result has the way back, in RV(previous). It needs no O(backup).
+    type: bool
+    default: false
   backup_dir:
     description:
       - The folder where they are kept.
@@ -230,6 +235,10 @@ plan:
     kinds: {Logical_Switch_Port: {add: 1}}
     names: {add: ["Logical_Switch_Port web1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Switch_Port web1)."
+previous:
+  description: The way back. As O(topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 backup_file:
   description: Where the way back is kept. Its C(document) is one for O(topology).
   returned: when something was changed with O(backup)

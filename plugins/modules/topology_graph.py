@@ -12,11 +12,13 @@ version_added: 0.1.0
 description:
   - Draws uplinks, routers, networks and NICs of a northbound database, whoever filled it.
   - As a page it also shows the hosts with what is on each. It can be searched, zoomed and printed, and needs no other file.
+  - The page shows the way of each of O(expectations), and where it ends. Who is not there is left out of them.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
   - overlay.ovn.attributes.info
   - overlay.ovn.attributes.northbound_group
+  - overlay.ovn.expectations
   - overlay.ovn.northbound
 options:
   format:
@@ -41,6 +43,8 @@ options:
     elements: str
 seealso:
   - module: overlay.ovn.networks_info
+  - module: overlay.ovn.networks
+    description: With O(overlay.ovn.networks#module:graph) a change is drawn before it is made.
 """
 
 EXAMPLES = r"""

@@ -1,16 +1,18 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The rulebook and its event source under ansible-rulebook: it acts when something happens, also after the databases were away."""
+"""The rulebooks and their event source under ansible-rulebook: they act when something happens, also after the databases were away."""
 
 from __future__ import annotations
 
 import json
 import subprocess
+import threading
 import time
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from queue import Queue
 
 import pytest
-import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
@@ -18,8 +20,9 @@ from ..support.cloud import PLACE, Cloud
 from ..unit.document.conftest import WHOLE, Site
 from ..unit.events.test_event_source import GATEWAY, HOSTS, fill, write
 
-RULEBOOK = PLACE / "extensions" / "eda" / "rulebooks" / "status.yml"
-STRANGER = {"name": "Tell whose it is", "condition": 'event.event == "row_changed"', "action": {"print_event": {}}}
+RULEBOOKS = PLACE / "extensions" / "eda" / "rulebooks"
+# Seconds for the source to see what is so at its start, which is no event.
+FIRST_LOOK = 8
 
 
 @pytest.fixture
@@ -35,18 +38,16 @@ def cloud(tmp_path_factory, schema_root):
 
 
 class Running:
-    """ansible-rulebook with the rulebook that is shipped, and a rule for rows that strangers change."""
+    """ansible-rulebook with a rulebook that is shipped."""
 
-    def __init__(self, cloud: Cloud):
-        self._log = cloud.folder / "said"
-        (ruleset,) = yaml.safe_load(RULEBOOK.read_text())
-        ruleset["sources"] = [{"overlay.ovn.ovn": {"nb_connection": [cloud.northbound.endpoint]}}]
-        ruleset["rules"].append(STRANGER)
-        book, inventory = cloud.folder / "rulebook.yml", cloud.folder / "hosts.json"
-        book.write_text(yaml.safe_dump([ruleset]))
+    def __init__(self, cloud: Cloud, name: str, told: dict[str, str]):
+        self._log, inventory = cloud.folder / "said", cloud.folder / "hosts.json"
         inventory.write_text(json.dumps(cloud.inventory()))
-        environment = {**cloud.environment(), "OVN_SB_DB": cloud.northd.southbound.endpoint}
-        command = ["ansible-rulebook", "--rulebook", book, "--inventory", inventory]
+        told = {**told, "OVN_NB_DB": cloud.northbound.endpoint}
+        environment = {**cloud.environment(), **told, "OVN_SB_DB": cloud.northd.southbound.endpoint}
+        if "OVN_WEBHOOK" in told:  # this module is to be run, not answered
+            environment = {name: value for name, value in environment.items() if not name.startswith("ANSIBLE_CALLBACK")}
+        command = ["ansible-rulebook", "--rulebook", RULEBOOKS / f"{name}.yml", "--inventory", inventory, "--env-vars", ",".join(told)]
         with self._log.open("w") as log:
             self._process = subprocess.Popen(command, env=environment, stdout=log, stderr=log)
 
@@ -58,33 +59,72 @@ class Running:
             time.sleep(0.2)
         return said
 
+    def follows(self, server) -> None:
+        """Wait until it does."""
+        command = ["ovs-appctl", "-t", server.folder / f"{server.database}.ctl", "memory/show"]
+        while "monitors:1" not in subprocess.run(command, capture_output=True, text=True, check=True).stdout:
+            assert self._process.poll() is None, self._log.read_text()
+            time.sleep(0.2)
+
     def stop(self) -> None:
         self._process.terminate()
         self._process.wait()
 
 
 @pytest.fixture
-def running(cloud):
-    made = Running(cloud)
-    for server in (cloud.northbound, cloud.northd.southbound):
-        until_followed(server)
-    yield made
-    made.stop()
+def start(cloud, request):
+    def started(name: str, **told: str) -> Running:
+        running = Running(cloud, name, told)
+        request.addfinalizer(running.stop)
+        running.follows(cloud.northd.southbound)
+        return running
+
+    return started
 
 
-def until_followed(server) -> None:
-    command = ["ovs-appctl", "-t", server.folder / f"{server.database}.ctl", "memory/show"]
-    while "monitors:1" not in subprocess.run(command, capture_output=True, text=True, check=True).stdout:
-        time.sleep(0.2)
-
-
-def test_rules_act(cloud, running):
-    southbound = cloud.northd.southbound
+def test_status_is_run_also_after_the_database_was_killed(cloud, start):
+    running, southbound = start("status"), cloud.northd.southbound
     write(southbound, op.delete("Chassis", [op.by_uuid(HOSTS["host2"])]))
     assert "chassis h0 is not registered" in running.says("PLAY RECAP")
     southbound.kill()
     southbound.start()
     write(southbound, op.update("Port_Binding", [op.by_uuid(GATEWAY)], {"chassis": ["set", []]}))
     running.says("PLAY RECAP", 2)
+
+
+def test_drift_is_run_when_somebody_changes_a_row(cloud, start):
+    running = start("drift")
+    running.follows(cloud.northbound)
+    time.sleep(FIRST_LOOK)
     write(cloud.northbound, op.update("Logical_Router_Port", [["name", "==", "overlay-net1-lr-lrp-int"]], {"mac": "00:00:00:00:00:99"}))
-    running.says("Logical_Router_Port overlay-net1-lr-lrp-int")
+    assert "mac is 00:00:00:00:00:99 now" in running.says("PLAY RECAP")
+
+
+def test_a_host_that_falls_silent_is_evacuated(cloud, start):
+    """And not one whose name would be a template."""
+    southbound = cloud.northd.southbound
+    write(southbound, *({"op": "insert", "table": "Chassis_Private", "row": {"name": name}} for name in ("h0", "h1", "h0{{ '' }}")),
+          op.delete("SB_Global", []), {"op": "insert", "table": "SB_Global", "row": {}})
+    running = start("evacuate", OVN_HEARTBEAT="1")
+    time.sleep(FIRST_LOOK)
+    write(southbound, op.update("SB_Global", [], {"nb_cfg": 1}), op.update("Chassis_Private", [["name", "==", "h0"]], {"nb_cfg": 1}))
+    said = running.says("PLAY RECAP")
+    assert Site(cloud.northbound).info()["evacuated"] == ["h1"], said
+
+
+def test_a_webhook_is_told(cloud, start):
+    posts: Queue = Queue()
+
+    class Hook(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            posts.put(json.loads(self.rfile.read(int(self.headers["Content-Length"]))))
+            self.send_response(200)
+            self.end_headers()
+
+    with HTTPServer(("127.0.0.1", 0), Hook) as server:
+        threading.Thread(target=server.handle_request, daemon=True).start()
+        write(cloud.northd.southbound, op.update("Chassis", [op.by_uuid(HOSTS["host2"])], {"name": "{{ 6 * 7 }}"}))
+        running = start("notify", OVN_WEBHOOK=f"http://127.0.0.1:{server.server_port}/", no_proxy="127.0.0.1")
+        write(cloud.northd.southbound, op.delete("Chassis", [op.by_uuid(HOSTS["host2"])]))
+        said = running.says("PLAY RECAP")
+    assert list(posts.queue) == [{"text": "OVN: event=chassis_lost chassis=?? 6 ? 7 ??"}], said

@@ -8,7 +8,6 @@ from __future__ import annotations
 import subprocess
 import uuid
 from dataclasses import dataclass
-from pathlib import Path
 
 import pytest
 
@@ -125,9 +124,3 @@ def database(northbound) -> Database:
 @pytest.fixture(name="four_steps")
 def four_steps_fixture():
     return four_steps
-
-
-@pytest.fixture
-def short_path(tmp_path_factory) -> Path:
-    """A directory whose sockets' paths are short enough to bind."""
-    return tmp_path_factory.mktemp("s")

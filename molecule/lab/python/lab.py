@@ -123,9 +123,9 @@ def restart(name: str) -> None:
     assert comes_true(lambda: host(name).run("systemctl is-system-running").stdout.strip() == "running", 60)
 
 
-def ask(inventory: Path, module: str, **options: Any) -> dict[str, Any]:
+def ask(inventory: Path, module: str, *flags: str, **options: Any) -> dict[str, Any]:
     """What a module of the collection says on the central host; C(inventory) is the scenario's own."""
-    command = ["ansible", "ovn_central", "--inventory", str(INVENTORY), "--inventory", str(inventory), "--module-name", module]
+    command = ["ansible", "ovn_central", "--inventory", str(INVENTORY), "--inventory", str(inventory), "--module-name", module, *flags]
     command += ["--args", json.dumps(options)] if options else []
     done = subprocess.run(command, capture_output=True, text=True, check=False, env=_environment())
     assert done.returncode == 0, done.stdout + done.stderr

@@ -35,6 +35,7 @@ def drift(info: dict, compared: dict, hostvars: Mapping[str, Mapping], system_id
             *filter(None, map(_entry, _entries(compared))),
             *map(_row, info["drift"]),
             *(f"{text}, and bears nobody's mark." for text, whose in rows if not whose),
+            *map(_mac_binding, info["wrong_mac_bindings"]),
             *info["findings"],
             *missing_chassis(info, chassis),
             *(f"chassis {line}" for line in unknown_chassis(info, chassis)),
@@ -71,6 +72,11 @@ def _row(each: dict) -> str:
     if not each["after"]:
         return f"{name} belongs to nothing that is there."
     return f"{name} was changed: {_values(each, 'now', 'as it was made')}."
+
+
+def _mac_binding(row: dict) -> str:
+    return (f"router port {row['logical_port']} has learnt {row['mac']} for {row['ip']}, which is at {row['expected']}. See that nobody else "
+            f"uses that address, then: ovn-sbctl destroy MAC_Binding {row['uuid']}")
 
 
 def _values(each: dict, before: str, after: str) -> str:

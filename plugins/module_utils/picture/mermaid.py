@@ -40,7 +40,7 @@ def _lines(view: View) -> Iterator[str]:
 
 
 def _text(box: Box) -> str:
-    lines = [box.title, *box.details, *(each.text for each in box.entries[:MOST])]
+    lines = [box.label, *box.details, *(each.label for each in box.entries[:MOST])]
     if len(box.entries) > MOST:
         lines.append(f"and {len(box.entries) - MOST} more")
     return "<br>".join(map(_plain, lines))
@@ -48,4 +48,5 @@ def _text(box: Box) -> str:
 
 def _plain(text: str) -> str:
     """Text that cannot end its node, as HTML's entities (Mermaid, Flowcharts: Entity codes to escape characters)."""
+    text = text.replace("+", "#43;").replace("- ", "#45; ")  # Markdown would begin a list
     return text.replace("&", "#amp;").replace('"', "#quot;").replace("<", "#lt;").replace(">", "#gt;")

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Views as one page that needs nothing else: to search, to zoom, to look into a box, to print. Pure."""
+"""Views as one page that needs nothing else: to search, to zoom, to look into a box, to follow a packet, to print. Pure."""
 
 from __future__ import annotations
 
@@ -16,16 +16,18 @@ LOOKS = """
 body { margin: 0; font: 14px system-ui, sans-serif; background: var(--paper); color: var(--ink) }
 header { position: sticky; top: 0; display: flex; flex-wrap: wrap; gap: 8px; align-items: center; padding: 10px 20px; background: var(--paper);
   border-bottom: 1px solid var(--line) }
-h1 { font-size: 16px; margin: 0 12px 0 0 } small { color: var(--soft) }
-button, input { font: inherit; color: var(--ink); background: var(--box); border: 1px solid var(--line); border-radius: 6px; padding: 4px 10px }
+h1 { font-size: 16px; margin: 0 12px 0 0 }
+button, input, select { font: inherit; color: var(--ink); background: var(--box); border: 1px solid var(--line); border-radius: 6px; padding: 4px 10px }
 button[aria-pressed=true] { background: var(--bar); color: #ffffff }
 input { min-width: 220px } main { overflow: auto } svg { display: block; width: 100%; height: auto }
-section[hidden] { display: none } .box { cursor: pointer } .searching .box { opacity: .25 } .searching .box.found { opacity: 1 }
+section[hidden] { display: none } .box { cursor: pointer } .searching [data-key]:not(.found) { opacity: .25 }
+select { max-width: 360px } output { flex-basis: 100% } output:empty { display: none }
 .box:focus > rect, .box:hover > rect { stroke: var(--bar); stroke-width: 2 }
 dialog { color: var(--ink); background: var(--paper); border: 1px solid var(--line); border-radius: 10px; max-width: 90vw; max-height: 80vh }
 dialog::backdrop { background: #0006 } td { padding: 2px 12px 2px 0 } td.up::before { content: "● "; color: var(--up) }
 td.down::before { content: "● "; color: var(--down) }
-@media print { header > :not(h1):not(small), dialog { display: none } section[hidden] { display: block } header { position: static } }
+@media print { header > :not(h1):not(output), dialog { display: none } section[hidden] { display: block } header { position: static }
+  svg { width: 100% !important } }
 """
 SCRIPT = """
 const boxes = JSON.parse(document.getElementById("boxes").textContent);
@@ -33,6 +35,7 @@ const sections = [...document.querySelectorAll("section")];
 const pages = [...document.querySelectorAll("header [data-view]")];
 const dialog = document.querySelector("dialog");
 const search = document.querySelector("input");
+const ways = document.querySelector("select");
 let zoom = 1;
 function show(view) {
   sections.forEach(section => section.hidden = section.id !== view);
@@ -43,11 +46,21 @@ function scale(factor) {
   document.querySelectorAll("svg").forEach(svg => svg.style.width = `${zoom * 100}%`);
 }
 function texts(box) { return [box.title, ...box.details, ...box.entries.flat()].join(" ").toLowerCase(); }
+function light(keys, words) {
+  document.body.classList.toggle("searching", keys !== null);
+  document.querySelectorAll("[data-key]").forEach(each => each.classList.toggle("found", keys?.includes(each.dataset.key) ?? false));
+  document.querySelector("output").textContent = words;
+  document.querySelector("section:not([hidden]) .box.found")?.scrollIntoView({block: "center"});
+}
 function find() {
   const wanted = search.value.trim().toLowerCase();
-  document.body.classList.toggle("searching", wanted !== "");
-  document.querySelectorAll(".box").forEach(
-    each => each.classList.toggle("found", wanted !== "" && texts(boxes[each.dataset.key]).includes(wanted)));
+  ways.selectedIndex = 0;
+  light(wanted ? Object.keys(boxes).filter(key => texts(boxes[key]).includes(wanted)) : null, "");
+}
+function follow() {
+  const way = ways.selectedOptions[0].dataset;
+  search.value = "";
+  light(JSON.parse(way.keys ?? "null"), way.words ?? "");
 }
 function open(key) {
   const box = boxes[key];
@@ -69,6 +82,7 @@ pages.forEach(page => page.addEventListener("click", () => show(page.dataset.vie
 document.getElementById("closer").addEventListener("click", () => scale(1.25));
 document.getElementById("further").addEventListener("click", () => scale(0.8));
 search.addEventListener("input", find);
+ways.addEventListener("change", follow);
 dialog.addEventListener("click", () => dialog.close());
 document.querySelectorAll(".box").forEach(each => {
   each.tabIndex = 0;
@@ -79,9 +93,8 @@ show(sections.some(section => `#${section.id}` === location.hash) ? location.has
 """
 
 
-def page(title: str, views: Iterable[View]) -> str:
+def page(title: str, views: list[View], expectations: list[dict]) -> str:
     """The page. The first view is shown first, and all of them are printed."""
-    views = list(views)
     buttons = "".join(f'<button data-view="{_id(view)}">{escape(view.title)}</button>' for view in views)
     sections = "".join(f'<section id="{_id(view)}">{svg(view, style="")}</section>' for view in views)
     return (
@@ -89,10 +102,23 @@ def page(title: str, views: Iterable[View]) -> str:
         f"<title>{escape(title)}</title><style>{STYLE}{LOOKS}</style></head><body>"
         f"<header><h1>{escape(title)}</h1>{buttons}"
         '<input type="search" placeholder="Search names and addresses" aria-label="Search">'
-        '<button id="closer" aria-label="Zoom in">+</button><button id="further" aria-label="Zoom out">−</button></header>'
+        '<button id="closer" aria-label="Zoom in">+</button><button id="further" aria-label="Zoom out">−</button>'
+        f'<select aria-label="Expectations"{"" if expectations else " hidden"}><option>Follow an expectation</option>'
+        f'{"".join(map(_ways, expectations))}</select><output></output></header>'
         f'<main>{sections}</main><dialog></dialog><script type="application/json" id="boxes">{_contents(views)}</script>'
         f"<script>{SCRIPT}</script></body></html>\n"
     )
+
+
+def _ways(expectation: dict) -> str:
+    label = f"{'' if expectation['met'] else 'NOT MET: '}{expectation['expectation']}"
+    return f'<optgroup label="{escape(label)}">{"".join(map(_way, expectation["connections"]))}</optgroup>'
+
+
+def _way(connection: dict) -> str:
+    keys = json.dumps([*connection["path"], *(f"host {name}" for name in connection["chassis"])])
+    words = f"{' → '.join([connection['from'], *connection['path']])}: {connection['reason'] or 'it arrives'}."
+    return f'<option data-keys="{escape(keys)}" data-words="{escape(words)}">{escape(connection["from"])} → {escape(connection["to"])}</option>'
 
 
 def _id(view: View) -> str:
@@ -101,8 +127,6 @@ def _id(view: View) -> str:
 
 def _contents(views: Iterable[View]) -> str:
     """All that is in each box, also what the picture has no room for. No text of it can end the script that holds it."""
-    boxes = [box for view in views for section in view.sections for group in section.groups
-             for box in (*([group.head] if group.head else []), *group.boxes)]
-    known = {box.key: {"title": box.title, "details": box.details, "entries": [(each.text, each.detail, each.state) for each in box.entries]}
-             for box in boxes}
+    known = {box.key: {"title": box.label, "details": box.details, "entries": [(each.label, each.detail, each.state) for each in box.entries]}
+             for view in views for box in view.boxes}
     return json.dumps(known, separators=(",", ":")).replace("<", "\\u003c")

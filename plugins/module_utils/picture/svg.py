@@ -26,6 +26,9 @@ STYLE = """
 text { fill: var(--ink) } .soft { fill: var(--soft); font-size: 11px } .title { font-weight: 600 } .bar text { fill: #ffffff; font-weight: 600 }
 .bar rect { fill: var(--bar) } .box > rect { fill: var(--box); stroke: var(--line) } .wire { stroke: var(--line); stroke-width: 2; fill: none }
 .peer { stroke: var(--bar); stroke-width: 1.5; stroke-dasharray: 5 4; fill: none } .up { fill: var(--up) } .down { fill: var(--down) }
+.add { --action: var(--up) } .change { --action: #b7791f } .destroy { --action: var(--down) }
+text.add, text.change, text.destroy { fill: var(--action); font-weight: 600 }
+.box.add > rect, .box.change > rect, .box.destroy > rect { stroke: var(--action); stroke-width: 2 }
 """
 
 
@@ -45,7 +48,8 @@ def svg(view: View, style: str = STYLE) -> str:
         _section(section, drawing)
     links = [_link(drawing.tops[one], drawing.tops[other]) for one, other in view.links if drawing.tops[one][1] == drawing.tops[other][1]]
     height = drawing.bottom + MARGIN
-    return (f'<svg xmlns="http://www.w3.org/2000/svg" class="page" viewBox="0 0 {WIDTH} {height:g}" role="img" aria-label="{escape(view.title)}">'
+    width = max([WIDTH, *(_width(group) + 2 * MARGIN for section in view.sections for group in section.groups)])
+    return (f'<svg xmlns="http://www.w3.org/2000/svg" class="page" viewBox="0 0 {width:g} {height:g}" role="img" aria-label="{escape(view.title)}">'
             f"<style>{style}</style>{''.join(links)}{''.join(drawing.parts)}</svg>\n")
 
 
@@ -55,7 +59,8 @@ def _section(section: Section, drawing: Drawing) -> None:
         top = drawing.bottom
         if section.title:
             again = "" if number == 0 else " (continued)"
-            drawing.parts.append(f'<g class="bar"><rect x="{MARGIN}" y="{top:g}" width="{WIDTH - 2 * MARGIN}" height="{HEAD}" rx="6"/>'
+            drawing.parts.append(f'<g class="bar" data-key="uplink {escape(section.title)}">'
+                                 f'<rect x="{MARGIN}" y="{top:g}" width="{WIDTH - 2 * MARGIN}" height="{HEAD}" rx="6"/>'
                                  f'<text x="{MARGIN + 12}" y="{top + 19:g}">uplink {escape(section.title + again)}</text></g>')
             drawing.bottom += HEAD + GAP
         left, start = float(MARGIN), drawing.bottom
@@ -103,9 +108,9 @@ def _box(box: Box, left: float, top: float, width: float, drawing: Drawing) -> f
     lines = len(box.details) + len(shown) + (more > 0)
     height = HEAD + lines * LINE + (6 if lines else 0)
     drawing.tops[box.key] = left + width / 2, top
-    parts = [f'<g class="box" data-key="{escape(box.key)}"><title>{escape(box.title)}</title>'
+    parts = [f'<g class="box {box.action}" data-key="{escape(box.key)}"><title>{escape(box.title)}</title>'
              f'<rect x="{left:g}" y="{top:g}" width="{width:g}" height="{height:g}" rx="8"/>'
-             f'<text class="title" x="{left + 12:g}" y="{top + 19:g}">{_cut(box.title, (width - 24) / LETTER)}</text>']
+             f'<text class="title {box.action}" x="{left + 12:g}" y="{top + 19:g}">{_cut(box.label, (width - 24) / LETTER)}</text>']
     at = top + HEAD + 13
     for detail in box.details:
         parts.append(f'<text class="soft" x="{left + 12:g}" y="{at:g}">{_cut(detail, (width - 24) / SMALL)}</text>')
@@ -122,9 +127,10 @@ def _box(box: Box, left: float, top: float, width: float, drawing: Drawing) -> f
 def _entry(entry: Entry, left: float, at: float, width: float) -> str:
     dot = f'<circle class="{entry.state}" cx="{left + 16:g}" cy="{at - 4:g}" r="3.5"/>' if entry.state else ""
     room = width - 46
-    text = _cut(entry.text, room / LETTER)
-    return (f'{dot}<text x="{left + 26:g}" y="{at:g}">{text}</text><text class="soft" text-anchor="end" x="{left + width - 12:g}" y="{at:g}">'
-            f"{escape(_fitting(entry.detail, (room - len(entry.text) * LETTER) / SMALL))}</text>")
+    text = _cut(entry.label, room / LETTER)
+    return (f'{dot}<text class="{entry.action}" x="{left + 26:g}" y="{at:g}">{text}</text>'
+            f'<text class="soft" text-anchor="end" x="{left + width - 12:g}" y="{at:g}">'
+            f"{escape(_fitting(entry.detail, (room - len(entry.label) * LETTER) / SMALL))}</text>")
 
 
 def _cut(text: str, letters: float) -> str:

@@ -5,31 +5,46 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
-from ..reach.wiring import LOCALNET, NORMAL, Port, Router, RouterPort, Wiring
+from ..reach.survey import Survey
+from ..reach.wiring import LOCALNET, NORMAL, Door, Port, Router, Wiring
 
 UP, DOWN, PLAIN = "up", "down", ""
+ADD, CHANGE, DESTROY = "add", "change", "destroy"
+# As in Terraform's plans, for who sees no colours.
+SIGNS = {"": "", ADD: "+ ", CHANGE: "~ ", DESTROY: "- "}
 
 
 @dataclass(frozen=True)
 class Entry:
-    """A line in a box: a NIC, say. C(state) is UP, DOWN or PLAIN."""
+    """A line in a box: a NIC, say. C(state) is UP, DOWN or PLAIN. C(intent) is not shown, but tells whether it changes: its C(action)."""
 
     text: str
     detail: str
-    state: str = PLAIN
+    state: str = field(default=PLAIN, compare=False)
+    intent: str = ""
+    action: str = ""
+
+    @property
+    def label(self) -> str:
+        return SIGNS[self.action] + self.text
 
 
 @dataclass(frozen=True)
 class Box:
-    """A network, a router or a host. C(details) stand below its title, C(entries) in it."""
+    """A network, a router or a host. C(details) stand below its title, C(entries) in it; with other entries it is the same box."""
 
     key: str
     title: str
     details: tuple[str, ...] = ()
-    entries: tuple[Entry, ...] = ()
+    entries: tuple[Entry, ...] = field(default=(), compare=False)
+    intent: str = ""
+    action: str = ""
+
+    @property
+    def label(self) -> str:
+        return SIGNS[self.action] + self.title
 
 
 @dataclass(frozen=True)
@@ -56,81 +71,80 @@ class View:
     sections: tuple[Section, ...]
     links: tuple[tuple[str, str], ...] = ()
 
+    @property
+    def boxes(self) -> list[Box]:
+        return [box for section in self.sections for group in section.groups for box in (group.head, *group.boxes) if box]
 
-def logical(wiring: Wiring, places: Mapping[str, str]) -> View:
-    """Uplinks, the routers at them, and the networks below. C(places) are the chassis of ports."""
+
+def logical(survey: Survey) -> View:
+    """Uplinks, the routers at them, and the networks below."""
+    wiring = survey.wiring
     uplinks: dict[str, list[Group]] = {}
-    left = {switch for switch in wiring.switches if not _is_joint(switch, wiring)}
+    left = {switch for switch, ports in wiring.members.items() if not _is_joint(ports)}
+    switches = {port.name: switch for switch, ports in wiring.gateways.items() for port in ports}
+    doors, joined = {door.beside.name: door for door in wiring.doors}, _joined(wiring)
     # Those that are joined stand beside each other.
-    for router in sorted(wiring.routers, key=lambda each: (min({each.name, *_joined(each, wiring)}), each.name)):
-        below = sorted(switch for switch in left if set(wiring.gateways.get(switch, ())) & set(router.ports))
-        left -= set(below)
-        title = min((port.network for port in _localnets(router, wiring)), default="")
-        boxes = tuple(_network(switch, wiring, places) for switch in below)
-        uplinks.setdefault(title, []).append(Group(_router(router, wiring, places), boxes))
+    for router in sorted(wiring.routers, key=lambda each: (min([each.name, *joined[each.name]]), each.name)):
+        below = left & {switches[port.name] for port in router.ports if port.name in switches}
+        left -= below
+        own = [doors[port.name] for port in router.ports if port.name in doors]
+        group = Group(_router(router, own, joined[router.name], survey), tuple(_network(switch, wiring) for switch in sorted(below)))
+        uplinks.setdefault(min((door.port.network for door in own), default=""), []).append(group)
     for switch in sorted(left):
-        title = min((port.network for port in _ports(switch, wiring) if port.kind == LOCALNET), default="")
-        uplinks.setdefault(title, []).append(Group(None, (_network(switch, wiring, places),)))
+        title = min((port.network for port in wiring.members[switch] if port.kind == LOCALNET), default="")
+        uplinks.setdefault(title, []).append(Group(None, (_network(switch, wiring),)))
     # What reaches no other network comes last.
     titles = sorted(uplinks, key=lambda title: (not title, title))
-    return View("Networks", tuple(Section(title, tuple(uplinks[title])) for title in titles), tuple(_links(wiring)))
+    links = sorted((f"router {one}", f"router {other}") for one, others in joined.items() for other in others if one < other)
+    return View("Networks", tuple(Section(title, tuple(uplinks[title])) for title in titles), tuple(links))
 
 
-def physical(wiring: Wiring, places: Mapping[str, str], hosts: Mapping[str, str]) -> View:
-    """The chassis with the NICs and gateways that are on them. C(hosts) says how each is reached."""
-    boxes = []
-    for chassis in sorted({*hosts, *places.values()}):
-        gateways = [Entry(f"gateway of {router.name}", "") for router in wiring.routers
-                    if any(places.get(f"cr-{port.name}") == chassis for port in router.ports)]
-        nics = [_nic(port, port.network) for _name, port in sorted(wiring.ports.items()) if places.get(port.name) == chassis and port.kind == NORMAL]
-        boxes.append(Box(f"host {chassis}", chassis, tuple(filter(None, [hosts.get(chassis)])), (*gateways, *nics)))
-    lost = tuple(_nic(port, port.network) for _name, port in sorted(wiring.ports.items()) if port.kind == NORMAL and port.name not in places)
-    if lost:
-        boxes.append(Box("host", "on no host", (), lost))
+def physical(survey: Survey) -> View:
+    """The chassis with the NICs and gateways that are on them."""
+    wiring, placement = survey.wiring, survey.placement
+    entries: dict = {host: [] for host in (*placement.chassis, None)}
+    for door in wiring.doors:
+        if door.name in placement.bindings:
+            entries[placement.host(door)].append(Entry(f"gateway of {door.router.name}", ""))
+    for _name, port in sorted(wiring.ports.items()):
+        if port.kind == NORMAL:
+            entries[placement.host(port)].append(_nic(port, port.network, wiring))
+    boxes = [Box(f"host {host.name}", host.name, tuple(map(" ".join, host.encaps)), tuple(entries[host])) for host in placement.chassis]
+    boxes += [Box("host", "on no host", (), tuple(entries[None]))] if entries[None] else []
     return View("Hosts", (Section("", tuple(Group(None, (box,)) for box in boxes)),))
 
 
-def _links(wiring: Wiring) -> list[tuple[str, str]]:
-    pairs = {(min(router.name, other), max(router.name, other)) for router in wiring.routers for other in _joined(router, wiring)}
-    return [(f"router {one}", f"router {other}") for one, other in sorted(pairs)]
-
-
-def _ports(switch: str, wiring: Wiring) -> Iterable[Port]:
-    return (port for _name, port in sorted(wiring.ports.items()) if port.switch == switch)
-
-
-def _is_joint(switch: str, wiring: Wiring) -> bool:
-    """Whether a switch does nothing but join routers to an uplink."""
-    kinds = {port.kind for port in _ports(switch, wiring)}
+def _is_joint(ports: list[Port]) -> bool:
+    """Whether a switch with these ports does nothing but join routers to an uplink."""
+    kinds = {port.kind for port in ports}
     return LOCALNET in kinds and NORMAL not in kinds
 
 
-def _localnets(router: Router, wiring: Wiring) -> list[Port]:
-    return [door.port for door in wiring.doors if door.router is router]
-
-
-def _router(router: Router, wiring: Wiring, places: Mapping[str, str]) -> Box:
-    outer = {door.beside for door in wiring.doors if door.router is router}
-    addresses = [str(interface.ip) for port in sorted(outer, key=lambda port: port.name) for interface in port.interfaces]
-    gateway = next((places[name] for port in outer if (name := f"cr-{port.name}") in places), None)
+def _router(router: Router, doors: list[Door], joined: list[str], survey: Survey) -> Box:
+    """With its forwards and load balancers."""
+    addresses = [str(interface.ip) for door in doors for interface in door.beside.interfaces]
     details = [f"outside as {addresses[0]}", *addresses[1:]] if addresses else []
-    details += [f"by {gateway}"] if gateway else []
-    details += [f"joined to {name}" for name in sorted(_joined(router, wiring))]
-    return Box(f"router {router.name}", router.name, tuple(details))
+    details += [f"by {host.name}" for door in doors if (host := survey.placement.host(door))]
+    details += [f"joined to {name}" for name in joined]
+    published = sorted((f"{address} {protocol}/{port}" if port else str(address), " ".join(backends))
+                       for address in router.answers for (protocol, port), backends in survey.wiring.balanced.get(address, {}).items())
+    return Box(f"router {router.name}", router.name, tuple(details), tuple(Entry(*each) for each in published))
 
 
-def _network(switch: str, wiring: Wiring, places: Mapping[str, str]) -> Box:
-    routers: list[RouterPort] = wiring.gateways.get(switch, [])
-    subnets = tuple(str(interface) for port in routers for interface in port.interfaces)
-    nics = [_nic(port, " ".join(map(str, port.addresses))) for port in _ports(switch, wiring) if port.kind == NORMAL]
-    return Box(f"network {wiring.switches[switch]}", wiring.switches[switch], subnets or ("without a router",), tuple(nics))
+def _network(switch: str, wiring: Wiring) -> Box:
+    name = wiring.switches[switch]
+    subnets = tuple(str(interface) for port in wiring.gateways.get(switch, []) for interface in port.interfaces)
+    nics = [_nic(port, " ".join(map(str, port.addresses)), wiring) for port in wiring.members[switch] if port.kind == NORMAL]
+    return Box(f"network {name}", name, subnets or ("without a router",), tuple(nics), wiring.intents.get(f"network {name}", ""))
 
 
-def _nic(port: Port, detail: str) -> Entry:
-    return Entry(str(port), detail, UP if port.is_up else DOWN)
+def _nic(port: Port, detail: str, wiring: Wiring) -> Entry:
+    """It changes with its ACLs."""
+    intent = port.intent + "".join(wiring.intents[f"ACL {acl}"] for acl in sorted(port.acls))
+    return Entry(str(port), detail, UP if port.is_up else DOWN, intent)
 
 
-def _joined(router: Router, wiring: Wiring) -> set[str]:
-    """The routers that one has a port to."""
-    peers = {port.peer for port in router.ports if port.peer}
-    return {other.name for other in wiring.routers if any(port.name in peers for port in other.ports)}
+def _joined(wiring: Wiring) -> dict[str, list[str]]:
+    """The routers that each has a port to."""
+    owners = {port.name: router.name for router in wiring.routers for port in router.ports}
+    return {router.name: sorted({owners[port.peer] for port in router.ports if port.peer in owners}) for router in wiring.routers}

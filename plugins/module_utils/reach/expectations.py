@@ -39,21 +39,21 @@ class Finding:
     kept: tuple[Verdict, ...]
 
 
-def read_expectations(entries: Iterable[dict], places: Places) -> list[Expectation]:
-    """Find out whom each entry means. Raises InvalidInput with all that is wrong."""
+def read_expectations(entries: Iterable[dict], places: Places, *, partly: bool = False) -> list[Expectation]:
+    """Find out whom each entry means; C(partly) leaves out who is not there. Raises InvalidInput with all that is wrong."""
     faults: list[Fault] = []
-    found = [_read(entry, f"expectations[{index}]", places, faults) for index, entry in enumerate(entries)]
+    found = [_read(entry, f"expectations[{index}]", places, faults, [] if partly else faults) for index, entry in enumerate(entries)]
     if faults:
         raise InvalidInput(faults)
     return found
 
 
-def _read(entry: dict, path: str, places: Places, faults: list[Fault]) -> Expectation:
+def _read(entry: dict, path: str, places: Places, faults: list[Fault], unknown: list[Fault]) -> Expectation:
     service = _service(entry, path, faults)
-    sources, targets = (_ends(entry[option], f"{path}.{option}", places, faults) for option in ("from", "to"))
+    sources, targets = (_ends(entry[option], f"{path}.{option}", places, unknown) for option in ("from", "to"))
     wanted = _pairs(sources, targets, service, places)
     if sources and targets and not wanted:
-        faults.append(Fault(path, "both ends are the same, or have no address of one family in common. Name others."))
+        unknown.append(Fault(path, "both ends are the same, or have no address of one family in common. Name others."))
     named = {end.port for end in (*sources, *targets)}
     everybody = [Spot(address, port) for port in places.ports if port.instance for address in port.addresses] if entry.get("only") else []
     others = _pairs([end for end in everybody if end.port not in named], targets, service, places)
@@ -106,3 +106,13 @@ def in_words(verdict: Verdict) -> str:
     """A verdict as a sentence."""
     source, target = verdict.pair.source, verdict.pair.target
     return f"{source} {'reaches' if verdict.is_reached else 'does not reach'} {target}{f': {verdict.reason}' if verdict.reason else ''}"
+
+
+def turned(before: Finding, after: Finding) -> list[Verdict]:
+    """The verdicts that were otherwise before. A NIC with another address is the same NIC."""
+    were = {_ends_of(each.pair): each.is_reached for each in (*before.broken, *before.kept)}
+    return [each for each in (*after.broken, *after.kept) if were.get(_ends_of(each.pair), each.is_reached) != each.is_reached]
+
+
+def _ends_of(pair: Pair) -> tuple:
+    return tuple((end.port.name, end.address.version) if end.port else end.address for end in (pair.source, pair.target))

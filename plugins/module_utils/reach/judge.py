@@ -6,15 +6,16 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from .packet import NoWay, Service, packet
+from .placement import Placement
 from .places import Spot
-from .reasons import Reasons
-from .trace import Trace
+from .reasons import NO_WAY, Obstacle, Reasons
+from .trace import Flow, Trace
 from .tracer import Tracer
-from .wiring import LOCALNET, NORMAL, Wiring
+from .wiring import LOCALNET, NORMAL, Door, Port, Wiring
 
 
 @dataclass(frozen=True)
@@ -28,25 +29,33 @@ class Pair:
 
 @dataclass(frozen=True)
 class Verdict:
-    """Whether a connection comes about; C(reason) says why not. C(path) are the networks and routers that its first packet met."""
+    """Whether a connection comes about. Of its first packet: C(path) are the networks and routers that it met, C(stops) the NICs and
+    gateways, C(flows) what has decided on it."""
 
     pair: Pair
-    reason: str = ""
+    obstacle: Obstacle | None = None
     path: tuple[str, ...] = ()
+    stops: tuple[Port | Door, ...] = ()
+    flows: tuple[Flow, ...] = ()
     # It may still be that the answer does not come back.
     to_be_answered: bool = False
 
     @property
     def is_reached(self) -> bool:
-        return not self.reason
+        return self.obstacle is None
+
+    @property
+    def reason(self) -> str:
+        return self.obstacle.reason if self.obstacle else ""
 
 
 class Judge:
-    """C(ignore_down) takes ports for attached that are not yet."""
+    """C(ignore_down) takes all ports for attached, and all hosts for connected."""
 
-    def __init__(self, wiring: Wiring, reasons: Reasons, *, ignore_down: bool = False):
+    def __init__(self, wiring: Wiring, reasons: Reasons, placement: Placement, *, ignore_down: bool):
         self.wiring = wiring
         self.reasons = reasons
+        self.placement = placement
         self.ignore_down = ignore_down
 
     def judge(self, pairs: Iterable[Pair], first_packets: Callable[[], Tracer], answers: Callable[[], Tracer]) -> list[Verdict]:
@@ -56,30 +65,49 @@ class Judge:
         if not any(each.to_be_answered for each in verdicts):
             return verdicts
         with answers() as tracer:
-            return [replace(each, reason=self._missing_answer(each.pair, tracer)) if each.to_be_answered else each for each in verdicts]
+            return [replace(each, obstacle=self._missing_answer(each.pair, tracer)) if each.to_be_answered else each for each in verdicts]
 
     def _arrives(self, pair: Pair, tracer: Tracer) -> Verdict:
-        down = next((each.port for each in (pair.source, pair.target) if each.port and not each.port.is_up), None)
-        if down and not self.ignore_down:
-            return Verdict(pair, f"{down} is down: nothing is attached to its port")
+        """At each backend: the verdict is that on the first which it does not come to."""
         try:
-            traces = [self._follow(tracer, pair.source, pair.target, pair.service, backend) for backend in self._backends(pair)]
+            verdicts = [self._verdict(pair, trace) for trace in self._first_packets(pair, tracer)]
         except NoWay as exc:
-            return Verdict(pair, str(exc))
-        failed = next((each for each in traces if not self._is_there(each, pair.target)), None)
-        path = tuple(self.wiring.names.get(each, each) for each in (failed or traces[0]).path)
-        if failed:
-            return Verdict(pair, self.reasons.of(failed, pair.target), path)
-        # What was translated is translated back by what connection tracking knows, and ovn-trace does not.
-        return Verdict(pair, path=path, to_be_answered=bool(pair.target.port) and not any(each.is_changed for each in traces))
+            return Verdict(pair, Obstacle(str(exc), NO_WAY), stops=tuple(end.port for end in (pair.source, pair.target) if end.port))
+        return next((each for each in verdicts if each.obstacle), verdicts[0])
 
-    def _missing_answer(self, pair: Pair, tracer: Tracer) -> str:
-        """Why the answer does not come back; empty when it does."""
+    def _verdict(self, pair: Pair, trace: Trace) -> Verdict:
+        path = tuple(self.wiring.names.get(each, each) for each in trace.path)
+        last = pair.target.port or next((self.wiring.ports.get(port) for port, kind in trace.outputs if kind == NORMAL), None)
+        met: list[Port | Door | None] = [pair.source.port, *self.wiring.doors_on(path), last]
+        stops = tuple(filter(None, met))
+        obstacle = self._past_the_gateway(pair, trace, stops) if self._is_there(trace, pair.target) else self.reasons.of(trace, pair.target)
+        if not (obstacle or self.ignore_down):
+            obstacle = next(self.placement.obstacles(stops), None)
+        # What was translated is translated back by what connection tracking knows, and ovn-trace does not.
+        return Verdict(pair, obstacle, path, stops, trace.flows, bool(pair.target.port) and not (obstacle or trace.is_changed))
+
+    def _past_the_gateway(self, pair: Pair, trace: Trace, stops: tuple[Port | Door, ...]) -> Obstacle | None:
+        """A router translates on its gateway alone, which ovn-trace takes every host for. What stays inside is not sent there."""
+        for match in (flow.match for flow in trace.flows if flow.stage == "lr_in_dnat"):
+            door = next((door for door in self.wiring.doors if f'is_chassis_resident("{door.name}")' in match), None)
+            if door is None or door in stops or not door.has_inside(pair.target.address):
+                continue
+            gateway = self.placement.host(door)
+            if gateway is None or any(self.placement.host(stop) != gateway for stop in stops):
+                return Obstacle(f"router {door.router.name} translates that address on its gateway only, which this packet does not pass",
+                                "Speak to the NIC behind it, or publish that under an address of the uplink.")
+        return None
+
+    def _missing_answer(self, pair: Pair, tracer: Tracer) -> Obstacle | None:
+        """Why the answer does not come back."""
         try:
             trace = self._follow(tracer, pair.target, pair.source, pair.service, is_answer=True)
         except NoWay as exc:
-            return f"the answer does not come back: {exc}"
-        return "" if self._is_there(trace, pair.source) else f"the answer does not come back: {self.reasons.of(trace, pair.source)}"
+            return Obstacle(f"the answer does not come back: {exc}", NO_WAY)
+        if self._is_there(trace, pair.source):
+            return None
+        reason, remedy = self.reasons.of(trace, pair.source)
+        return Obstacle(f"the answer does not come back: {reason}", remedy)
 
     def _follow(
         self, tracer: Tracer, sender: Spot, receiver: Spot, service: Service, backend: str | None = None, *, is_answer: bool = False,
@@ -92,12 +120,18 @@ class Judge:
             return trace
         seen = Spot(ipaddress.ip_address(trace.source) if trace.source else sender.address)
         again = tracer.follow(packet(seen, receiver, service, self.wiring, is_answer=is_answer), backend)
-        return replace(again, path=trace.path + again.path, is_changed=trace.is_changed or again.is_changed)
+        return replace(again, path=trace.path + again.path, flows=trace.flows + again.flows, is_changed=trace.is_changed or again.is_changed)
 
-    def _backends(self, pair: Pair) -> list[str | None]:
-        """Those who answer at a balanced address, each to be tried; else nobody in particular."""
-        found = () if pair.target.port else self.wiring.backends(pair.target.address, pair.service.protocol, pair.service.port)
-        return list(found) if len(found) > 1 else [None]
+    def _first_packets(self, pair: Pair, tracer: Tracer) -> Iterator[Trace]:
+        """One, or one for each who answers at a balanced address. ovn-trace knows no hairpins: there the sender speaks to itself."""
+        source, target, service = pair.source, pair.target, pair.service
+        backends = () if target.port else self.wiring.backends(target.address, service.protocol, service.port)
+        for backend in backends or ("",):
+            if source.port and (own := self.wiring.hairpin(source.port, target.address, backend)):
+                itself = packet(source, Spot(own[0], source.port), replace(service, port=own[1] or service.port), self.wiring)
+                yield tracer.follow(f"{itself} && flags.loopback == 1")
+            else:
+                yield self._follow(tracer, source, target, service, backend if len(backends) > 1 else None)
 
     def _is_there(self, trace: Trace, end: Spot) -> bool:
         """Whether a packet came out where it should: at a port, with whoever answers for an address of a router, or outside."""

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whom the words of an expectation mean: an instance, a network, an ACL, a port, an address, the outside. Pure."""
+"""Whom the words of an expectation mean: an instance, a network, an ACL, a port group, a port, an address, the outside. Pure."""
 
 from __future__ import annotations
 
@@ -44,6 +44,7 @@ class Places:
             self._note("port", port.name, port)
             for acl in port.acls:
                 self._note("acl", acl, port)
+        self._named["group"] = {name: [wiring.ports[each] for each in ports if wiring.ports[each].kind == NORMAL] for name, ports in wiring.groups.items()}
         # Nobody need be in these.
         for kind, names in (("network", wiring.switches.values()), ("acl", wiring.acls.values())):
             for name in names:
@@ -87,7 +88,7 @@ class Places:
         else:
             meant = {kind: named[word] for kind, named in self._named.items() if word in named}
         if not meant:
-            raise ValueError(f"{word!r} is no instance, network, ACL, port or address here, and not {OUTSIDE!r}.{self._nearest(word)}")
+            raise ValueError(f"{word!r} is no instance, network, ACL, port group, port or address here, and not {OUTSIDE!r}.{self._nearest(word)}")
         if len({tuple(ports) for ports in meant.values()}) > 1:
             choice = " or ".join(repr(f"{kind} {word}") for kind in meant)
             raise ValueError(f"{word!r} has several meanings. Write {choice}.")

@@ -21,6 +21,8 @@ OUTPUT = re.compile(r'/\* output to "(?P<port>.*)", type "(?P<kind>\w*)" \*/')
 # " 6. ls_out_acl_eval (northd.c:7027): reg0[7] == 1 && (tcp), priority 1300, uuid a58ff6a5", or with "no match (implicit drop)".
 FLOW = re.compile(r"\s*\d+\. (?P<stage>\w+)(?: \(\S+\))?: (?P<match>.*?)(?:, priority (?P<priority>\d+), uuid \w+)?")
 RULES = re.compile(r"ls_(in|out)_acl(_after_lb)?(_eval)?")
+# The stages in which what users write comes to bear.
+DECIDING = re.compile(rf"{RULES.pattern}|ls_in_lb|lr_(in|out)_(ip_routing|policy|[sd]nat)")
 ON_THE_WAY = re.compile(r'^ingress\(dp="([^"]*)"', re.MULTILINE)
 CHANGED = re.compile(r"ct_[sd]nat\w*\(ip|ct_lb\w*\(backends=")
 HIDDEN = re.compile(r"^\s*ct_snat\w*\(ip[46]\.src=(?P<address>[^)]+)\)", re.MULTILINE)
@@ -34,12 +36,15 @@ class Flow:
     match: str
     priority: int
 
+    def __str__(self) -> str:
+        return f"{self.stage}, priority {self.priority}: {self.match}"
+
 
 @dataclass(frozen=True)
 class Trace:
     """C(outputs) are the ports that the packet came out at, with their types. C(acl) is the last rule that spoke of it, C(last) the last
     flow that it met. C(is_changed) says whether addresses were translated on the way, C(source) what the sender's became.
-    C(path) are the switches and routers that it went through, by their UUIDs.
+    C(path) are the switches and routers that it went through, by their UUIDs; C(flows) those that have decided on it.
     """
 
     outputs: tuple[tuple[str, str], ...]
@@ -48,6 +53,7 @@ class Trace:
     is_changed: bool
     source: str | None = None
     path: tuple[str, ...] = ()
+    flows: tuple[Flow, ...] = ()
 
 
 def read_trace(text: str) -> Trace:
@@ -58,11 +64,12 @@ def read_trace(text: str) -> Trace:
     details, _heading, summary = rest.partition(SUMMARY)
     flows = list(_flows(details))
     rules = [flow for flow in flows if RULES.fullmatch(flow.stage)]
+    deciding = tuple(flow for flow in flows if flow.priority and flow.match != "1" and DECIDING.fullmatch(flow.stage))
     hidden = HIDDEN.search(details)
     # In OVN 23.03 a packet waits in ovn-controller for the Ethernet address of the next hop, and is followed no further.
     outputs = tuple(_outputs(summary)) or tuple((port, kind) for port, kind in _outputs(summary, QUESTIONS) if kind == LOCALNET)
     return Trace(outputs, flows[-1] if flows else None, rules[-1] if rules else None, bool(CHANGED.search(details)),
-                 hidden["address"] if hidden else None, tuple(ON_THE_WAY.findall(details)))
+                 hidden["address"] if hidden else None, tuple(ON_THE_WAY.findall(details)), deciding)
 
 
 def _outputs(summary: str, followed: frozenset[str] = frozenset()) -> Iterator[tuple[str, str]]:

@@ -11,14 +11,14 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, KIND_MARK
+from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, CONFIG_MARK, KIND_MARK
 from ..network.base.addresses import Address, Interface, Prefix
 from ..network.base.memory import recalled
 from .trace import LOCALNET
 
 # What is read of the database: columns by table.
 COLUMNS = {
-    "Logical_Switch": ["_uuid", "name", "ports", "external_ids"],
+    "Logical_Switch": ["_uuid", "name", "ports", "load_balancer", "external_ids"],
     "Logical_Switch_Port": ["_uuid", "name", "type", "addresses", "dynamic_addresses", "options", "up", "enabled", "external_ids"],
     "Logical_Router": ["_uuid", "name", "ports", "nat", "load_balancer", "load_balancer_group"],
     "Logical_Router_Port": ["_uuid", "name", "mac", "networks", "peer"],
@@ -34,8 +34,8 @@ NIC = {"network": {"type": "str", "required": True}, "instance": {"type": "str",
 
 @dataclass(frozen=True)
 class Port:
-    """A port of a switch. C(network) is the physical one where the port leads there. C(instance), C(device) and C(acls) are known of NICs
-    that a document of networks has."""
+    """A port of a switch. C(network) is the physical one where the port leads there. C(instance), C(device), C(acls) and C(intent), which is
+    the entry as JSON, are known of NICs that a document of networks has."""
 
     name: str
     kind: str
@@ -47,6 +47,8 @@ class Port:
     instance: str | None = None
     device: str = ""
     acls: frozenset[str] = frozenset()
+    intent: str = ""
+    requested_chassis: str = ""
 
     def __str__(self) -> str:
         return f"{self.instance} {self.device}" if self.instance else self.name
@@ -87,6 +89,18 @@ class Door:
     beside: RouterPort
     router: Router
 
+    @property
+    def name(self) -> str:
+        """That of the port which is bound to the gateway (ovn-sb(5), chassisredirect)."""
+        return f"cr-{self.beside.name}"
+
+    def shows(self, address: Address) -> bool:
+        """Whether the router answers for it towards the outside, which has no route to a forward within a network that is hidden."""
+        return address in self.router.answers and not (self.router.hides(address) and self.has_inside(address))
+
+    def has_inside(self, address: Address) -> bool:
+        return any(port.is_on_link(address) for port in self.router.ports if port != self.beside and not port.peer)
+
 
 @dataclass
 class Wiring:
@@ -99,11 +113,25 @@ class Wiring:
     gateways: dict[str, list[RouterPort]]
     routers: list[Router]
     # Who answers at a virtual address, ADDRESS:PORT each, by the address, the protocol and the port, which may be any: None.
-    balanced: dict[tuple[Address, str, int | None], tuple[str, ...]] = field(default_factory=dict)
+    balanced: dict[Address, dict[tuple[str, int | None], tuple[str, ...]]] = field(default_factory=dict)
+    # The switches that balance by themselves, each with each of its virtual addresses.
+    balancing: set[tuple[str, Address]] = field(default_factory=set)
     # The names of ACLs by what their rows are marked with.
     acls: dict[str, str] = field(default_factory=dict)
     # What switches and routers are called, by their UUIDs.
     names: dict[str, str] = field(default_factory=dict)
+    # The entries of a document as JSON, by "network NAME" and "ACL NAME".
+    intents: dict[str, str] = field(default_factory=dict)
+    # The ports of each port group, by their names.
+    groups: dict[str, list[str]] = field(default_factory=dict)
+
+    @cached_property
+    def members(self) -> dict[str, list[Port]]:
+        """The ports of each switch."""
+        found: dict[str, list[Port]] = {switch: [] for switch in self.switches}
+        for _name, port in sorted(self.ports.items()):
+            found[port.switch].append(port)
+        return found
 
     @cached_property
     def holders(self) -> dict[Address, list[Port]]:
@@ -116,16 +144,21 @@ class Wiring:
 
     @cached_property
     def doors(self) -> list[Door]:
-        localnets: dict[str, list[Port]] = {}
-        for _name, port in sorted(self.ports.items()):
-            if port.kind == LOCALNET:
-                localnets.setdefault(port.switch, []).append(port)
-        return [Door(port, beside, router) for switch, ports in localnets.items() for port in ports
-                for beside in self.gateways.get(switch, ()) for router in self.routers if beside in router.ports]
+        routers = {port.name: router for router in self.routers for port in router.ports}
+        return [Door(port, beside, routers[beside.name]) for _name, port in sorted(self.ports.items()) if port.kind == LOCALNET
+                for beside in self.gateways.get(port.switch, ())]
+
+    @cached_property
+    def _doors_between(self) -> dict[frozenset[str], Door]:
+        return {frozenset((f"router {door.router.name}", f"uplink {door.port.network}")): door for door in self.doors}
+
+    def doors_on(self, path: tuple[str, ...]) -> list[Door]:
+        """Those that a packet passes on its way through networks, routers and uplinks, which are called as in C(names)."""
+        return [door for step in zip(path, path[1:]) if (door := self._doors_between.get(frozenset(step)))]
 
     def door_to(self, address: Address) -> Door | None:
         """Where a packet from outside comes in for an address: at the router that answers for it, or that has a way to it."""
-        return next((door for door in self.doors if address in door.router.answers), None) or next(
+        return next((door for door in self.doors if door.shows(address)), None) or next(
             (door for door in self.doors if not door.router.hides(address) and any(each.is_on_link(address) for each in door.router.ports)), None)
 
     def uplink_families(self, port: Port) -> set[int]:
@@ -139,7 +172,12 @@ class Wiring:
 
     def backends(self, address: Address, protocol: str, port: int | None) -> tuple[str, ...]:
         """Who answers at a balanced address."""
-        return self.balanced.get((address, protocol, port)) or self.balanced.get((address, protocol, None), ())
+        services = self.balanced.get(address, {})
+        return services.get((protocol, port)) or services.get((protocol, None), ())
+
+    def hairpin(self, port: Port, address: Address, backend: str) -> tuple[Address, int | None] | None:
+        """The address and the port of a backend which is the sender itself, where its switch sends the packet straight back."""
+        return next((each for each in _read(_vip, [backend]) if each[0] in port.addresses and (port.switch, address) in self.balancing), None)
 
     def next_hop(self, port: Port, source: Address, target: Address) -> str | None:
         """The Ethernet address that an instance sends to: that of a neighbour, or of the router. None where there is neither."""
@@ -160,6 +198,9 @@ def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
     members = _members(tables["Port_Group"], acls)
     found = Wiring({}, {}, {}, _routers(tables, {row["_uuid"]: router_ports[row["name"]] for row in tables["Logical_Router_Port"]}), acls=acls)
     found.names.update({row["_uuid"]: f"router {row['name']}" for row in tables["Logical_Router"]})
+    for row in tables["Port_Group"]:
+        found.groups[row["name"]] = sorted(switch_ports[each]["name"] for each in row["ports"] if each in switch_ports)
+    found.intents.update(_intents(tables))
     for switch in tables["Logical_Switch"]:
         network = (_entry(switch, "networks", NAMED) or switch)["name"]
         name = switch["name"] or switch["_uuid"]
@@ -171,11 +212,18 @@ def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
                 found.names[switch["_uuid"]] = f"uplink {port.network}"
             if port.kind == ROUTER and row["options"].get("router-port") in router_ports:
                 found.gateways.setdefault(port.switch, []).append(router_ports[row["options"]["router-port"]])
+    _note_balancers(tables, found)
+    return found
+
+
+def _note_balancers(tables: Mapping[str, list[dict]], found: Wiring) -> None:
+    addresses: dict[str, list[Address]] = {}
     for row in tables["Load_Balancer"]:
         for vip, backends in row["vips"].items():
             for address, number in _read(_vip, [vip]):
-                found.balanced[address, row["protocol"] or "tcp", number] = tuple(filter(None, backends.split(",")))
-    return found
+                addresses.setdefault(row["_uuid"], []).append(address)
+                found.balanced.setdefault(address, {})[row["protocol"] or "tcp", number] = tuple(filter(None, backends.split(",")))
+    found.balancing = {(row["name"], address) for row in tables["Logical_Switch"] for each in row["load_balancer"] for address in addresses.get(each, ())}
 
 
 def _read(read: Callable, texts: Iterable[str]) -> Iterator:
@@ -188,6 +236,13 @@ def _read(read: Callable, texts: Iterable[str]) -> Iterator:
 def _entry(row: dict, kind: str, shape: dict) -> dict | None:
     """The entry of a document that a row remembers, if it is of this kind."""
     return recalled(row["external_ids"], shape) if row["external_ids"].get(KIND_MARK) == kind else None
+
+
+def _intents(tables: Mapping[str, list[dict]]) -> Iterator[tuple[str, str]]:
+    for word, kind, table in (("network", "networks", "Logical_Switch"), ("ACL", "network_acls", "Port_Group")):
+        for row in tables[table]:
+            if entry := _entry(row, kind, NAMED):
+                yield f"{word} {entry['name']}", row["external_ids"][CONFIG_MARK]
 
 
 def _members(groups: Iterable[dict], acls: Mapping[str, str]) -> dict[str, frozenset[str]]:
@@ -209,6 +264,7 @@ def _port(row: dict, switch: str, network: str, acls: frozenset[str]) -> Port:
     return Port(
         row["name"], row["type"], switch, network, mac, tuple(addresses), bool(row["up"]) and row["enabled"] is not False,
         nic["instance"] if nic else None, (nic.get("name") or "eth0") if nic else "", acls,
+        row["external_ids"][CONFIG_MARK] if nic else "", row["options"].get("requested-chassis", ""),
     )
 
 

@@ -19,6 +19,7 @@ ARGUMENTS = {
     "backup": {"type": "bool", "default": False},
     "backup_dir": {"type": "path", "default": "/var/lib/overlay-ovn/backups"},
     "backup_comment": {"type": "str"},
+    "return_previous": {"type": "bool", "default": False},
     "restore": {"type": "str"},
 }
 LAST = "last"
@@ -36,7 +37,18 @@ def require_folder(params: dict) -> None:
         raise Refused(f"backup_dir: {params['backup_dir']} cannot be made: {exc.strerror}.") from None
 
 
-def keep(params: dict, back: dict[str, list[dict]], kind: str = "") -> str:
+def is_wanted(params: dict) -> bool:
+    """Whether a task has to find out the way back."""
+    return params["backup"] or params["return_previous"]
+
+
+def way_back(params: dict, back: dict[str, list[dict]], kind: str = "") -> dict:
+    """Keep it, hand it out, or both: what the result says of it."""
+    kept = {"backup_file": _keep(params, back, kind)} if params["backup"] else {}
+    return {**kept, "previous": back} if params["return_previous"] else kept
+
+
+def _keep(params: dict, back: dict[str, list[dict]], kind: str) -> str:
     """Write a way back, and forget the oldest beyond MOST. Returns its file."""
     folder = Path(params["backup_dir"])
     path = folder / f"{kind}{datetime.now(timezone.utc).strftime(FORM)}.json"

@@ -12,8 +12,9 @@ from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
 from ..model.purge import PURGE, read_purge_limits
 from ..network.document.compiler import Compiled, DocumentChange, Entry
+from ..picture.formats import FORMATS
 from . import backup, network, nic
-from .backup import keep, recalled, require_folder
+from .backup import is_wanted, recalled, require_folder, way_back
 from .document.change import run_change
 from .options.checked import Checker
 from .options.entries import ENTRIES
@@ -28,6 +29,7 @@ ARGUMENTS = merge(
         "force": {"type": "bool", "default": False},
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
+        "graph": {"type": "str", "choices": list(FORMATS)},
     },
     backup.ARGUMENTS,
     PURGE,
@@ -40,17 +42,19 @@ ARGUMENTS = merge(
 def run_networks(params: dict, check_mode: bool) -> dict:
     """The result of the module."""
     params = _taking_back(params) if params["restore"] else params
-    kept: dict[str, str] = {}
+    kept: dict = {}
     if params["backup"] and not check_mode:
         require_folder(params)
 
     def landed(compiled: Compiled) -> None:
-        if params["backup"]:
-            kept["backup_file"] = keep(params, compiled.back())
+        if is_wanted(params):
+            kept.update(way_back(params, compiled.back()))
 
     run = partial(run_change, change=_change(params), adopt=params["adopt"])
     options = TaskOptions.of(params, check_mode)
-    foreseen = rehearsed(options, params["expectations"], run, must_be_met=params["unmet"] == FAIL) if params["expectations"] else {}
+    foreseen = {}
+    if params["expectations"] or params["graph"]:
+        foreseen = rehearsed(options, lambda copies: run(copies)[0], params["expectations"] or [], params["unmet"], params["graph"])
     result, compiled = run(options, landed=landed)
     warnings = [*result.get("warnings", ()), *foreseen.get("warnings", ())]
     return {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),

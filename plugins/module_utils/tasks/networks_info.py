@@ -26,6 +26,7 @@ from ..ovsdb.session import Session
 from ..reconcile.engine import reconcile
 from ..run import uncollected
 from .document.recollection import read_whole
+from .mac_bindings import wrong_mac_bindings
 from .strangers import strangers
 from .whose import origins
 
@@ -61,7 +62,7 @@ def run_networks_info(params: dict, connection: Connection) -> dict:
         "changed": False,
         "document": _document(seen["chosen"]),
         "drift": drift,
-        **({"strangers": others} if params["strangers"] else {}),
+        **({"strangers": others, "wrong_mac_bindings": wrong_mac_bindings(connection, document)} if params["strangers"] else {}),
         "findings": [*map(str, [*seen["compiled"].findings, *faults]), *map(damage, document.observed.unread)],
         "networks": [_network(network, south) for name, network in sorted(document.networks.items()) if _named(name, params)],
         "nics": [_nic(nic, document, south) for nic in document.nics if _of_instance(nic.instance, nic.network, params)],

@@ -5,21 +5,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from functools import partial
+import json
 
 from ..arguments import CONNECTION, endpoints, merge
 from ..connect import Connection, read_only
-from ..ovsdb import operations as op
-from ..ovsdb.endpoint import parse_endpoints
-from ..ovsdb.session import Session
-from ..reach.expectations import Finding, finding, in_words, read_expectations
-from ..reach.judge import Judge, Verdict
+from ..reach.expectations import Finding, in_words
+from ..reach.judge import Verdict
 from ..reach.packet import PROTOCOLS
-from ..reach.places import Places
-from ..reach.reasons import Reasons
-from ..reach.tracer import ANSWER, FIRST, Tracer
-from ..reach.wiring import COLUMNS, wiring
+from ..reach.survey import Survey
+from ..reach.wiring import Door, Port
 
 ENDS = {"type": "list", "elements": "str", "required": True}
 EXPECTATION = {
@@ -35,11 +29,11 @@ ARGUMENTS = merge(
     {
         "expectations": {**EXPECTATIONS, "required": True},
         "ignore_down": {"type": "bool", "default": False},
+        "details": {"type": "bool", "default": False},
         "sb_connection": endpoints("OVN_SB_DB", "unix:/var/run/ovn/ovnsb_db.sock"),
     },
     CONNECTION,
 )
-ACL_COLUMNS = ["priority", "match", "action", "name", "external_ids"]
 # How many connections of one expectation are told of.
 MOST_TOLD = 20
 
@@ -47,47 +41,55 @@ MOST_TOLD = 20
 @read_only
 def run_reachability(params: dict, connection: Connection) -> dict:
     """The result of the module."""
-    results = told(judged(connection, params["expectations"], ignore_down=params["ignore_down"]))
+    survey = Survey.of(connection)
+    results = [told(each, survey, details=params["details"]) for each in survey.judge(params["expectations"], ignore_down=params["ignore_down"])]
     unmet = [f"- {each['expectation']}: {'; '.join(each['broken'])}." for each in results if not each["met"]]
     failed = {"failed": True, "msg": f"{len(unmet)} of {len(results)} expectations are not met:\n" + "\n".join(unmet)} if unmet else {}
     return {"changed": False, "expectations": results, **failed}
 
 
-def judged(connection: Connection, given: list[dict], *, ignore_down: bool) -> list[Finding]:
-    """What becomes of each expectation in both databases."""
-    tracer = partial(Tracer, parse_endpoints(list(connection.sb), "sb_connection"), connection.tls)
-    with connection.northbound() as session:
-        return _judged(session, tracer, given, ignore_down)
+def told(found: Finding, survey: Survey, *, details: bool = False) -> dict:
+    """What a result says of an expectation."""
+    shown = (*found.broken, *found.kept)[:MOST_TOLD]
+    return {
+        "expectation": found.expectation.text,
+        "met": not found.broken,
+        "checked": len(found.broken) + len(found.kept),
+        "broken": sentences(list(found.broken)),
+        "connections": [{**_connection(each, survey), **(_details(each, survey) if details else {})} for each in shown],
+    }
 
 
-def _judged(session: Session, tracer: Callable[..., Tracer], given: list[dict], ignore_down: bool) -> list[Finding]:
-    there = session.schema.tables
-    wires = wiring(dict(zip(COLUMNS, session.read([op.select(table, [], columns) for table, columns in COLUMNS.items() if table in there]))))
-    expectations = read_expectations(given, Places(wires))
-    reasons = Reasons(wires, lambda: session.read([op.select("ACL", [], ACL_COLUMNS)])[0])
-    judge = Judge(wires, reasons, ignore_down=ignore_down)
-    pairs = list(dict.fromkeys(pair for each in expectations for pair in each.pairs))
-    verdicts = judge.judge(pairs, partial(tracer, FIRST), partial(tracer, ANSWER))
-    by_pair = {verdict.pair: verdict for verdict in verdicts}
-    return [finding(each, by_pair) for each in expectations]
+def sentences(verdicts: list[Verdict]) -> list[str]:
+    """The first of them in words."""
+    left = len(verdicts) - MOST_TOLD
+    return [*map(in_words, verdicts[:MOST_TOLD]), *([f"and {left} more"] if left > 0 else [])]
 
 
-def told(found: list[Finding]) -> list[dict]:
-    """What a result says of them."""
-    return [{
-        "expectation": each.expectation.text,
-        "met": not each.broken,
-        "checked": len(each.broken) + len(each.kept),
-        "broken": _first([in_words(verdict) for verdict in each.broken]),
-        "connections": [_connection(verdict) for verdict in (*each.broken, *each.kept)[:MOST_TOLD]],
-    } for each in found]
+def _connection(verdict: Verdict, survey: Survey) -> dict:
+    hosts = [host.name for stop in verdict.stops if (host := survey.placement.host(stop))]
+    return {
+        "from": str(verdict.pair.source), "to": str(verdict.pair.target), "reached": verdict.is_reached, "reason": verdict.reason,
+        "remedy": verdict.obstacle.remedy if verdict.obstacle else "", "path": list(verdict.path), "chassis": list(dict.fromkeys(hosts)),
+    }
 
 
-def _first(broken: list[str]) -> list[str]:
-    left = len(broken) - MOST_TOLD
-    return broken if left <= 0 else [*broken[:MOST_TOLD], f"and {left} more"]
+def _details(verdict: Verdict, survey: Survey) -> dict:
+    nics = [stop for stop in verdict.stops if isinstance(stop, Port)]
+    named = [*verdict.path, *(f"ACL {acl}" for nic in nics for acl in sorted(nic.acls))]
+    intents = {**{f"NIC {nic}": nic.intent for nic in nics}, **{name: survey.wiring.intents.get(name) for name in named}}
+    return {
+        "entries": {name: json.loads(text) for name, text in intents.items() if text},
+        "ports": [_stop(stop, survey) for stop in verdict.stops],
+        "flows": list(map(str, verdict.flows)),
+    }
 
 
-def _connection(verdict: Verdict) -> dict:
-    pair = verdict.pair
-    return {"from": str(pair.source), "to": str(pair.target), "reached": verdict.is_reached, "reason": verdict.reason, "path": list(verdict.path)}
+def _stop(stop: Port | Door, survey: Survey) -> dict:
+    host = survey.placement.host(stop)
+    place = {"name": stop.name, "chassis": host.name if host else ""}
+    if isinstance(stop, Door):
+        return {**place, "addresses": [stop.beside.mac, *map(str, stop.beside.interfaces)], "up": bool(host), "requested_chassis": "",
+                "uplink": stop.port.network}
+    return {**place, "addresses": [str(each) for each in (stop.mac, *stop.addresses) if each], "up": stop.is_up,
+            "requested_chassis": stop.requested_chassis, "uplink": ""}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Expectations of a change, judged before it is made: on copies of the databases in which it is."""
+"""A change, judged and drawn before it is made: on copies of the databases in which it is."""
 
 from __future__ import annotations
 
@@ -12,36 +12,44 @@ from ..apply import TaskOptions, Waiting
 from ..connect import Connection
 from ..errors import Fault, HalfDone, InvalidInput, NotReached, Refused
 from ..ovsdb.endpoint import parse_endpoints
+from ..picture.changes import compared
+from ..picture.formats import drawn
+from ..picture.views import logical
+from ..reach.expectations import Finding, turned
 from ..reach.shadow import Shadow
-from .reachability import judged, told
+from ..reach.survey import Survey
+from .reachability import sentences, told
 
 FAIL, WARN = "fail", "warn"
-# Of how many that are not met it is said whether the change is why: each costs a look at the database.
-MOST_COMPARED = 10
 # Where the southbound database of a central host listens.
 SOUTHBOUND = "unix:/var/run/ovn/ovnsb_db.sock"
 
 
-def rehearsed(options: TaskOptions, expectations: list[dict], make: Callable[[TaskOptions], object], *, must_be_met: bool) -> dict:
-    """What a task adds to its result that has expectations; C(make) makes its change with other options. Raises InvalidInput."""
+def rehearsed(options: TaskOptions, make: Callable[[TaskOptions], dict], expectations: list[dict], unmet: str, graph: str | None) -> dict:
+    """What a task adds to its result for its expectations, and for a picture in the format C(graph). C(make) makes its change with other
+    options, and returns the result of that. Raises InvalidInput."""
     here = replace(options.connection, sb=options.connection.sb or (SOUTHBOUND,))
     with Shadow(parse_endpoints(list(here.nb), "nb_connection"), parse_endpoints(list(here.sb), "sb_connection"), here.tls) as shadow:
         there = Connection(nb=(shadow.endpoint,), sb=(shadow.endpoint,), timeout=here.timeout)
-        _make(make, options, there)
-        results = told(judged(there, expectations, ignore_down=True))
-    unmet = [index for index, each in enumerate(results) if not each["met"]]
-    before = {index: f" {_before(here, expectations[index])}" for index in unmet[:MOST_COMPARED]}
-    faults = [Fault(f"expectations[{index}]", f"{results[index]['expectation']}: {'; '.join(results[index]['broken'])}.{before.get(index, '')}")
-              for index in unmet]
-    if faults and must_be_met:
+        now = Survey.of(here)
+        made = _make(make, options, there)
+        then = Survey.of(there)
+        after = then.judge(expectations, ignore_down=True)
+    before = now.judge(expectations, ignore_down=True, partly=True) if made["changed"] else after
+    results = [{**told(new, then), "changes": sentences(turned(old, new))} for old, new in zip(before, after)]
+    faults = [Fault(f"expectations[{index}]", f"{each['expectation']}: {'; '.join(each['broken'])}. {_without(before[index])}")
+              for index, each in enumerate(results) if not each["met"]]
+    if faults and unmet == FAIL:
         raise InvalidInput(faults)
-    return {"expectations": results, **({"warnings": [f"not as expected after this change: {fault.message}" for fault in faults]} if faults else {})}
+    picture = graph and drawn(graph, made["plan"].get("entries", made["plan"])["text"], [compared(logical(now), logical(then))], results)
+    found = {"expectations": results, "graph": picture, "warnings": [f"not as expected after this change: {each.message}" for each in faults]}
+    return {name: value for name, value in found.items() if value}
 
 
-def _make(make: Callable[[TaskOptions], object], options: TaskOptions, copies: Connection) -> None:
+def _make(make: Callable[[TaskOptions], dict], options: TaskOptions, copies: Connection) -> dict:
     """The copies are nobody else's, there are no hosts to wait for, and what is left of them is no matter."""
     try:
-        make(replace(options, connection=copies, waiting=Waiting("sb", options.waiting.timeout), check_mode=False))
+        return make(replace(options, connection=copies, waiting=Waiting("sb", options.waiting.timeout), check_mode=False))
     except NotReached:
         raise Refused(f"expectations: on copies of the databases, ovn-northd did not follow the change within {options.waiting.timeout} "
                       "seconds. Raise wait_timeout, or leave expectations out.") from None
@@ -49,10 +57,8 @@ def _make(make: Callable[[TaskOptions], object], options: TaskOptions, copies: C
         raise Refused(f"expectations: on copies of the databases: {exc.reason}") from exc
 
 
-def _before(connection: Connection, expectation: dict) -> str:
+def _without(before: Finding) -> str:
     """Whether it is the change that breaks an expectation."""
-    try:
-        broken = judged(connection, [expectation], ignore_down=True)[0].broken
-    except InvalidInput:
+    if not before.expectation.wanted:
         return "Whom it speaks of comes with this change."
-    return "It is so without this change, too." if broken else "Without this change it is met."
+    return "It is so without this change, too." if before.broken else "Without this change it is met."

@@ -27,7 +27,7 @@ from ..ovsdb.schema import Schema
 from ..reconcile.engine import Outcome
 from ..run import uncollected
 from . import backup
-from .backup import keep, recalled, require_folder
+from .backup import is_wanted, recalled, require_folder, way_back
 
 ARGUMENTS = merge(
     {
@@ -57,13 +57,13 @@ NETWORKS = Spared(ENTRY_MARKS, (nb.HA_CHASSIS, nb.GATEWAY_CHASSIS))
 @uncollected
 def run_topology(params: dict, check_mode: bool) -> dict:
     params = _taking_back(params) if params["restore"] else params
-    keeps = params["backup"] and not check_mode
-    kept: dict[str, str] = {}
-    if keeps:
+    keeps = is_wanted(params) and not check_mode
+    kept: dict = {}
+    if keeps and params["backup"]:
         require_folder(params)
 
     def landed(outcome: Outcome) -> None:
-        kept["backup_file"] = keep(params, outcome.back(), KIND)
+        kept.update(way_back(params, outcome.back(), KIND))
 
     # Rows that may go are read whole, which an outline does not know how to do.
     hints = outline(params["topology"]) if params["state"] == "merged" else None

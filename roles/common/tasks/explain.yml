@@ -17,6 +17,7 @@
         to: "{{ ovn_to }}"
         port: "{{ ovn_port | default(omit) }}"
         protocol: "{{ ovn_protocol | default(omit) }}"
+    details: true
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
   register: __common_followed
@@ -26,7 +27,19 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Say who reaches whom, and why not
+- name: Ask the hosts on the way
+  ansible.builtin.include_tasks: explain_host.yml
+  when:
+    - inventory_hostname in __common_chassis_hosts
+    - __common_system_id in ports | map(attribute='chassis') | union(ports | map(attribute='requested_chassis'))
+  vars:
+    ports: "{{ __common_followed.expectations[0].connections[0].ports | default([]) }}"
+
+- name: Ask the central hosts for the last changes
+  ansible.builtin.include_tasks: last_changes.yml
+  when: inventory_hostname in __common_central_hosts
+
+- name: Say who reaches whom, why not, and what to do
   ansible.builtin.debug:
-    msg: "{{ __common_followed | overlay.ovn.explain }}"
+    msg: "{{ __common_followed | overlay.ovn.explain(hostvars, __common_system_ids, __common_central_hosts) }}"
   run_once: true

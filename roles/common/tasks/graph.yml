@@ -3,7 +3,8 @@
 ---
 - name: Draw the networks and their hosts
   overlay.ovn.topology_graph:
-    format: "{{ {'.svg': 'svg', '.md': 'mermaid', '.mmd': 'mermaid'}[__common_graph | splitext | last] | default('html') }}"
+    format: "{{ __common_graph_formats[__common_graph | splitext | last] | default('html') }}"
+    expectations: "{{ ovn_expectations | default(omit) }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
   register: __common_drawn

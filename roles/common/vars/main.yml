@@ -22,6 +22,7 @@ __common_southbound: "{{ ovn_southbound_connection | default(__common_central.so
 
 # The file that a picture is written to; its ending says what it is.
 __common_graph: "{{ [lookup('ansible.builtin.env', 'PWD'), ovn_graph | default('ovn.html')] | path_join }}"
+__common_graph_formats: {.svg: svg, .md: mermaid, .mmd: mermaid}
 
 # The archive of playbooks/support.yml, whose name tells the time, and the hosts that had nothing to say for it.
 __common_support: >-

@@ -127,6 +127,11 @@ argument_specs:
               - Whether all other instances must not reach them.
             type: bool
             default: false
+      ovn_plan_graph:
+        description:
+          - A file on the controller. A check run draws the networks of the inventory into it, and marks what it would add, change and
+            destroy. It is a page, or by its ending an image (C(.svg)) or a Mermaid flowchart (C(.mmd)).
+        type: path
       ovn_rehearse:
         description:
           - What becomes of a change after which one of C(ovn_expectations) will not be met. They are judged before any host is touched, on

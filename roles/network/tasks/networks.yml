@@ -15,6 +15,7 @@
     force: "{{ ovn_networks_force | default(omit) }}"
     adopt: "{{ __common_base_names | length > 0 }}"
     expectations: "{{ ovn_expectations if __network_rehearsed else omit }}"
+    graph: "{{ __common_graph_formats[ovn_plan_graph | splitext | last] | default('html') if __network_drawn else omit }}"
     backup: "{{ ovn_backup | default(ovn_northbound_host is not defined) and not __network_judging }}"
     backup_dir: "{{ ovn_backup_dir | default(omit) }}"
     backup_comment: "{{ __network_who }}"
@@ -36,3 +37,8 @@
   vars:
     # Networks are everybody's, so a run for some hosts makes the ports of all.
     __common_nic_hosts: "{{ __common_chassis_hosts }}"
+
+- name: Tell what the rehearsal has shown
+  ansible.builtin.include_tasks: rehearsal.yml
+  when: __network_made.expectations is defined or __network_made.graph is defined
+  run_once: true

@@ -25,6 +25,7 @@ __network_rehearsed: >-
   {{ ovn_expectations | default([]) | length > 0 and ovn_state | default('present') == 'present'
      and ovn_rehearse | default('warn') != 'never' and __network_judging != ansible_check_mode
      and (not __network_judging or (__common_remembered | default({})).document is defined) }}
+__network_drawn: "{{ ovn_plan_graph is defined and ansible_check_mode and not __network_judging }}"
 
 # For each uplink the system-ids of the gateways that wired all of theirs in this run.
 __network_wired: "{{ hostvars | overlay.ovn.wired_gateways(__common_gateway_hosts) }}"

@@ -6,12 +6,16 @@
 from __future__ import annotations
 
 import uuid
+from contextlib import suppress
+from random import Random
 
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
+from ...support.long import rounds
+from ..serial.tasks import ENTRIES, SITE
 from .conftest import UPLINK, WHOLE, network, nic
 
 CHANGES = {
@@ -42,6 +46,26 @@ def test_what_was_there_is_there_again(site, tmp_path, change):
     after = site.rows()
     assert after["Logical_Switch"].pop(others)["name"] == "somebody's"
     assert after == before
+
+
+def test_random_changes_are_taken_back_by_what_they_return(site):
+    """Every other one is made again, so that the next meets other rows."""
+    site.apply(SITE)
+    random, undone = Random(17), 0
+    while undone < rounds(50, 300):
+        change = {kind: entries for draw in random.choices(ENTRIES, k=random.randint(1, 3)) for kind, entries in draw(random).items()}
+        before, others, done = site.rows(), str(uuid.uuid4()), {}
+        with suppress(InvalidInput):
+            done = site.apply(change, return_previous=True)
+        if "previous" not in done:
+            continue
+        site.write([op.insert("Address_Set", others, {"name": f"others{undone}"})])
+        site.apply(done["previous"])
+        after = site.rows()
+        assert after["Address_Set"].pop(others) and after == before, (change, done["previous"])
+        undone += 1
+        if undone % 2:
+            site.apply(change)
 
 
 def test_an_instance_that_has_moved_since_keeps_its_host(site, tmp_path):

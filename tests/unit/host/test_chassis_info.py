@@ -147,6 +147,7 @@ def test_two_chassis_with_tunnels_bfd_and_ports(site):
     assert (tunnel["chassis"], tunnel["type"], tunnel["remote_ip"], tunnel["error"]) == ("host2", "geneve", "198.18.0.22", None)
     assert tunnel["bfd"]["forwarding"] and tunnel["bfd"]["diagnostic"] == "No Diagnostic"
     port, gateway = info["ports"]
+    assert port.pop("mtu") == 1500 and isinstance(port.pop("statistics"), dict)
     assert port == {"lsp": "lsp1", "interface": "p1", "error": None, "link_state": port["link_state"], "installed": True, "type": "",
                     "chassis": "host1", "up": True}
     assert (gateway["interface"], gateway["type"], gateway["chassis"]) == (None, "chassisredirect", "host1")

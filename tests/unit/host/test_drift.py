@@ -18,7 +18,7 @@ SAME = {"plan": {"text": "No changes."}, "diff": []}
 def told(host, wanted: list[dict], *ports: str) -> list[str]:
     """The differences of a host whose databases agree with the inventory, and have these ports."""
     said = host.run("nics", check=True, partial=True, nics=wanted)
-    info = {**dict.fromkeys(("strangers", "drift", "findings", "evacuated"), []), "chassis": [{"name": "h1"}],
+    info = {**dict.fromkeys(("strangers", "wrong_mac_bindings", "drift", "findings", "evacuated"), []), "chassis": [{"name": "h1"}],
             "networks": [{"base_name": "overlay-net1"}], "nics": [{"lsp": port} for port in ports]}
     return drift(info, SAME, {"h1": {"__instance_nic_compared": said}}, {"h1": "h1"})["differences"]
 

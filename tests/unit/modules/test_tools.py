@@ -26,9 +26,10 @@ def cloud(tmp_path_factory, schema_root):
 
 
 def test_a_change_is_rehearsed_made_and_taken_back(cloud):
-    foreseen = cloud.play("site.yml", "--check", "--tags", "networks", "-e", json.dumps(CLOSED))
+    foreseen = cloud.play("site.yml", "--check", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_plan_graph": str(cloud.folder / "plan.svg")}))
     said = " ".join(foreseen.text.split())
     assert foreseen.status == 0 and "not as expected after this change: c0 reaches c1 (tcp port 80)" in said, said
+    assert "Say which verdicts are others" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()
     refused = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_rehearse": "required"}))
     assert refused.status != 0 and "Without this change it is met. Nothing was changed." in " ".join(refused.text.split())
     del CLOSED["ovn_expectations"]
@@ -41,6 +42,7 @@ def test_a_change_is_rehearsed_made_and_taken_back(cloud):
 def test_a_question_is_answered(cloud):
     run = cloud.play("explain.yml", "-e", "ovn_from=c0", "-e", "ovn_to=c1", "-e", "ovn_port=80")
     assert run.status == 0 and "does not reach c1 eth0 (10.10.0.3): c0 eth0 is down: nothing is attached to its port." in run.text, run.text
+    assert "h0 has no link of port overlay-net0-instance-c0-eth0. Run the playbook site for h0." in run.text, run.text
     assert cloud.play("explain.yml", "-e", "ovn_from=c0").status != 0
 
 

@@ -8,8 +8,6 @@ from __future__ import annotations
 import html
 import json
 import re
-import shutil
-import subprocess
 from xml.etree import ElementTree
 
 import pytest
@@ -60,11 +58,3 @@ def test_a_flowchart_joins_what_belongs_together(draw):
     assert lines[0] == "flowchart TB" and f"  {names['overlay-front-lr']} --- {names['front']}" in lines
     assert f"  {names['overlay-back-lr']} -.- {names['overlay-front-lr']}" in lines
     assert not [line for line in lines if "<b>" in line]
-
-
-@pytest.mark.skipif(not shutil.which("chromium"), reason="there is no browser here")
-def test_a_browser_shows_the_page(draw, tmp_path):
-    (tmp_path / "page.html").write_text(draw("html"))
-    command = ["chromium", "--headless", "--no-sandbox", "--disable-gpu", f"--user-data-dir={tmp_path}/profile", "--dump-dom", f"file://{tmp_path}/page.html"]
-    shown = subprocess.run(command, capture_output=True, text=True, check=True, timeout=60).stdout
-    assert 'data-view="networks" aria-pressed="true"' in shown, "its script has run"

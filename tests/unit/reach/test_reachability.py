@@ -10,6 +10,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import tracer
 
+pytestmark = pytest.mark.each_release
 TRUE = [
     {"from": "c1", "to": "c3"},
     {"from": "c1", "to": "www", "port": 443},
@@ -26,6 +27,7 @@ TRUE = [
     {"from": "lonely", "to": "203.0.113.5", "port": 80},
     {"from": "outside", "to": "c1", "port": 443, "reachable": False},
     {"from": "acl web", "to": "c1", "protocol": "udp", "port": 53},
+    {"from": "c1", "to": "group overlay_acl_web", "port": 443},
     {"from": "empty", "to": "outside", "reachable": False},
 ]
 
@@ -68,10 +70,21 @@ def test_networks_may_have_the_same_addresses(site):
         site.expect({"from": "aa1", "to": "10.10.7.10"})
 
 
+def test_forwards_are_judged_as_packets_have_shown(site):
+    """One within a network is not for the outside, nor for peers; and an instance comes to itself by its own, whatever it may send else."""
+    site.networks(
+        network_forwards=[{"network": "front", "listen_address": "10.10.1.200", "target_address": "10.10.1.10"}],
+        network_acls=[{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "443"}]}],
+        network_nics=[{"network": "back", "instance": "peer", "ipv4_address": "10.10.2.20"}], wait="sb")
+    result = site.expect({"from": "outside,lonely,peer", "to": "10.10.1.200", "port": 80, "reachable": False},
+                         {"from": "c3", "to": "10.10.1.200", "port": 80}, {"from": "www", "to": "203.0.113.5", "port": 80})
+    assert "failed" not in result, result["msg"]
+
+
 def test_the_way_of_a_packet_is_told(site):
     connection = site.expect({"from": "c1", "to": "db1", "port": 5432})["expectations"][0]["connections"][0]
     assert connection == {"from": "c1 eth0 (10.10.1.10)", "to": "db1 eth0 (10.10.2.10)", "reached": True, "reason": "", "path": [
-        "network front", "router overlay-front-lr", "router overlay-back-lr", "network back"]}
+        "network front", "router overlay-front-lr", "router overlay-back-lr", "network back"], "remedy": "", "chassis": []}
 
 
 def test_a_nic_that_is_attached_nowhere_reaches_nobody(site):
@@ -84,7 +97,7 @@ def test_whom_nobody_knows_is_refused(site):
         site.expect({"from": "fronts", "to": "c1"}, {"from": "c1", "to": "c3", "protocol": "tcp"}, {"from": "c1", "to": "c1"},
                     {"from": "c1", "to": "c3", "port": 0})
     text = str(caught.value)
-    assert "expectations[0].from: 'fronts' is no instance, network, ACL, port or address here" in text and "Did you mean 'front'?" in text
+    assert "expectations[0].from: 'fronts' is no instance, network, ACL, port group, port or address here" in text and "Did you mean 'front'?" in text
     assert "expectations[1].port: is needed with tcp." in text
     assert "expectations[2]: both ends are the same" in text
     assert "expectations[3].port: 0 is no port" in text

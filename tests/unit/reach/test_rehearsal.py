@@ -7,13 +7,22 @@ from __future__ import annotations
 
 import subprocess
 import tempfile
+from xml.etree import ElementTree
 
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 
+from .conftest import SITE
+
 SERVED = {"from": ["c1"], "to": ["www"], "protocol": "tcp", "port": 443, "reachable": True, "only": False}
 CLOSED = {"network_acls": [{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "80"}]}]}
+MIXED = {
+    **CLOSED,
+    "networks": [{**SITE["networks"][2], "bridge_mtu": 1300}, {"name": "empty", "state": "absent"}],
+    "network_nics": [{"network": "back", "instance": "db2", "ipv4_address": "10.10.2.11"}, {"network": "front", "instance": "c3", "state": "absent"}],
+    "network_load_balancers": [{**SITE["network_load_balancers"][0], "state": "absent"}],
+}
 
 
 def test_a_change_that_breaks_an_expectation_is_refused(site):
@@ -48,3 +57,18 @@ def test_nothing_of_the_shadow_remains(site, tmp_path_factory, monkeypatch):
     site.networks(check=True, expectations=[SERVED])
     assert not list(folder.iterdir())
     assert subprocess.run(["pgrep", "--full", f"{folder}/"], check=False).returncode == 1
+
+
+def test_verdicts_that_turn_are_told_both_ways(site):
+    result = site.networks(check=True, **CLOSED, expectations=[{**SERVED, "port": port} for port in (443, 80, 22)], unmet="warn")
+    lost, won, same = (each["changes"] for each in result["expectations"])
+    assert "(10.10.1.10) does not reach www" in lost[0] and won[0] == "c1 eth0 (10.10.1.10) reaches www eth0 (10.10.1.20)" and not same
+
+
+def test_a_picture_marks_what_would_change_and_nothing_else(site):
+    def marked(change: dict) -> set[str]:
+        texts = ElementTree.fromstring(site.networks(check=True, graph="svg", **change)["graph"]).iter("{http://www.w3.org/2000/svg}text")
+        return {each.text for each in texts if {"add", "change", "destroy"} & set(each.get("class", "").split())}
+
+    assert marked(MIXED) == {"~ www eth0", "~ apart", "- empty", "- overlay-empty-lr", "+ db2 eth0", "- c3 eth0", "- 203.0.113.6 tcp/443"}
+    assert not marked(SITE)

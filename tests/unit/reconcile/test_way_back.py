@@ -114,8 +114,9 @@ def test_a_change_that_others_rest_on_is_not_taken_back(database, undo):
 def test_the_document_of_a_way_back_is_a_topology(database, tmp_path):
     database.topology(WEB)
     before = database.dump()
-    done = database.topology({"switches": [{"name": "web", "state": "absent"}]}, backup=True, backup_dir=str(tmp_path))
-    database.topology(json.loads(Path(done["backup_file"]).read_text())["document"])
+    done = database.topology({"switches": [{"name": "web", "state": "absent"}]}, backup=True, backup_dir=str(tmp_path), return_previous=True)
+    assert json.loads(Path(done["backup_file"]).read_text())["document"] == done["previous"]
+    database.topology(done["previous"])
     assert database.dump() == before
 
 

@@ -10,6 +10,7 @@ import itertools
 import os
 import sys
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -35,6 +36,13 @@ options:
       - Not followed if this is not given.
     type: list
     elements: str
+  heartbeat:
+    description:
+      - A chassis that dies stays in the database. With this all are asked once in so many seconds, 60 for one, by raising C(nb_cfg) in
+        the northbound database, so it needs O(nb_connection). Nothing else is ever written.
+      - One that has not answered for a whole period is V(chassis_lost), with C(heartbeat=true), after three periods at most. Where none
+        of several answers, none is called lost.
+    type: int
   ca_cert:
     description:
       - For V(ssl:) the certificate of the authority to trust. C(OVN_CA_CERT) stands in for it.
@@ -73,6 +81,7 @@ sys.path.append(str(Path(os.path.abspath(__file__)).parents[7]))
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.module_utils.events import Watch, require_current  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.module_utils.heartbeat import Answers, Questions  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, Tls, parse_endpoints  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.transport import RpcError  # noqa: E402
 
@@ -86,12 +95,17 @@ async def main(queue: asyncio.Queue, args: dict[str, Any]) -> None:
     """Put events into the queue until this is cancelled."""
     files = (args.get(name) or os.environ.get(f"OVN_{name.upper()}") for name in ("ca_cert", "certificate", "private_key"))
     tls = Tls(*files, verify_host=bool(args.get("verify_host", True)))
-    watches = [follow(queue, Watch, _endpoints(args.get("sb_connection") or os.environ.get("OVN_SB_DB", ""), "sb_connection"), tls)]
+    southbound = _endpoints(args.get("sb_connection") or os.environ.get("OVN_SB_DB", ""), "sb_connection")
+    watches: list[tuple[Callable, list[Endpoint]]] = [(Watch, southbound)]
+    if period := int(args.get("heartbeat") or 0):
+        if period < 0 or not args.get("nb_connection"):
+            raise ValueError(f"heartbeat: {period} has to be a number of seconds, and needs nb_connection. Give both, or leave it out.")
+        watches += [(partial(Answers, period), southbound), (partial(Questions, period), _endpoints(args["nb_connection"], "nb_connection"))]
     if args.get("nb_connection"):
         # It needs more of Ansible than the rest.
         from ansible_collections.overlay.ovn.plugins.module_utils.tasks.changed_rows import ChangedRows
-        watches.append(follow(queue, ChangedRows, _endpoints(args["nb_connection"], "nb_connection"), tls))
-    await asyncio.gather(*watches)
+        watches.append((ChangedRows, _endpoints(args["nb_connection"], "nb_connection")))
+    await asyncio.gather(*(follow(queue, kind, endpoints, tls) for kind, endpoints in watches))
 
 
 def _endpoints(given: str | list[str], option: str) -> list[Endpoint]:

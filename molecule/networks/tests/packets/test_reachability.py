@@ -1,21 +1,29 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the module reachability foretells is what packets do: each instance knocks at all others."""
+"""What a rehearsal and the module reachability foretell is what packets do: each instance knocks at all others."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 import pytest
-from conftest import FOLDER, OUTSIDE, address, knock, listening
-from lab import ask, host
+from conftest import DOCUMENT, FOLDER, OUTSIDE, address, knock, listening
+from lab import ask, comes_true, host
 
+# Who knocks, at which address, and at which port.
+Pair = tuple[str, str, int]
 PORTS = (80, 8004)
 # One of each network, and all whose ACLs differ.
-WHO = ("w1", "w3", "a1", "o1", "p1", "g1", "g2", "g3", "g4", "g5", "r1", "r2", "q1")
+WHO = ("w1", "w2", "w3", "a1", "o1", "p1", "g1", "g2", "g3", "g4", "g5", "r1", "r2", "q1")
+PUBLISHED = [each["listen_address"] for each in DOCUMENT["network_forwards"] + DOCUMENT["network_load_balancers"]]
+# It opens doors, and closes others.
+CHANGE = {"network_acls": [
+    {"name": "nothing", "ingress": [{"action": "allow", "source": ["@internal"]}], "egress": [{"action": "allow"}]},
+    {"name": "published", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": ["8004"]}]},
+]}
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -30,12 +38,40 @@ def servers() -> Iterator[None]:
         yield
 
 
-def test_who_is_foretold_to_be_reached_answers() -> None:
-    doors = [(who, address(who, version), port) for who in WHO for version in (4, 6) for port in PORTS]
-    with ThreadPoolExecutor(4) as several:
-        said = dict(zip(WHO, several.map(lambda who: knock(who, *(f"tcp,{there},{port}" for _who, there, port in doors)), WHO)))
-    seen = {(who, *door): answer.startswith(f"{door[0]} ") for who in WHO for door, answer in zip(doors, said[who]) if door[0] != who}
-    expected = [{"from": who, "to": there, "port": port, "reachable": answered} for (who, _target, there, port), answered in seen.items()]
-    assert sum(seen.values()) > 50 and len(seen) - sum(seen.values()) > 50, "both are to be seen"
-    found = ask(FOLDER / "inventory", "overlay.ovn.reachability", expectations=expected)
-    assert all(each["met"] for each in found["expectations"]), found["msg"]
+def task(module: str, *flags: str, **options) -> dict:
+    return ask(FOLDER / "inventory", f"overlay.ovn.{module}", *flags, **options)
+
+
+def reached(pairs: list[Pair], result: dict) -> set[Pair]:
+    return {pair for pair, each in zip(pairs, result["expectations"], strict=True) if each["connections"][0]["reached"]}
+
+
+def expected(pairs: list[Pair], open_ones: Collection[Pair]) -> list[dict]:
+    return [{"from": address(who, 6 if ":" in there else 4) if who == OUTSIDE else who, "to": there, "port": port,
+             "reachable": (who, there, port) in open_ones} for who, there, port in pairs]
+
+
+def answered(pairs: Collection[Pair]) -> set[Pair]:
+    def by(who: str) -> list[Pair]:
+        own = [pair for pair in pairs if pair[0] == who]
+        said = knock(who, *(f"tcp,{there},{port}" for _who, there, port in own))
+        return [pair for pair, answer in zip(own, said) if answer.partition(" ")[0] in WHO]
+
+    with ThreadPoolExecutor(3) as several:
+        return {pair for some in several.map(by, {pair[0] for pair in pairs}) for pair in some}
+
+
+def test_rehearsal_flows_and_packets_agree() -> None:
+    targets = [(who, address(who, version)) for who in WHO for version in (4, 6)] + [("", each) for each in PUBLISHED]
+    pairs = [(who, there, port) for who in (*WHO, OUTSIDE) for target, there in targets if target != who for port in PORTS]
+    rehearsed = task("networks", "--check", **CHANGE, expectations=expected(pairs, ()), unmet="warn")
+    foretold, seen = reached(pairs, rehearsed), set()
+    assert 100 < len(foretold) < len(pairs) - 100 and sum(len(each["changes"]) for each in rehearsed["expectations"]) > 20
+    previous = task("networks", **CHANGE, return_previous=True, wait="hv")["previous"]
+    try:
+        assert reached(pairs, task("reachability", expectations=expected(pairs, foretold))) == foretold
+        # Who was never spoken to has to be found first. Then all are known, and silence is a refusal.
+        comes_true(lambda: seen.update(answered(foretold - seen)) or seen == foretold, 90)
+        assert not sorted((seen | answered(set(pairs) - foretold)) ^ foretold)
+    finally:
+        task("networks", **previous, wait="hv")

@@ -28,7 +28,7 @@ TABLES = {
     "Open_vSwitch": ["ovs_version", "db_version", "next_cfg", "cur_cfg"],
     "Bridge": ["name", "datapath_type", "fail_mode", "ports"],
     "Port": ["name", "interfaces", "external_ids"],
-    "Interface": ["name", "type", "options", "external_ids", "error", "link_state", "bfd_status"],
+    "Interface": ["name", "type", "options", "external_ids", "error", "link_state", "bfd_status", "mtu", "statistics"],
 }
 # What ovn-controller notes at the ports of its tunnels: CHASSIS@ADDRESS, since OVN 23.09 with %ADDRESS of this end.
 TUNNEL = "ovn-chassis-id"
@@ -122,6 +122,7 @@ def _tunnel(port: dict, interface: dict) -> dict:
         "local_ip": options.get("local_ip"),
         "remote_ip": options.get("remote_ip"),
         "error": interface["error"],
+        "statistics": interface["statistics"],
         "bfd": {"state": bfd["state"], "forwarding": bfd.get("forwarding") == "true", "diagnostic": bfd.get("diagnostic", ""),
                 "flap_count": int(bfd.get("flap_count", 0))} if "state" in bfd else None,
     }
@@ -143,6 +144,8 @@ def _port(interface: dict | None, lsp: str, bound: dict[str, Bound]) -> dict:
         "interface": interface and interface["name"],
         "error": interface and interface["error"],
         "link_state": interface and interface["link_state"],
+        "mtu": interface and interface["mtu"],
+        "statistics": interface["statistics"] if interface else {},
         "installed": notes.get("ovn-installed") == "true" if interface else None,
         "type": port.type if port else None,
         "chassis": port.chassis if port else None,

@@ -1,0 +1,50 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What no flow shows: a link that is down, and a chassis that hangs."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import runpy
+
+from conftest import FOLDER
+from lab import first_process, host, playbook
+
+SOURCE = f"{os.environ['ANSIBLE_COLLECTIONS_PATH'].split(':')[0]}/ansible_collections/overlay/ovn/extensions/eda/plugins/event_source/ovn.py"
+HEARTBEAT = 3
+
+
+def test_a_link_that_is_down_is_explained() -> None:
+    link = host("host3").check_output("ovs-vsctl --bare --columns=name find Interface external_ids:iface-id=overlay-quiet-instance-q2-eth0")
+    host("host3").check_output(f"ip link set {link} down")
+    try:
+        run = playbook("explain.yml", "--inventory", str(FOLDER / "inventory"), "-e", "ovn_from=q1 ovn_to=q2")
+    finally:
+        host("host3").check_output(f"ip link set {link} up")
+    for words in (f"Link {link} on host3 is down.", "to host3 at 198.18.0.13: BFD up; packets:", "network quiet: dns_mode: none"):
+        assert run.rc == 0 and words in run.text, run.text[-4000:]
+
+
+async def heard(queue: asyncio.Queue, signal: str) -> tuple[str, str]:
+    host("host3").check_output(f"kill -{signal} $(cat /run/ovn/ovn-controller.pid)")
+    while "chassis" not in (event := await asyncio.wait_for(queue.get(), 60)):
+        pass
+    return event["event"], event["chassis"]
+
+
+def test_a_chassis_that_hangs_is_lost_and_comes_back() -> None:
+    databases = {f"{name}_connection": f"unix:/proc/{first_process('host1')}/root/run/ovn/ovn{name}_db.sock" for name in ("nb", "sb")}
+
+    async def happened() -> list:
+        queue: asyncio.Queue = asyncio.Queue()
+        source = asyncio.create_task(runpy.run_path(SOURCE)["main"](queue, {**databases, "heartbeat": HEARTBEAT}))
+        await asyncio.sleep(3 * HEARTBEAT)
+        assert queue.empty() and not source.done()
+        return [await heard(queue, signal) for signal in ("STOP", "CONT")]
+
+    try:
+        assert asyncio.run(happened()) == [("chassis_lost", "host3"), ("chassis_back", "host3")]
+    finally:
+        host("host3").run("kill -CONT $(cat /run/ovn/ovn-controller.pid)")

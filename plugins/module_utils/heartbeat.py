@@ -1,0 +1,77 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Chassis that have died. Their rows stay, so they are asked: each one that lives copies the number nb_cfg when that is raised (ovn-nb(5),
+NB_Global; ovn-sb(5), Chassis_Private)."""
+
+from __future__ import annotations
+
+import time
+
+from .ovsdb import operations as op
+from .ovsdb.endpoint import Endpoint, Tls
+from .ovsdb.transport import Transport
+
+CONNECT = 10
+
+
+class Periodic:
+    """Is followed as events.Watch is, and speaks to its database once in C(period) seconds. Raises OSError when the server is lost."""
+
+    def __init__(self, period: float, endpoint: Endpoint, tls: Tls, known: dict | None = None):
+        self._period, self._opened, self._due = period, (endpoint, tls), 0.0
+        self.facts = known or {}
+        self.missed: list[dict] = []
+
+    def events(self, seconds: float) -> list[dict]:
+        if time.monotonic() < self._due:
+            time.sleep(seconds)
+            return []
+        found = self._beat()
+        self._due = time.monotonic() + self._period
+        return found
+
+    def close(self) -> None:
+        """Nothing stays open."""
+
+    def _beat(self) -> list[dict]:
+        raise NotImplementedError
+
+    def _transact(self, database: str, *operations: dict) -> list[dict]:
+        deadline = time.monotonic() + CONNECT
+        transport = Transport(*self._opened, deadline)
+        try:
+            results = transport.call("transact", [database, *operations], deadline)
+        finally:
+            transport.close()
+        if errors := [each["error"] for each in results if each and "error" in each]:
+            raise OSError(f"it refuses the heartbeat: {errors[0]}")
+        return results
+
+
+class Questions(Periodic):
+    """Raises the number, in a northbound database."""
+
+    def _beat(self) -> list[dict]:
+        self._transact("OVN_Northbound", op.mutate("NB_Global", [], [["nb_cfg", "+=", 1]]))
+        return []
+
+
+class Answers(Periodic):
+    """Looks in a southbound database who has copied the number that stood there a period ago."""
+
+    _asked: int | None = None
+
+    def _beat(self) -> list[dict]:
+        root, chassis = self._transact("OVN_Southbound", op.select("SB_Global", [], ["nb_cfg"]), op.select("Chassis_Private", [], ["name", "nb_cfg"]))
+        asked, self._asked = self._asked, max((row["nb_cfg"] for row in root["rows"]), default=0)
+        # A database that was restored counts from further down.
+        if asked is None or asked > self._asked:
+            return []
+        alive = {row["name"]: row["nb_cfg"] >= asked for row in chassis["rows"]}
+        # Where all of several are silent, it is the database that is cut off.
+        if len(alive) > 1 and not any(alive.values()):
+            return []
+        before, self.facts = self.facts, alive
+        return [{"event": "chassis_back" if lives else "chassis_lost", "chassis": name, "heartbeat": True}
+                for name, lives in sorted(alive.items()) if before.get(name, lives) != lives]

@@ -1,0 +1,39 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What routers have learnt of NICs and of each other (ovn-sb(5), MAC_Binding), where the northbound database says otherwise."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ..connect import Connection
+from ..network.state.document import Document
+from ..network.state.nic_addressing import addressing
+from ..ovsdb import operations as op
+
+
+def wrong_mac_bindings(connection: Connection, document: Document) -> list[dict]:
+    """These rows, each with the Ethernet address that is C(expected). None without a southbound database."""
+    if not connection.sb:
+        return []
+    with connection.southbound() as session:
+        (rows,) = session.read([op.select("MAC_Binding", [], ["_uuid", "logical_port", "ip", "mac"])])
+    neighbours = dict(_neighbours(document))
+    return [
+        {"uuid": row["_uuid"], "logical_port": row["logical_port"], "ip": row["ip"], "mac": row["mac"], "expected": true}
+        for row in sorted(rows, key=lambda row: (row["logical_port"], row["ip"]))
+        if (true := neighbours.get(row["logical_port"], {}).get(row["ip"])) and true != row["mac"]
+    ]
+
+
+def _neighbours(document: Document) -> Iterator[tuple[str, dict[str, str]]]:
+    """Each port of a router, with the Ethernet address of each address beside it. Those on one uplink share theirs."""
+    uplinks: dict[str, dict[str, str]] = {}
+    for name, network in document.networks.items():
+        nics = document.nics_of(name)
+        yield network.names.internal_router_port, {str(address): nic.mac for nic in nics for address in addressing(nic, document).known}
+        if network.settings.uplink:
+            routers = uplinks.setdefault(network.settings.uplink.name, {})
+            routers.update({str(each.ip): network.settings.mac for each in network.outer.values()})
+            yield network.names.external_router_port, routers

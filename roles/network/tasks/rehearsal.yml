@@ -1,0 +1,24 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Say which verdicts are others with this change
+  ansible.builtin.debug:
+    msg: "{{ turned }}"
+  when: turned | length > 0
+  run_once: true
+  vars:
+    turned: "{{ __network_made.expectations | default([]) | map(attribute='changes') | flatten }}"
+
+- name: Keep the picture of the change on the controller
+  ansible.builtin.copy:
+    content: "{{ __network_made.graph }}"
+    dest: "{{ [lookup('ansible.builtin.env', 'PWD'), ovn_plan_graph] | path_join }}"
+    mode: "0644"
+  when: __network_made.graph is defined
+  # It is the check run's report, and no change of a host.
+  check_mode: false
+  changed_when: false
+  diff: false
+  run_once: true
+  delegate_to: localhost
+  become: false

@@ -1,0 +1,61 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Flows that let a packet pass are not enough: nobody is said to be reached where the hosts cannot carry it."""
+
+from __future__ import annotations
+
+import uuid
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks_info
+
+from ..events.test_event_source import write
+from .conftest import SITE, params
+
+GATEWAY, WWW = "cr-overlay-front-lr-lrp-ext", "overlay-front-instance-www-eth0"
+PLACES = {"h1": "overlay-front-instance-c1-eth0", "h2": WWW, "h3": GATEWAY}
+INSIDE, BALANCED = {"from": "c1", "to": "www", "port": 443}, {"from": "outside", "to": "203.0.113.6", "port": 443}
+
+
+def bind(port: str, chassis: list) -> dict:
+    return op.update("Port_Binding", [["logical_port", "==", port]], {"chassis": chassis, "up": True})
+
+
+def judged(site, expectation: dict) -> dict:
+    site.networks(network_address_sets=[{"name": f"s{uuid.uuid4().hex}"}], wait="sb")  # ovn-northd has seen all before it
+    return site.expect(expectation, ignore_down=False)["expectations"][0]["connections"][0]
+
+
+@pytest.mark.parametrize(("expectation", "chassis", "fault", "reason"), [
+    (INSIDE, ["h1", "h2"], op.update("Chassis", [["name", "==", "h2"]], {"transport_zones": "far"}), "there is no tunnel between h1 and h2"),
+    (BALANCED, ["h3", "h1"], op.update("Chassis", [], {"other_config": ["map", []]}), "the gateway h3 has no bridge mapping for uplink UPLINK"),
+    (BALANCED, ["h3", "h1"], bind(GATEWAY, ["set", []]), "no chassis is the gateway of router overlay-front-lr"),
+    (BALANCED, ["h3", "h1"], bind(WWW, ["set", []]), "www eth0 is down"),
+], ids=["zones", "mapping", "gateway", "second backend"])
+def test_what_the_hosts_lack_is_the_reason(site, expectation, chassis, fault, reason):
+    site.networks(networks=[{**SITE["networks"][0], "chassis": ["h3"]}], wait="sb")
+    for name, port in PLACES.items():
+        host, encap = str(uuid.uuid4()), str(uuid.uuid4())
+        mapped = ["map", [["ovn-bridge-mappings", "other:br0,UPLINK:br1"]]]
+        write(site.southbound, op.insert("Encap", encap, {"type": "geneve", "ip": f"198.18.0.{name[1]}", "chassis_name": name}),
+              op.insert("Chassis", host, {"name": name, "encaps": ["uuid", encap], "other_config": mapped}), bind(port, ["uuid", host]))
+    whole = judged(site, expectation)
+    assert (whole["reason"], whole["chassis"]) == ("", chassis)
+    write(site.southbound, fault)
+    assert reason in judged(site, expectation)["reason"]
+
+
+def test_what_a_router_has_learnt_wrongly_is_told(site):
+    """Not what is right, and not what it has learnt of others."""
+    asked = params(networks_info.ARGUMENTS, nb_connection=[site.northbound.endpoint], sb_connection=[site.southbound.endpoint], strangers=True)
+    apart, back = networks_info.run_networks_info(asked, False)["networks"][:2]
+    inner, outer, other = "overlay-front-lr-lrp-int", "overlay-front-lr-lrp-ext", "02:00:00:00:00:99"
+    ((port,),) = site.southbound.session().read([op.select("Port_Binding", [["logical_port", "==", inner]], ["datapath"])])
+    wrong = [(outer, back["uplink_ipv4_address"], other), (inner, "10.10.1.10", other)]
+    for name, address, mac in (*wrong, (outer, apart["uplink_ipv4_address"], apart["hwaddr"]), (outer, "198.18.1.1", other)):
+        row = {"logical_port": name, "ip": address, "mac": mac, "datapath": ["uuid", port["datapath"]]}
+        write(site.southbound, op.insert("MAC_Binding", str(uuid.uuid4()), row))
+    assert [(row["logical_port"], row["ip"], row["mac"]) for row in networks_info.run_networks_info(asked, False)["wrong_mac_bindings"]] == wrong
