@@ -49,5 +49,6 @@ build_ignore:
   - requirements-dev.txt
   - mypy.ini
   - ruff.toml
+  - tests/browser
   - tests/output
   - tests/tools

@@ -104,7 +104,7 @@ def test_a_host_that_falls_silent_is_evacuated(cloud, start):
     """And not one whose name would be a template."""
     southbound = cloud.northd.southbound
     write(southbound, *({"op": "insert", "table": "Chassis_Private", "row": {"name": name}} for name in ("h0", "h1", "h0{{ '' }}")),
-          op.delete("SB_Global", []), {"op": "insert", "table": "SB_Global", "row": {}})
+          op.update("Chassis", [op.by_uuid(HOSTS["host2"])], {"name": "h1"}), op.delete("SB_Global", []), {"op": "insert", "table": "SB_Global", "row": {}})
     running = start("evacuate", OVN_HEARTBEAT="1")
     time.sleep(FIRST_LOOK)
     write(southbound, op.update("SB_Global", [], {"nb_cfg": 1}), op.update("Chassis_Private", [["name", "==", "h0"]], {"nb_cfg": 1}))

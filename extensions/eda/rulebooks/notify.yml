@@ -5,7 +5,8 @@
 #   ansible-rulebook --rulebook overlay.ovn.notify --inventory inventory.yml --env-vars OVN_NB_DB,OVN_WEBHOOK
 # OVN_NB_DB and OVN_SB_DB say where the databases listen; status.yml says which files they ask for.
 - name: OVN's news
-  hosts: localhost
+  # Once, and from here: localhost need not be in the inventory.
+  hosts: all[0]
   sources:
     - overlay.ovn.ovn:
         nb_connection: "{{ OVN_NB_DB }}"
@@ -16,6 +17,10 @@
       action:
         run_module:
           name: ansible.builtin.uri
+          extra_vars:
+            ansible_connection: local
+            ansible_become: false
+            ansible_python_interpreter: python3
           module_args:
             url: "{{ OVN_WEBHOOK }}"
             method: POST

@@ -19,7 +19,7 @@ header { position: sticky; top: 0; display: flex; flex-wrap: wrap; gap: 8px; ali
 h1 { font-size: 16px; margin: 0 12px 0 0 }
 button, input, select { font: inherit; color: var(--ink); background: var(--box); border: 1px solid var(--line); border-radius: 6px; padding: 4px 10px }
 button[aria-pressed=true] { background: var(--bar); color: #ffffff }
-input { min-width: 220px } main { overflow: auto } svg { display: block; width: 100%; height: auto }
+input { min-width: 260px } main { overflow: auto } svg { display: block; width: 100%; height: auto }
 section[hidden] { display: none } .box { cursor: pointer } .searching [data-key]:not(.found) { opacity: .25 }
 select { max-width: 360px } output { flex-basis: 100% } output:empty { display: none }
 .box:focus > rect, .box:hover > rect { stroke: var(--bar); stroke-width: 2 }

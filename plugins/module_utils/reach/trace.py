@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import groupby
 
 LOCALNET = "localnet"
 DETAILS, SUMMARY = "# Detailed trace.\n", "# Summary trace.\n"
@@ -16,10 +17,11 @@ BETWEEN = ("patch", "l3gateway")
 # Packets that OVN makes itself on the way: questions for an Ethernet address, their answers, and refusals.
 QUESTIONS = frozenset(("arp", "nd_ns"))
 REFUSALS = frozenset(("icmp4", "icmp6", "tcp_reset", "sctp_abort"))
+REFUSAL = re.compile(rf"\n *(?:{'|'.join(REFUSALS)})\n")
 ASIDE = QUESTIONS | REFUSALS | {"nd_na"}
 OUTPUT = re.compile(r'/\* output to "(?P<port>.*)", type "(?P<kind>\w*)" \*/')
 # " 6. ls_out_acl_eval (northd.c:7027): reg0[7] == 1 && (tcp), priority 1300, uuid a58ff6a5", or with "no match (implicit drop)".
-FLOW = re.compile(r"\s*\d+\. (?P<stage>\w+)(?: \(\S+\))?: (?P<match>.*?)(?:, priority (?P<priority>\d+), uuid \w+)?")
+FLOW = re.compile(r"^ *\d+\. (?P<stage>\w+)(?: \(\S+\))?: (?P<match>.*?)(?:, priority (?P<priority>\d+), uuid \w+)?$", re.MULTILINE)
 RULES = re.compile(r"ls_(in|out)_acl(_after_lb)?(_eval)?")
 # The stages in which what users write comes to bear.
 DECIDING = re.compile(rf"{RULES.pattern}|ls_in_lb|lr_(in|out)_(ip_routing|policy|[sd]nat)")
@@ -62,14 +64,15 @@ def read_trace(text: str) -> Trace:
     if not (heading.startswith("# ") and found):
         raise ValueError(" ".join(text.split()) or "it says nothing")
     details, _heading, summary = rest.partition(SUMMARY)
-    flows = list(_flows(details))
+    details = REFUSAL.split(details, 1)[0]  # what follows is the way of the refusal
+    flows = [Flow(stage, match, int(priority or 0)) for stage, match, priority in FLOW.findall(details)]
     rules = [flow for flow in flows if RULES.fullmatch(flow.stage)]
-    deciding = tuple(flow for flow in flows if flow.priority and flow.match != "1" and DECIDING.fullmatch(flow.stage))
+    deciding = tuple(flow for flow in flows if flow.priority > 1 and flow.match != "1" and DECIDING.fullmatch(flow.stage))
     hidden = HIDDEN.search(details)
     # In OVN 23.03 a packet waits in ovn-controller for the Ethernet address of the next hop, and is followed no further.
     outputs = tuple(_outputs(summary)) or tuple((port, kind) for port, kind in _outputs(summary, QUESTIONS) if kind == LOCALNET)
     return Trace(outputs, flows[-1] if flows else None, rules[-1] if rules else None, bool(CHANGED.search(details)),
-                 hidden["address"] if hidden else None, tuple(ON_THE_WAY.findall(details)), deciding)
+                 hidden["address"] if hidden else None, tuple(name for name, _same in groupby(ON_THE_WAY.findall(details))), deciding)
 
 
 def _outputs(summary: str, followed: frozenset[str] = frozenset()) -> Iterator[tuple[str, str]]:
@@ -83,12 +86,3 @@ def _outputs(summary: str, followed: frozenset[str] = frozenset()) -> Iterator[t
         found = OUTPUT.search(line)
         if found and found["kind"] not in BETWEEN:
             yield found["port"], found["kind"]
-
-
-def _flows(details: str) -> Iterator[Flow]:
-    """The flows that the packet met, up to the one that refused it."""
-    for line in details.splitlines():
-        if line.strip() in REFUSALS:
-            return
-        if found := FLOW.fullmatch(line):
-            yield Flow(found["stage"], found["match"], int(found["priority"] or 0))

@@ -85,6 +85,7 @@ def test_the_way_of_a_packet_is_told(site):
     connection = site.expect({"from": "c1", "to": "db1", "port": 5432})["expectations"][0]["connections"][0]
     assert connection == {"from": "c1 eth0 (10.10.1.10)", "to": "db1 eth0 (10.10.2.10)", "reached": True, "reason": "", "path": [
         "network front", "router overlay-front-lr", "router overlay-back-lr", "network back"], "remedy": "", "chassis": []}
+    assert site.expect({"from": "c1", "to": "db1", "port": 22})["expectations"][0]["connections"][0]["path"] == connection["path"], "not the refusal's"
 
 
 def test_a_nic_that_is_attached_nowhere_reaches_nobody(site):

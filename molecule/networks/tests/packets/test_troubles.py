@@ -10,20 +10,22 @@ import os
 import runpy
 
 from conftest import FOLDER
-from lab import first_process, host, playbook
+from lab import ask, first_process, host, playbook
 
 SOURCE = f"{os.environ['ANSIBLE_COLLECTIONS_PATH'].split(':')[0]}/ansible_collections/overlay/ovn/extensions/eda/plugins/event_source/ovn.py"
 HEARTBEAT = 3
 
 
 def test_a_link_that_is_down_is_explained() -> None:
+    for state in ("present", "absent"):
+        ask(FOLDER / "inventory", "overlay.ovn.networks", network_acls=[{"name": "tried"}], state=state, backup=True, backup_dir="/tmp/kept")
     link = host("host3").check_output("ovs-vsctl --bare --columns=name find Interface external_ids:iface-id=overlay-quiet-instance-q2-eth0")
     host("host3").check_output(f"ip link set {link} down")
     try:
-        run = playbook("explain.yml", "--inventory", str(FOLDER / "inventory"), "-e", "ovn_from=q1 ovn_to=q2")
+        run = playbook("explain.yml", "--inventory", str(FOLDER / "inventory"), "-e", "ovn_from=q1 ovn_to=q2 ovn_backup_dir=/tmp/kept")
     finally:
         host("host3").check_output(f"ip link set {link} up")
-    for words in (f"Link {link} on host3 is down.", "to host3 at 198.18.0.13: BFD up; packets:", "network quiet: dns_mode: none"):
+    for words in (f"Link {link} on host3 is down.", "to host3 at 198.18.0.13: BFD up; packets:", "network quiet: dns_mode: none", "by somebody: acl tried"):
         assert run.rc == 0 and words in run.text, run.text[-4000:]
 
 
