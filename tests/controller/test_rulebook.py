@@ -127,4 +127,4 @@ def test_a_webhook_is_told(cloud, start):
         running = start("notify", OVN_WEBHOOK=f"http://127.0.0.1:{server.server_port}/", no_proxy="127.0.0.1")
         write(cloud.northd.southbound, op.delete("Chassis", [op.by_uuid(HOSTS["host2"])]))
         said = running.says("PLAY RECAP")
-    assert list(posts.queue) == [{"text": "OVN: event=chassis_lost chassis=?? 6 ? 7 ??"}], said
+    assert list(posts.queue) == [{"text": "OVN: chassis_lost chassis=?? 6 ? 7 ??"}], said

@@ -28,5 +28,5 @@
             body:
               # Names are anybody's, and Ansible would take a template for one.
               text: >-
-                OVN:{% for name, value in event.items() if name != 'meta' %}
+                OVN: {{ event.event }}{% for name, value in event | dictsort if name not in ['event', 'meta'] %}
                 {{ name }}={{ value | string | regex_replace('[^A-Za-z0-9 .,:_-]', '?') }}{% endfor %}

@@ -79,7 +79,7 @@ class Judge:
         path = tuple(self.wiring.names.get(each, each) for each in trace.path)
         last = pair.target.port or next((self.wiring.ports.get(port) for port, kind in trace.outputs if kind == NORMAL), None)
         met: list[Port | Door | None] = [pair.source.port, *self.wiring.doors_on(path), last]
-        stops = tuple(filter(None, met))
+        stops = tuple(each for each in met if each)
         obstacle = self._past_the_gateway(pair, trace, stops) if self._is_there(trace, pair.target) else self.reasons.of(trace, pair.target)
         if not (obstacle or self.ignore_down):
             obstacle = next(self.placement.obstacles(stops), None)

@@ -5,16 +5,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import os
+from collections.abc import Callable, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
+from threading import Lock
 
 from ..connect import Connection
 from ..ovsdb import operations as op
 from ..ovsdb.endpoint import parse_endpoints
 from ..ovsdb.session import Session
 from .expectations import Finding, finding, read_expectations
-from .judge import Judge
+from .judge import Judge, Pair, Verdict
 from .placement import COLUMNS as SOUTHBOUND
 from .placement import Placement, placement
 from .places import Places
@@ -24,6 +27,10 @@ from .wiring import COLUMNS as NORTHBOUND
 from .wiring import Wiring, wiring
 
 ACLS = {"ACL": ["priority", "match", "action", "name", "external_ids"]}
+# Each ovn-trace holds all flows. For how many connections another one is worth its start, and how many there are at most.
+SHARE, MOST_TRACERS = 2000, 4
+# A process has one session with a database.
+READING = Lock()
 
 
 @dataclass(frozen=True)
@@ -37,25 +44,31 @@ class Survey:
     @classmethod
     def of(cls, connection: Connection) -> Survey:
         """Without a southbound database nothing is anywhere."""
-        wires = wiring(_read(connection.northbound(), NORTHBOUND))
-        return cls(connection, wires, placement(_read(connection.southbound(), SOUTHBOUND)) if connection.sb else Placement())
+        wires = wiring(_read(connection.northbound, NORTHBOUND))
+        return cls(connection, wires, placement(_read(connection.southbound, SOUTHBOUND)) if connection.sb else Placement())
 
     def judge(self, given: list[dict], *, ignore_down: bool = False, partly: bool = False) -> list[Finding]:
         """What becomes of each expectation. Raises InvalidInput where one speaks of somebody who is not there, unless C(partly)."""
         if not given:
             return []
         expectations = read_expectations(given, Places(self.wiring), partly=partly)
-        reasons = Reasons(self.wiring, lambda: _read(self.connection.northbound(), ACLS)["ACL"])
-        tracer = partial(Tracer, parse_endpoints(list(self.connection.sb), "sb_connection"), self.connection.tls)
-        pairs = dict.fromkeys(pair for each in expectations for pair in each.pairs)
-        judge = Judge(self.wiring, reasons, self.placement, ignore_down=ignore_down)
-        verdicts = dict(zip(pairs, judge.judge(pairs, partial(tracer, FIRST), partial(tracer, ANSWER))))
+        reasons = Reasons(self.wiring, lambda: _read(self.connection.northbound, ACLS)["ACL"])
+        pairs = list(dict.fromkeys(pair for each in expectations for pair in each.pairs))
+        verdicts = self._verdicts(pairs, Judge(self.wiring, reasons, self.placement, ignore_down=ignore_down))
         return [finding(each, verdicts) for each in expectations]
 
+    def _verdicts(self, pairs: list[Pair], judge: Judge) -> dict[Pair, Verdict]:
+        """Many are shared out between the cores."""
+        tracer = partial(Tracer, parse_endpoints(list(self.connection.sb), "sb_connection"), self.connection.tls)
+        parts = min(1 + len(pairs) // SHARE, os.cpu_count() or 1, MOST_TRACERS)
+        with ThreadPoolExecutor(parts) as several:
+            judged = several.map(lambda part: judge.judge(pairs[part::parts], partial(tracer, FIRST), partial(tracer, ANSWER)), range(parts))
+            return {verdict.pair: verdict for some in judged for verdict in some}
 
-def _read(session: Session, wanted: Mapping[str, list[str]]) -> dict[str, list[dict]]:
+
+def _read(opened: Callable[[], Session], wanted: Mapping[str, list[str]]) -> dict[str, list[dict]]:
     """A table that the release does not have is empty."""
-    with session:
+    with READING, opened() as session:
         there = [table for table in wanted if table in session.schema.tables]
         found = dict(zip(there, session.read([op.select(table, [], wanted[table]) for table in there])))
     return {table: found.get(table, []) for table in wanted}

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.reach import tracer
+from ansible_collections.overlay.ovn.plugins.module_utils.reach import survey, tracer
 
 pytestmark = pytest.mark.each_release
 TRUE = [
@@ -40,6 +40,7 @@ def test_expectations_that_hold(site):
 
 def test_many_packets_need_more_than_one_tracer(site, monkeypatch):
     monkeypatch.setattr(tracer, "STATES", 12)
+    monkeypatch.setattr(survey, "SHARE", 5)
     assert "failed" not in site.expect(*TRUE)
 
 
