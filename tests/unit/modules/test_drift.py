@@ -87,8 +87,8 @@ def test_who_was_evacuated_need_not_be_there():
 
 
 def test_all_that_site_makes_is_compared():
-    made, compared = (yaml.safe_load((PLACE / "roles" / "network" / "tasks" / f"{name}.yml").read_text())[-1]["overlay.ovn.networks"]
-                      for name in ("networks", "drift"))
+    made, compared = (task["overlay.ovn.networks"] for name in ("networks", "drift")
+                      for task in yaml.safe_load((PLACE / "roles" / "network" / "tasks" / f"{name}.yml").read_text()) if "overlay.ovn.networks" in task)
     assert {name for name in made if name.startswith(("network", "uplinks"))} <= compared.keys(), "Hand it to networks in drift.yml, too."
 
 
