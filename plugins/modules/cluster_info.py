@@ -188,6 +188,11 @@ has_certificate:
   description: Whether there is one in O(certificate_folder).
   returned: success
   type: bool
+admitted:
+  description: The addresses that the rules of RV(guarded) let in; none where these are not loaded.
+  returned: success
+  type: list
+  elements: str
 sources:
   description: The addresses from which this host connects to O(peers).
   returned: success

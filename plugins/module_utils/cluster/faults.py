@@ -82,7 +82,7 @@ def _of_beginnings(site: Site) -> Iterator[str]:
 def _of_tls(site: Site) -> Iterator[str]:
     missing = [host for host in site.looks if host not in site.running or host not in site.seen]
     new = [host for host in site.joining if site.members and not site.ghosts(host)]
-    left_out = [host for host in site.members if host not in site.running]
+    left_out = [host for host in site.members if host not in site.running and not all(site.admits(host, each) for each in new)]
     if site.switching and missing:
         yield (f"ovn_tls is another than the cluster has, and this run does not reach {_and(missing)}. The members change together: run it "
                "without --limit, when all central hosts answer.")

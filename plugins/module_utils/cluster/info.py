@@ -57,6 +57,7 @@ def run_cluster_info(params: dict, _check_mode: bool) -> dict:
     return {
         "changed": False, "databases": found, "northd": northd, "ready": ready, "guarded": guarded, "behind": list(_behind(params)),
         "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
+        "admitted": re.findall(r"saddr (\S+) accept", FIREWALL.read_text(encoding="utf-8")) if guarded else [],
         "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + ([UNGUARDED] if guarded is False else []),
     }
 

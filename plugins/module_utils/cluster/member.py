@@ -78,7 +78,8 @@ def _found(place: Places, new: Path, params: dict) -> None:
         tool("convert", place.file, place.schema, contents, left=STOPPED)
     tool(f"--election-timer={params['election_timer']}", "create-cluster", new, contents, params["address"], left=STOPPED)
     # Clients refuse a cluster whose log is shorter than one that they have seen: docs/decisions/log-index.md.
-    write_log(new, [{**read_log(new)[0], "prev_index": time.time_ns() // 1_000_000}])
+    start, (header, *entries) = time.time_ns() // 1_000_000, read_log(new)
+    write_log(new, [{**header, "prev_index": start}, *({**entry, "index": index} for index, entry in enumerate(entries, start + 1))])
 
 
 def _kick(place: Places, params: dict, check_mode: bool) -> dict:

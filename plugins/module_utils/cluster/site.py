@@ -25,6 +25,8 @@ class Site:
     running: list[str]
     # The hosts that can speak TLS.
     certified: frozenset[str] = frozenset()
+    # The addresses that the firewall of each host lets in.
+    admitted: dict[str, list[str]] = field(default_factory=dict)
     counted: list[dict] = field(default_factory=list)
     cluster_id: str = ""
     leader: str = ""
@@ -80,6 +82,10 @@ class Site:
         """Where a server is, whatever it speaks."""
         return next((host for host, address in self.addresses.items() if address[3:] == server["address"][3:]), None)
 
+    def admits(self, member: str, host: str) -> bool:
+        """Whether the firewall of a member lets a host in already."""
+        return place_of(self.addresses[host]).strip("[]") in self.admitted[member]
+
     def discarded(self, host: str) -> str | None:
         """The server whose file is worth nothing any more."""
         return self.seen[host]["server_id"] or None if self.seen.get(host) else None
@@ -97,10 +103,12 @@ def looks_of(results: list[dict]) -> dict[str, dict | None]:
 
 def sites(looks: dict[str, dict | None], addresses: dict[str, str], running: list[str], tls: bool = False) -> list[Site]:
     found = []
+    certified = frozenset(host for host, look in looks.items() if look and look.get("has_certificate"))
+    admitted = {host: look.get("admitted", []) for host, look in looks.items() if look}
     for name, port in CLUSTER_PORTS.items():
         own = {host: look and next(each for each in look["databases"] if each["name"] == name) for host, look in looks.items()}
         wanted = {host: f"{'ssl' if tls else 'tcp'}:{address}:{port}" for host, address in addresses.items()}
-        found.append(Site(name, own, wanted, running, frozenset(host for host, look in looks.items() if look and look.get("has_certificate"))))
+        found.append(Site(name, own, wanted, running, certified, admitted))
     return found
 
 

@@ -41,6 +41,13 @@ def test_a_change_that_ended_after_a_member_had_left_goes_on():
     assert not plan["faults"] and plan["steps"]["host2"][0]["address"] == "tcp:198.18.0.12:6643"
 
 
+def test_a_host_whose_lost_server_is_forgotten_already_joins_in_a_run_for_itself():
+    """So it is in the middle of that run, and the firewalls of the others know the host."""
+    two = counted("host1", "host2")
+    seen = results(member("host1", two), member("host2", two), NOTHING, scheme="ssl")
+    assert not cluster_plan([{**each, "admitted": list(ADDRESSES.values())} for each in seen], ADDRESSES, HOSTS[2:], True)["faults"]
+
+
 @pytest.mark.parametrize(("scheme", "tls", "third", "running", "said"), [
     ("tcp", True, None, HOSTS[:2], "this run does not reach host3"),
     ("ssl", True, NOTHING, HOSTS[2:], "the firewalls of host1 and host2 have to let it in"),

@@ -182,3 +182,14 @@ def test_what_is_no_database_is_told(hosts):
     found, findings = hosts[0].look()
     assert found["model"] == "damaged" and any("no database that can be read" in finding for finding in findings)
     assert hosts[1].look()[0]["model"] == "absent"
+
+
+@pytest.mark.each_release
+def test_all_members_have_the_election_timer_that_the_cluster_was_founded_with(hosts):
+    """With ovsdb-server's own second, a large database loses its leader at each snapshot."""
+    first, second, _third = hosts
+    first.member(address=first.address, election_timer=1700)
+    first.start()
+    second.member(address=second.address, remotes=[first.address])
+    second.start()
+    assert [host.look()[0]["election_timer"] for host in (second, first)] == [1700, 1700]
