@@ -94,9 +94,9 @@ argument_specs:
         options:
           from:
             description:
-              - Who begins the connection. The name of an instance, of a network or an ACL, which stand for all NICs in them, of a port, or
-                an IP address. V(outside) is everybody behind the uplinks.
-              - Where a name has several meanings, say which one it is, as in V(network web).
+              - Who begins the connection. The name of an instance, of a network, an ACL or a port group, which stand for all NICs in them,
+                of a port, or an IP address. V(outside) is everybody behind the uplinks.
+              - Where a name has several meanings, say which one it is, as in V(network web), V(acl web) or V(group web).
               - Of several, each is meant.
             type: list
             elements: str
