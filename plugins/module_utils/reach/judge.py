@@ -9,13 +9,13 @@ import ipaddress
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from .packet import NoWay, Service, packet
+from .packet import NoWay, Service, handed_on, packet
 from .placement import Placement
 from .places import Spot
 from .reasons import NO_WAY, Obstacle, Reasons
 from .trace import Flow, Trace
 from .tracer import Tracer
-from .wiring import LOCALNET, NORMAL, Door, Port, Wiring
+from .wiring import LOCALNET, NORMAL, Door, Port, Wiring, address_and_port
 
 
 @dataclass(frozen=True)
@@ -113,14 +113,23 @@ class Judge:
         self, tracer: Tracer, sender: Spot, receiver: Spot, service: Service, backend: str | None = None, *, is_answer: bool = False,
     ) -> Trace:
         """To its end: a packet that leaves by an uplink comes in again where a router has its address there, as the outside routes."""
-        trace = tracer.follow(packet(sender, receiver, service, self.wiring, is_answer=is_answer), backend)
+        trace = self._leg(tracer, sender, receiver, service, backend, is_answer)
         if self._is_there(trace, receiver) or not any(kind == LOCALNET for _port, kind in trace.outputs):
             return trace
         if not self.wiring.door_to(receiver.address):
             return trace
-        seen = Spot(ipaddress.ip_address(trace.source) if trace.source else sender.address)
-        again = tracer.follow(packet(seen, receiver, service, self.wiring, is_answer=is_answer), backend)
-        return replace(again, path=trace.path + again.path, flows=trace.flows + again.flows, is_changed=trace.is_changed or again.is_changed)
+        return trace.then(self._leg(tracer, _as_seen(sender, trace), receiver, service, backend, is_answer))
+
+    def _leg(self, tracer: Tracer, sender: Spot, receiver: Spot, service: Service, backend: str | None, is_answer: bool) -> Trace:
+        """Until it leaves OVN. A router that has yet to learn where a NIC is, as behind l3only, asks, and the NIC answers."""
+        trace = tracer.follow(packet(sender, receiver, service, self.wiring, is_answer=is_answer), backend)
+        if not trace.question:
+            return trace
+        so_far = trace.question.so_far
+        address, port = address_and_port(backend or so_far.target or str(receiver.address))
+        rest = handed_on(trace.question.port, _as_seen(sender, so_far), address, replace(service, port=port or service.port), self.wiring,
+                         is_answer=is_answer)
+        return so_far.then(tracer.follow(rest)) if rest else trace
 
     def _first_packets(self, pair: Pair, tracer: Tracer) -> Iterator[Trace]:
         """One, or one for each who answers at a balanced address. ovn-trace knows no hairpins: there the sender speaks to itself."""
@@ -139,3 +148,8 @@ class Judge:
             return any(port == end.port.name for port, _kind in trace.outputs)
         wanted = NORMAL if self.wiring.is_answered(end.address) else LOCALNET
         return any(kind == wanted for _port, kind in trace.outputs)
+
+
+def _as_seen(sender: Spot, trace: Trace) -> Spot:
+    """Who seems to have sent a packet at the end of a trace."""
+    return Spot(ipaddress.ip_address(trace.source) if trace.source else sender.address)

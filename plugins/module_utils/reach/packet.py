@@ -46,6 +46,17 @@ class Service:
 def packet(sender: Spot, receiver: Spot, service: Service, wiring: Wiring, *, is_answer: bool = False) -> str:
     """The packet that one sends to the other: the first of a connection, or what is answered to that. Raises NoWay."""
     inport, mac, hop = _from_port(sender.port, sender, receiver, wiring) if sender.port else _from_outside(receiver.address, wiring)
+    return _words(inport, mac, hop, sender, receiver, service, is_answer)
+
+
+def handed_on(at: str, sender: Spot, receiver: Address, service: Service, wiring: Wiring, *, is_answer: bool) -> str | None:
+    """The packet as it leaves a router's port, once the NIC that has the address has answered. None where there is no such NIC."""
+    entrance, router = wiring.entrances.get(at, (None, None))
+    nic = entrance and next((each for each in wiring.holders.get(receiver, ()) if each.switch == entrance.switch), None)
+    return _words(entrance.name, router.mac, nic.mac, sender, Spot(receiver), service, is_answer) if entrance and router and nic else None
+
+
+def _words(inport: str, mac: str | None, hop: str | None, sender: Spot, receiver: Spot, service: Service, is_answer: bool) -> str:
     version = receiver.address.version
     return (
         f'inport == "{inport}" && eth.src == {mac} && eth.dst == {hop} && ip{version}.src == {sender.address} && '

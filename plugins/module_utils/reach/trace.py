@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import groupby
 
 LOCALNET = "localnet"
@@ -28,6 +28,8 @@ DECIDING = re.compile(rf"{RULES.pattern}|ls_in_lb|lr_(in|out)_(ip_routing|policy
 ON_THE_WAY = re.compile(r'^ingress\(dp="([^"]*)"', re.MULTILINE)
 CHANGED = re.compile(r"ct_[sd]nat\w*\(ip|ct_lb\w*\(backends=")
 HIDDEN = re.compile(r"^\s*ct_snat\w*\(ip[46]\.src=(?P<address>[^)]+)\)", re.MULTILINE)
+TRANSLATED = re.compile(r"ct_dnat\w*\(ip[46]\.dst=([^)]+)\)|ct_lb\w*\(backends=([^,;)]+)")
+ASKING = re.compile(r'lr_in_arp_request .*\n *(?:arp|nd_ns) \{(?s:.*?)egress\(.*outport="(?P<port>[^"]*)"')
 
 
 @dataclass(frozen=True)
@@ -43,10 +45,19 @@ class Flow:
 
 
 @dataclass(frozen=True)
+class Question:
+    """A router asks at its C(port) for an Ethernet address, and ovn-trace hears no answer. C(so_far) is the packet's way until then."""
+
+    port: str
+    so_far: Trace
+
+
+@dataclass(frozen=True)
 class Trace:
     """C(outputs) are the ports that the packet came out at, with their types. C(acl) is the last rule that spoke of it, C(last) the last
-    flow that it met. C(is_changed) says whether addresses were translated on the way, C(source) what the sender's became.
-    C(path) are the switches and routers that it went through, by their UUIDs; C(flows) those that have decided on it.
+    flow that it met. C(is_changed) says whether addresses were translated on the way, C(source) what the sender's became, C(target)
+    the receiver's, as ADDRESS or ADDRESS:PORT. C(path) are the switches and routers that it went through, by their UUIDs; C(flows) those
+    that have decided on it.
     """
 
     outputs: tuple[tuple[str, str], ...]
@@ -54,8 +65,14 @@ class Trace:
     acl: Flow | None
     is_changed: bool
     source: str | None = None
+    target: str | None = None
     path: tuple[str, ...] = ()
     flows: tuple[Flow, ...] = ()
+    question: Question | None = None
+
+    def then(self, rest: Trace) -> Trace:
+        """This part of a packet's way, and the next."""
+        return replace(rest, path=self.path + rest.path, flows=self.flows + rest.flows, is_changed=self.is_changed or rest.is_changed)
 
 
 def read_trace(text: str) -> Trace:
@@ -65,14 +82,23 @@ def read_trace(text: str) -> Trace:
         raise ValueError(" ".join(text.split()) or "it says nothing")
     details, _heading, summary = rest.partition(SUMMARY)
     details = REFUSAL.split(details, 1)[0]  # what follows is the way of the refusal
-    flows = [Flow(stage, match, int(priority or 0)) for stage, match, priority in FLOW.findall(details)]
-    rules = [flow for flow in flows if RULES.fullmatch(flow.stage)]
-    deciding = tuple(flow for flow in flows if flow.priority > 1 and flow.match != "1" and DECIDING.fullmatch(flow.stage))
-    hidden = HIDDEN.search(details)
     # In OVN 23.03 a packet waits in ovn-controller for the Ethernet address of the next hop, and is followed no further.
     outputs = tuple(_outputs(summary)) or tuple((port, kind) for port, kind in _outputs(summary, QUESTIONS) if kind == LOCALNET)
-    return Trace(outputs, flows[-1] if flows else None, rules[-1] if rules else None, bool(CHANGED.search(details)),
-                 hidden["address"] if hidden else None, tuple(name for name, _same in groupby(ON_THE_WAY.findall(details))), deciding)
+    asking = None if outputs else ASKING.search(details)
+    question = Question(asking["port"], _way(details[:asking.start()])) if asking else None
+    return replace(_way(details), outputs=outputs, question=question)
+
+
+def _way(details: str) -> Trace:
+    flows = [Flow(stage, match, int(priority or 0)) for stage, match, priority in FLOW.findall(details)]
+    rules = [flow for flow in flows if RULES.fullmatch(flow.stage)]
+    hidden, translated = HIDDEN.search(details), TRANSLATED.search(details)
+    return Trace(
+        (), flows[-1] if flows else None, rules[-1] if rules else None, bool(CHANGED.search(details)),
+        source=hidden["address"] if hidden else None, target=translated[1] or translated[2] if translated else None,
+        path=tuple(name for name, _same in groupby(ON_THE_WAY.findall(details))),
+        flows=tuple(flow for flow in flows if flow.priority > 1 and flow.match != "1" and DECIDING.fullmatch(flow.stage)),
+    )
 
 
 def _outputs(summary: str, followed: frozenset[str] = frozenset()) -> Iterator[tuple[str, str]]:

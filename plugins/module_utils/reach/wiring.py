@@ -124,6 +124,8 @@ class Wiring:
     intents: dict[str, str] = field(default_factory=dict)
     # The ports of each port group, by their names.
     groups: dict[str, list[str]] = field(default_factory=dict)
+    # The switch's port that each port of a router is joined to, with that, by the name of the router's.
+    entrances: dict[str, tuple[Port, RouterPort]] = field(default_factory=dict)
 
     @cached_property
     def members(self) -> dict[str, list[Port]]:
@@ -177,7 +179,7 @@ class Wiring:
 
     def hairpin(self, port: Port, address: Address, backend: str) -> tuple[Address, int | None] | None:
         """The address and the port of a backend which is the sender itself, where its switch sends the packet straight back."""
-        return next((each for each in _read(_vip, [backend]) if each[0] in port.addresses and (port.switch, address) in self.balancing), None)
+        return next((each for each in _read(address_and_port, [backend]) if each[0] in port.addresses and (port.switch, address) in self.balancing), None)
 
     def next_hop(self, port: Port, source: Address, target: Address) -> str | None:
         """The Ethernet address that an instance sends to: that of a neighbour, or of the router. None where there is neither."""
@@ -210,8 +212,9 @@ def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
             found.ports[port.name] = port
             if port.kind == LOCALNET:
                 found.names[switch["_uuid"]] = f"uplink {port.network}"
-            if port.kind == ROUTER and row["options"].get("router-port") in router_ports:
-                found.gateways.setdefault(port.switch, []).append(router_ports[row["options"]["router-port"]])
+            if port.kind == ROUTER and (beside := router_ports.get(row["options"].get("router-port"))):
+                found.gateways.setdefault(port.switch, []).append(beside)
+                found.entrances[beside.name] = port, beside
     _note_balancers(tables, found)
     return found
 
@@ -220,7 +223,7 @@ def _note_balancers(tables: Mapping[str, list[dict]], found: Wiring) -> None:
     addresses: dict[str, list[Address]] = {}
     for row in tables["Load_Balancer"]:
         for vip, backends in row["vips"].items():
-            for address, number in _read(_vip, [vip]):
+            for address, number in _read(address_and_port, [vip]):
                 addresses.setdefault(row["_uuid"], []).append(address)
                 found.balanced.setdefault(address, {})[row["protocol"] or "tcp", number] = tuple(filter(None, backends.split(",")))
     found.balancing = {(row["name"], address) for row in tables["Logical_Switch"] for each in row["load_balancer"] for address in addresses.get(each, ())}
@@ -276,7 +279,7 @@ def _addresses(texts: Iterable[str]) -> tuple[str | None, list[Address]]:
 
 def _routers(tables: Mapping[str, list[dict]], ports: Mapping[str, RouterPort]) -> list[Router]:
     nats = {row["_uuid"]: row for row in tables["NAT"]}
-    balanced = {row["_uuid"]: [address for address, _port in _read(_vip, row["vips"])] for row in tables["Load_Balancer"]}
+    balanced = {row["_uuid"]: [address for address, _port in _read(address_and_port, row["vips"])] for row in tables["Load_Balancer"]}
     groups = {row["_uuid"]: row["load_balancer"] for row in tables["Load_Balancer_Group"]}
     found = []
     for row in tables["Logical_Router"]:
@@ -291,7 +294,7 @@ def _routers(tables: Mapping[str, list[dict]], ports: Mapping[str, RouterPort]) 
     return found
 
 
-def _vip(text: str) -> tuple[Address, int | None]:
+def address_and_port(text: str) -> tuple[Address, int | None]:
     """The address and the port of ADDRESS, ADDRESS:PORT or [ADDRESS]:PORT (ovn-nb(5), Load_Balancer:vips)."""
     address, _colon, port = text.rpartition(":") if text.startswith("[") or text.count(":") == 1 else (text, "", "")
     return ipaddress.ip_address(address.strip("[]")), int(port) if port else None

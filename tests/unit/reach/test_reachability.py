@@ -103,3 +103,20 @@ def test_whom_nobody_knows_is_refused(site):
     assert "expectations[1].port: is needed with tcp." in text
     assert "expectations[2]: both ends are the same" in text
     assert "expectations[3].port: 0 is no port" in text
+
+
+def test_a_router_that_has_yet_to_ask_for_a_nic_comes_to_it(site):
+    """Behind l3only it asks when the first packet comes."""
+    network = {"name": "routed", "network": "UPLINK", "ipv4_nat": True, "ipv4_address": "10.10.8.1/24", "ipv4_l3only": True,
+               "ipv6_address": "fd42:8::1/64", "ipv6_l3only": True, "ipv6_dhcp_stateful": True}
+    nics = [{"network": "routed", "instance": f"r{number}", "ipv4_address": f"10.10.8.1{number}", "ipv6_address": f"fd42:8::1{number}"}
+            for number in range(3)]
+    forward = {"network": "routed", "listen_address": "203.0.113.9", "ports": [
+        {"protocol": "tcp", "listen_port": listen, "target_address": "10.10.8.12", "target_port": target} for listen, target in (("80", "443"), ("443", "80"))]}
+    site.networks(networks=[network], network_nics=[*nics[:2], {**nics[2], "security_acls": ["web"]}], network_forwards=[forward], wait="sb")
+    result = site.expect({"from": "r0", "to": "r1", "port": 80}, {"from": "r0", "to": "r2", "port": 443},
+                         {"from": "r0", "to": "r2", "port": 80, "reachable": False}, {"from": "outside,r0,c1", "to": "203.0.113.9", "port": 80},
+                         {"from": "outside", "to": "203.0.113.9", "port": 443, "reachable": False})
+    assert "failed" not in result, result["msg"]
+    assert {each["reason"] for each in result["expectations"][2]["connections"]} == {
+        "no rule of the ACLs of r2 eth0 allows it, and its default rejects it"}
