@@ -48,6 +48,11 @@
       ansible.builtin.meta: end_host
       when: __common_evacuated
 
+    - name: Compare the uplinks of the gateways
+      ansible.builtin.import_role:
+        name: overlay.ovn.uplink
+        tasks_from: drift
+
     - name: Compare their links with what the NICs need
       ansible.builtin.import_role:
         name: overlay.ovn.instance_nic

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Take back what a run did to the networks: -e ovn_undo=last, or the name of an earlier change. Without it the last ones are shown.
-# --check --diff shows what that comes to. It can be taken back, too.
+# With -e ovn_undo_since=true all later changes go, too. This only shows the differences. To do it: -e ovn_undo_confirm=true
+# That can be taken back, too.
 # The inventory still has the change: correct it before the next run of site.yml.
 - name: Check what the run was started with
   hosts: all:localhost

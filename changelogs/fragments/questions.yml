@@ -11,7 +11,6 @@ minor_changes:
   - chassis_info - returns the counters of links and tunnels, and the MTU of links.
   - The playbook C(explain) asks the hosts on the way, too, and tells the last changes. C(drift) tells of wrong MAC bindings.
   - The event source finds dead chassis by the new option C(heartbeat). There are the new rulebooks C(drift), C(evacuate) and C(notify).
-bugfixes:
-  - reachability - a forward within a network was said to be reached from outside and by peers, and one whose backend is down by all.
-    An instance that reaches itself by its own forward was said to be refused.
-  - The playbook C(status) overlooked the certificates of C(ovn_clients) and of name servers.
+  - The modules of one row or one entry take C(return_previous). C(restore_since) of networks, and C(ovn_undo_since), bring an earlier state
+    back. The playbook C(undo) shows the differences, and does it with C(ovn_undo_confirm).
+  - The playbook C(drift) compares the uplinks of gateways, and topology_graph draws the hosts alone with C(view).

@@ -122,6 +122,12 @@ ovn_awx_job_templates:
         type: text
         min: 1
         required: false
+      - variable: ovn_undo_confirm
+        question_name: Do it?
+        question_description: It only shows the differences by default.
+        type: multiplechoice
+        choices: *choices
+        required: false
   - playbook: evacuate
     description: Takes hosts out of service until they are restored
     survey:

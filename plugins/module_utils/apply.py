@@ -10,6 +10,7 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 
 from . import zipped  # noqa: F401, pylint: disable=unused-import
+from .arguments import PREVIOUS
 from .connect import Connection
 from .errors import having_done
 from .model.builder import entry_want
@@ -62,10 +63,11 @@ def table_task(table: Table) -> Task:
     """The task that manages one row of one northbound table."""
 
     def work(params: dict, check_mode: bool) -> dict:
-        want = entry_want(table, params)
-        return apply_northbound(TaskOptions.of(params, check_mode), lambda _: want, foresee=True)
+        want, kept = entry_want(table, params), {}
+        landed = (lambda outcome: kept.update(previous=outcome.back())) if params.get("return_previous") and not check_mode else None
+        return {**apply_northbound(TaskOptions.of(params, check_mode), lambda _: want, foresee=True, landed=landed), **kept}
 
-    return Task(table_arguments(table), work, parent_rules(table))
+    return Task({**table_arguments(table), **PREVIOUS}, work, parent_rules(table))
 
 
 @uncollected

@@ -26,6 +26,7 @@ extends_documentation_fragment:
   - overlay.ovn.replace
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
 options:
   logical_port:
@@ -129,6 +130,10 @@ plan:
     kinds: {BFD: {add: 1}}
     names: {add: ["BFD r0-uplink 198.18.1.1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add BFD r0-uplink 198.18.1.1)."
+previous:
+  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import table_task

@@ -25,6 +25,7 @@ extends_documentation_fragment:
   - overlay.ovn.replace
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
 options:
   name:
@@ -289,6 +290,10 @@ plan:
     kinds: {Logical_Switch_Port: {add: 1}}
     names: {add: ["Logical_Switch_Port c1-eth0"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Switch_Port c1-eth0)."
+previous:
+  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import table_task

@@ -22,6 +22,7 @@ extends_documentation_fragment:
   - overlay.ovn.replace
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
 options:
   name:
@@ -152,6 +153,10 @@ plan:
     kinds: {Mirror: {add: 1}}
     names: {add: ["Mirror analyser"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Mirror analyser)."
+previous:
+  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import table_task

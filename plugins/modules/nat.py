@@ -25,6 +25,7 @@ extends_documentation_fragment:
   - overlay.ovn.replace
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
 options:
   router:
@@ -183,6 +184,10 @@ plan:
     kinds: {NAT: {add: 1}}
     names: {add: ["NAT snat 198.18.1.100 10.0.0.0/24"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add NAT snat 198.18.1.100 10.0.0.0/24)."
+previous:
+  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import table_task

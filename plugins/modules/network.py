@@ -26,6 +26,7 @@ extends_documentation_fragment:
   - overlay.ovn.state
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
   - overlay.ovn.datapaths
 options:
@@ -602,6 +603,10 @@ network:
       description: The router's address on the uplink.
       type: str
       returned: always
+previous:
+  description: The way back. As the options of M(overlay.ovn.networks) it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module

@@ -27,6 +27,7 @@ extends_documentation_fragment:
   - overlay.ovn.state
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
 options:
   name:
@@ -306,6 +307,10 @@ port_group:
   returned: success
   type: str
   sample: overlay_acl_web
+previous:
+  description: The way back. As the options of M(overlay.ovn.networks) it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module

@@ -25,6 +25,7 @@ extends_documentation_fragment:
   - overlay.ovn.state
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
 options:
   network:
@@ -277,6 +278,10 @@ listen_address:
   returned: when O(state=present)
   type: str
   sample: 198.18.2.10
+previous:
+  description: The way back. As the options of M(overlay.ovn.networks) it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module

@@ -24,6 +24,7 @@ extends_documentation_fragment:
   - overlay.ovn.state
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
 options:
   network:
@@ -92,6 +93,10 @@ plan:
     kinds: {Logical_Router: {add: 1}}
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
+previous:
+  description: The way back. As the options of M(overlay.ovn.networks) it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module

@@ -107,7 +107,7 @@ options:
   backup:
     description:
       - Whether the way back is kept when the task changes something, on the host that it runs on. It holds the entries as they were before,
-        and those that are new as absent. The last 50 are kept.
+        and those that are new as absent.
     type: bool
     default: false
   return_previous:
@@ -120,6 +120,11 @@ options:
       - The folder where they are kept.
     type: path
     default: /var/lib/overlay-ovn/backups
+  backup_keep:
+    description:
+      - How many are kept there. The oldest go.
+    type: int
+    default: 50
   backup_comment:
     description:
       - What is noted with the way back, such as who made the change.
@@ -130,6 +135,11 @@ options:
         is none shows all of them.
       - It takes the place of all entries in the task. Entries that others changed since are as they were before that change, too.
     type: str
+  restore_since:
+    description:
+      - Whether O(restore) takes all later changes back, too, in one transaction. The networks are then as they were before that change.
+    type: bool
+    default: false
   graph:
     description:
       - Draw the networks as they are with this change, in a format of M(overlay.ovn.topology_graph). What comes, changes and goes is marked.

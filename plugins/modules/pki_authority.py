@@ -32,7 +32,7 @@ options:
     description:
       - Where the folders of the authorities are.
     type: path
-    default: /etc/ovn/pki/authorities
+    default: /etc/overlay-ovn/authorities
   valid_days:
     description:
       - For how many days a new authority is valid.

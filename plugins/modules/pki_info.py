@@ -27,7 +27,7 @@ options:
     description:
       - Where those of M(overlay.ovn.pki_authority) are.
     type: path
-    default: /etc/ovn/pki/authorities
+    default: /etc/overlay-ovn/authorities
   endpoints:
     description:
       - Servers of this host that have to show its certificate C(central). The module fails where one does not.

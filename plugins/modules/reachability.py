@@ -58,7 +58,7 @@ EXAMPLES = r"""
   overlay.ovn.reachability:
     expectations:
       - {from: c1, to: www, port: 443}
-      - {from: web, to: db, port: 5432, only: true}
+      - {from: network web, to: network db, port: 5432, only: true}
       - {from: outside, to: 198.18.2.10, port: 80}
       - {from: network guests, to: network office, reachable: false}
 """

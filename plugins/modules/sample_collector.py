@@ -23,6 +23,7 @@ extends_documentation_fragment:
   - overlay.ovn.replace
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
 options:
   id:
@@ -110,6 +111,10 @@ plan:
     kinds: {Sample_Collector: {add: 1}}
     names: {add: ["Sample_Collector 1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Sample_Collector 1)."
+previous:
+  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import table_task

@@ -21,6 +21,7 @@ extends_documentation_fragment:
   - overlay.ovn.state
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
 options:
   logical_port:
@@ -95,6 +96,10 @@ plan:
     kinds: {Static_MAC_Binding: {add: 1}}
     names: {add: ["Static_MAC_Binding r0-uplink 198.18.1.1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Static_MAC_Binding r0-uplink 198.18.1.1)."
+previous:
+  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import table_task

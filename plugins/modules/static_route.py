@@ -24,6 +24,7 @@ extends_documentation_fragment:
   - overlay.ovn.replace
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
+  - overlay.ovn.previous
   - overlay.ovn.wait
 options:
   router:
@@ -174,6 +175,10 @@ plan:
     kinds: {Logical_Router_Static_Route: {add: 1}}
     names: {add: ["Logical_Router_Static_Route 0.0.0.0/0 198.18.1.1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router_Static_Route 0.0.0.0/0 198.18.1.1)."
+previous:
+  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import table_task

@@ -92,7 +92,7 @@ options:
   backup:
     description:
       - Whether the way back is kept when the task changes something, on the host that it runs on. It is a topology, too, and holds of each
-        row what the task changed as it was before, and rows that are new as absent. The last 50 are kept.
+        row what the task changed as it was before, and rows that are new as absent.
     type: bool
     default: false
   return_previous:
@@ -105,6 +105,11 @@ options:
       - The folder where they are kept.
     type: path
     default: /var/lib/overlay-ovn/backups
+  backup_keep:
+    description:
+      - How many are kept there. The oldest go.
+    type: int
+    default: 50
   backup_comment:
     description:
       - What is noted with the way back, such as who made the change.

@@ -23,13 +23,22 @@ extends_documentation_fragment:
 options:
   format:
     description:
-      - What the picture is. V(html) is a page, V(svg) an image of the networks, V(mermaid) a flowchart of them for Markdown.
+      - What the picture is. V(html) is a page, V(svg) an image, V(mermaid) a flowchart for Markdown.
     type: str
     choices:
       - html
       - svg
       - mermaid
     default: html
+  view:
+    description:
+      - V(logical) shows the networks, and a page has the hosts beside them. V(physical) shows the hosts alone, with what is on each, and
+        needs O(sb_connection).
+    type: str
+    choices:
+      - logical
+      - physical
+    default: logical
   title:
     description:
       - What the page is called.

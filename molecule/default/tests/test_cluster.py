@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import ipaddress
+import json
 import re
 from itertools import permutations
 from typing import Any
@@ -166,6 +167,22 @@ def test_a_check_run_of_a_damaged_system_lists_exactly_the_damage() -> None:
     assert repaired.rc == 0, repaired.text
     assert len(repaired.results) == len(run.results), "the real run changes what the check run said"
     assert comes_true(lambda: by_name("c1").pings(NETWORKS["net1"]["ipv4_address"].split("/")[0]))
+
+
+def test_drift_tells_what_was_done_to_hosts_and_nothing_else() -> None:
+    link = host("host3").check_output("ovs-vsctl --bare --columns=name find Interface external_ids:iface-id=overlay-net2-instance-d2-eth0")
+    mapping = host("host2").check_output("ovs-vsctl get Open_vSwitch . external_ids:ovn-bridge-mappings")
+    host("host2").check_output("ovs-vsctl set Open_vSwitch . external_ids:ovn-bridge-mappings=FOREIGN:br-foreign")
+    host("host3").check_output(f"ip link set {link} mtu 1300")
+    try:
+        run = playbook("drift.yml")
+    finally:
+        host("host2").check_output("ovs-vsctl set Open_vSwitch . %s", f"external_ids:ovn-bridge-mappings={mapping}")
+        host("host3").check_output(f"ip link set {link} mtu 1442")
+    told = json.loads(re.findall(r"^fatal: .* => (\{.*)$", run.text, re.MULTILINE)[-1])["msg"]
+    assert [line.partition(". ")[0] for line in told] == [
+        "host2 does not have uplink UPLINK as it was made", "host3 has links that are not as they were made"], told
+    assert not any(run.changed.values())
 
 
 def test_a_chassis_keeps_its_name_and_ports_over_a_restart_of_open_vswitch() -> None:

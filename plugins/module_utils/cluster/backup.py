@@ -13,6 +13,7 @@ import time
 from pathlib import Path
 
 from ..errors import UNTOUCHED, Fault, InvalidInput, Refused
+from ..ovsdb.transport import RpcError
 from .control import ask, stop
 from .exchange import aside, draft, exchange, flush, locked, result, tool
 from .files import CLUSTERED, STANDALONE, read_file, records
@@ -63,9 +64,18 @@ def run_database_backup(params: dict, check_mode: bool) -> dict:
             for each in old:
                 shutil.rmtree(each)
             for place in both if params["compact"] else ():
-                ask(place.control, "ovsdb-server/compact", place.database, patience=params["timeout"])
+                _compact(place, params["timeout"], f"The backup {backup} is made.")
     told = "".join([f"+ {backup}\n", *(f"- {each}\n" for each in old)])
     return {"changed": True, "diff": [{"prepared": told}], "path": str(backup), "removed": [each.name for each in old]}
+
+
+def _compact(place: Places, patience: float, left: str) -> None:
+    """A member whose log is empty has nothing to compact, and calls that an error (ovsdb/raft.c of Open vSwitch)."""
+    try:
+        ask(place.control, "ovsdb-server/compact", place.database, patience=patience)
+    except RpcError as exc:
+        if "duplicate snapshot" not in str(exc):
+            raise Refused(f"{place.database} is not compacted: {str(exc).strip()}.", left) from exc
 
 
 def _require_current(place: Places) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..errors import Fault
-from .files import DAMAGED
+from .files import ABSENT, DAMAGED
 from .site import Site, place_of, scheme
 
 
@@ -70,7 +70,11 @@ def _of_beginnings(site: Site) -> Iterator[str]:
     if not site.founder:
         return
     unseen = [host for host, look in site.looks.items() if not look]
-    if len(site.filled) > 1:
+    fileless = [host for host, look in site.seen.items() if look["status"] and look["model"] == ABSENT]
+    if fileless:
+        yield (f"the files on {_and(fileless)} are gone, and the servers that still run there have the only rows. Do not stop them: run the "
+               "playbook backup, then central_restore.")
+    elif len(site.filled) > 1:
         yield (f"{_and(site.filled)} each have rows of their own, and a cluster can begin with those of one. On the others, stop "
                "ovn-central and move the file away.")
     elif unseen:

@@ -38,7 +38,7 @@ ARGUMENTS = {
     "certificate_folder": {"type": "path", "default": "/etc/ovn/pki/central"},
 }
 NORTHD = "ovn-northd"
-FIREWALL = Path("/etc/ovn/central-firewall.nft")
+FIREWALL = Path("/etc/overlay-ovn/central-firewall.nft")
 UNGUARDED = f"the rules of {FIREWALL} are not loaded, so each chassis can change all of the southbound database: the playbook site loads them"
 OF_STATUS = ("status", "role", "term", "leader", "election_timer", "index", "log_length", "unapplied")
 UNSERVED: dict = {"schema_version": "", "remotes": [], "connections": [], "clients": None, "storage": None}

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -35,6 +36,7 @@ RULES = {"required_if": [("state", "present", ["address"]), ("state", "absent", 
 PATIENCE = 30
 # What ovsdb-server(1) takes for an election timer: milliseconds.
 TIMERS = range(100, 600001)
+SERVER_ID = re.compile(r"[0-9a-f]{4}[0-9a-f-]*$")
 
 
 def run_cluster_member(params: dict, check_mode: bool) -> dict:
@@ -88,8 +90,16 @@ def _kick(place: Places, params: dict, check_mode: bool) -> dict:
     def is_counted(status: Status | None) -> bool:
         return status is not None and any(name.startswith(each.id) for each in status.servers)
 
-    if not is_counted(_member(place)):
+    if not SERVER_ID.match(name):
+        raise InvalidInput([Fault("server_id", f"{name!r} is no id of a server. Give it as cluster_info does: four hexadecimal digits at least.")])
+    status = _member(place)
+    if not is_counted(status):
         return result()
+    others = [each for each in status.servers if not name.startswith(each.id)]
+    working = sum(each.connected for each in others)
+    if 2 * working <= len(others):
+        raise Refused(f"Without the server {name}, {working} of {len(others)} servers of {place.database} would work, too few for a leader. "
+                      "Start the others first, or let those go that are dead.")
     if not check_mode:
         _let_go(place, is_counted, "cluster/kick", name)
     return result(f"The cluster of {place.database} counts the server {name} no longer.")

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ..errors import Fault
 from .files import CLUSTERED, STANDALONE
-from .site import Site, place_of, sites
+from .site import Site, is_working, place_of, sites
 
 PATH = "ovn_hosts"
 
@@ -55,7 +55,9 @@ def _of_site(site: Site, going: list[dict]) -> Iterator[str]:
                "each other: start them first. Where they are lost for good: the playbook central_recover.")
         return
     others = [each for each in site.counted if each not in going]
-    working = [each for each in others if each["connected"]]
+    # Only a leader notices a server that hangs, and that may be one of those that go.
+    ailing = {host for host, look in site.seen.items() if not is_working(look)}
+    working = [each for each in others if each["connected"] and site.host_of(each) not in ailing]
     if 2 * len(working) <= len(others):
         yield (f"of the {len(others)} servers that would stay only {len(working)} work, too few for a leader. Start the others first, or "
                "let those go that are dead.")

@@ -39,6 +39,7 @@ def drift(info: dict, compared: dict, hostvars: Mapping[str, Mapping], system_id
             *info["findings"],
             *missing_chassis(info, chassis),
             *(f"chassis {line}" for line in unknown_chassis(info, chassis)),
+            *(line for host in system_ids for line in _uplinks(host, hostvars[host].get("__uplink_wired") or {})),
             *(line for host in system_ids for line in _links(host, hostvars[host].get("__instance_nic_compared"), info)),
         ],
         "others": [f"{text}: {whose}." for text, whose in rows if whose],
@@ -98,6 +99,16 @@ def _told(value) -> str:
         return "not set"
     text = value if isinstance(value, str) else json.dumps(value)
     return text if len(text) <= LONGEST else f"{text[:LONGEST - 3]}..."
+
+
+def _uplinks(host: str, said: Mapping) -> Iterator[str]:
+    """C(said) is what the module uplink would do there, for each. A host that does not answer is told with its links."""
+    for each in said.get("results", ()):
+        plan = each.get("plan", {})
+        if any(plan.get(verb) for verb in ("add", "change", "destroy")):
+            yield f"{host} does not have uplink {each['item']['name']} as it was made. {plan['text']}"
+        elif "msg" in each and not each.get("unreachable"):
+            yield f"{host} cannot have uplink {each['item']['name']}: {each['msg']}"
 
 
 def _links(host: str, said: Mapping | None, info: dict) -> Iterator[str]:

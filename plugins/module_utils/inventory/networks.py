@@ -45,4 +45,4 @@ def change_keeper(hostvars: Mapping[str, Mapping], hosts: Iterable[str], asked: 
     """The host that keeps a change which is to be taken back: the one that is named, else (C(last)) the last of all. None where no host has
     it."""
     kept = {PurePath(file["path"]).stem: host for host in hosts for file in (hostvars[host].get("__network_kept") or {}).get("files", [])}
-    return kept.get(max(kept, default="") if asked == "last" else asked)
+    return kept.get(max(kept, default="") if asked == "last" else PurePath(asked).stem)

@@ -21,7 +21,7 @@ REQUEST = {
 }
 ARGUMENTS = {
     "name": {"type": "str", "required": True},
-    "folder": {"type": "path", "default": "/etc/ovn/pki/authorities"},
+    "folder": {"type": "path", "default": "/etc/overlay-ovn/authorities"},
     "valid_days": {"type": "int", "default": 3650},
     "renew": {"type": "bool", "default": False},
     "requests": {"type": "list", "elements": "dict", "options": REQUEST, "default": []},

@@ -20,7 +20,7 @@ from .openssl import PEM, certificates, own_files, read_certificate
 
 ARGUMENTS = {
     "folder": {"type": "path", "default": "/etc/ovn/pki"},
-    "authorities_folder": {"type": "path", "default": "/etc/ovn/pki/authorities"},
+    "authorities_folder": {"type": "path", "default": "/etc/overlay-ovn/authorities"},
     "endpoints": {"type": "list", "elements": "str", "default": []},
     "wait_timeout": {"type": "int", "default": 30},
 }

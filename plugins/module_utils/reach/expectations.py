@@ -18,12 +18,14 @@ HIGHEST_PORT = 65535
 
 @dataclass(frozen=True)
 class Expectation:
-    """C(wanted) are the connections that shall come about, or shall not; C(others) those of everybody else, who shall not."""
+    """C(wanted) are the connections that shall come about, or shall not; C(others) those of everybody else, who shall not.
+    C(lack) says why one that wants connections has none to speak of."""
 
     text: str
     options: dict
     wanted: tuple[Pair, ...]
     others: tuple[Pair, ...] = ()
+    lack: str = ""
 
     @property
     def pairs(self) -> tuple[Pair, ...]:
@@ -37,6 +39,10 @@ class Finding:
     expectation: Expectation
     broken: tuple[Verdict, ...]
     kept: tuple[Verdict, ...]
+
+    @property
+    def is_met(self) -> bool:
+        return not (self.broken or self.expectation.lack)
 
 
 def read_expectations(entries: Iterable[dict], places: Places, *, partly: bool = False) -> list[Expectation]:
@@ -57,7 +63,9 @@ def _read(entry: dict, path: str, places: Places, faults: list[Fault], unknown: 
     named = {end.port for end in (*sources, *targets)}
     everybody = [Spot(address, port) for port in places.ports if port.instance for address in port.addresses] if entry.get("only") else []
     others = _pairs([end for end in everybody if end.port not in named], targets, service, places)
-    return Expectation(_text(entry, service), entry, tuple(wanted), tuple(others))
+    empty = ", ".join(entry["to" if sources else "from"])
+    lack = f"there is no NIC in {empty}" if entry.get("reachable") is not False and not (sources and targets) else ""
+    return Expectation(_text(entry, service), entry, tuple(wanted), tuple(others), lack)
 
 
 def _service(entry: dict, path: str, faults: list[Fault]) -> Service:
@@ -83,8 +91,9 @@ def _ends(words: list[str], path: str, places: Places, faults: list[Fault]) -> l
 
 
 def _pairs(sources: Iterable[Spot], targets: list[Spot], service: Service, places: Places) -> list[Pair]:
-    """Each with each, as far as they can speak to each other."""
-    return [Pair(source, target, service) for source in sources for target in targets if places.may_speak(source, target)]
+    """Each with each, as far as they can speak to each other. With the outside that is in the families of their uplinks, if they have any."""
+    pairs = [Pair(source, target, service) for source in sources for target in targets if places.may_speak(source, target)]
+    return [pair for pair in pairs if places.has_uplink(pair.source, pair.target)] or pairs
 
 
 def _text(entry: dict, service: Service) -> str:
@@ -98,20 +107,21 @@ def finding(expectation: Expectation, verdicts: dict[Pair, Verdict]) -> Finding:
     """Compare what is with what is expected."""
     shall = expectation.options.get("reachable") is not False
     judged = [(verdicts[pair], expected) for pairs, expected in ((expectation.wanted, shall), (expectation.others, False)) for pair in pairs]
-    broken, kept = (tuple(verdict for verdict, expected in judged if (verdict.is_reached == expected) == good) for good in (False, True))
+    broken, kept = (tuple(verdict for verdict, expected in judged if verdict.is_as(expected) == good) for good in (False, True))
     return Finding(expectation, broken, kept)
 
 
 def in_words(verdict: Verdict) -> str:
     """A verdict as a sentence."""
     source, target = verdict.pair.source, verdict.pair.target
-    return f"{source} {'reaches' if verdict.is_reached else 'does not reach'} {target}{f': {verdict.reason}' if verdict.reason else ''}"
+    does = "reaches" if verdict.is_reached else "reaches only some backends of" if verdict.is_partial else "does not reach"
+    return f"{source} {does} {target}{f': {verdict.reason}' if verdict.reason else ''}"
 
 
 def turned(before: Finding, after: Finding) -> list[Verdict]:
     """The verdicts that were otherwise before. A NIC with another address is the same NIC."""
-    were = {_ends_of(each.pair): each.is_reached for each in (*before.broken, *before.kept)}
-    return [each for each in (*after.broken, *after.kept) if were.get(_ends_of(each.pair), each.is_reached) != each.is_reached]
+    were = {_ends_of(each.pair): (each.is_reached, each.is_partial) for each in (*before.broken, *before.kept)}
+    return [each for each in (*after.broken, *after.kept) if were.get(_ends_of(each.pair)) not in (None, (each.is_reached, each.is_partial))]
 
 
 def _ends_of(pair: Pair) -> tuple:

@@ -39,10 +39,16 @@ class Verdict:
     flows: tuple[Flow, ...] = ()
     # It may still be that the answer does not come back.
     to_be_answered: bool = False
+    # Some backends of a load balancer are reached, and not all.
+    is_partial: bool = False
 
     @property
     def is_reached(self) -> bool:
         return self.obstacle is None
+
+    def is_as(self, expected: bool) -> bool:
+        """A load balancer that is reached in part meets neither expectation."""
+        return self.is_reached == expected and not self.is_partial
 
     @property
     def reason(self) -> str:
@@ -73,7 +79,8 @@ class Judge:
             verdicts = [self._verdict(pair, trace) for trace in self._first_packets(pair, tracer)]
         except NoWay as exc:
             return Verdict(pair, Obstacle(str(exc), NO_WAY), stops=tuple(end.port for end in (pair.source, pair.target) if end.port))
-        return next((each for each in verdicts if each.obstacle), verdicts[0])
+        stopped = [each for each in verdicts if each.obstacle]
+        return replace(stopped[0], is_partial=len(stopped) < len(verdicts)) if stopped else verdicts[0]
 
     def _verdict(self, pair: Pair, trace: Trace) -> Verdict:
         path = tuple(self.wiring.names.get(each, each) for each in trace.path)
@@ -93,7 +100,7 @@ class Judge:
             if door is None or door in stops or not door.has_inside(pair.target.address):
                 continue
             gateway = self.placement.host(door)
-            if gateway is None or any(self.placement.host(stop) != gateway for stop in stops):
+            if gateway is None or any(self.placement.place(stop) != gateway.name for stop in stops):
                 return Obstacle(f"router {door.router.name} translates that address on its gateway only, which this packet does not pass",
                                 "Speak to the NIC behind it, or publish that under an address of the uplink.")
         return None

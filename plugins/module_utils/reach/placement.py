@@ -40,6 +40,11 @@ class Placement:
         """Where a port is, or a router's gateway."""
         return self.bindings.get(stop.name)
 
+    def place(self, stop: Port | Door) -> str:
+        """The name of that chassis, or of the one that a port will be on."""
+        host = self.host(stop)
+        return host.name if host else getattr(stop, "requested_chassis", "")
+
     def obstacles(self, stops: Sequence[Port | Door]) -> Iterator[Obstacle]:
         """What keeps a packet from getting from each of these to the next."""
         for stop in stops:

@@ -76,8 +76,10 @@ class Places:
 
     def may_speak(self, source: Spot, target: Spot) -> bool:
         """Whether there is a connection to speak of: between two who have addresses of one family."""
-        if source.address.version != target.address.version or source == target or (source.port and source.port == target.port):
-            return False
+        return source.address.version == target.address.version and source != target and not (source.port and source.port == target.port)
+
+    def has_uplink(self, source: Spot, target: Spot) -> bool:
+        """Whether one who speaks with the outside has an uplink of that family."""
         inside = [one.port for one, other in ((source, target), (target, source)) if one.port and other.address in ANYWHERE.values()]
         return all(source.address.version in self._wiring.uplink_families(port) for port in inside)
 

@@ -36,6 +36,18 @@ def run(command: list[str], output: Path | None = None) -> str:
     return (done.stdout or b"").decode(errors="replace")
 
 
+class Sweeper:
+    """Runs a command when this process ends before C(dismiss()), however it ends."""
+
+    def __init__(self, *command: str):
+        self._process = subprocess.Popen(["/bin/sh", "-c", 'read -r _; exec "$@"', "sh", *command], stdin=subprocess.PIPE,
+                                         stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True)
+
+    def dismiss(self) -> None:
+        with self._process:
+            self._process.kill()
+
+
 def remote(endpoints: list[Endpoint]) -> str:
     """A database, as the programs' options name it."""
     return ",".join(map(str, endpoints))

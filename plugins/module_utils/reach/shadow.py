@@ -14,7 +14,7 @@ from pathlib import Path
 from ..errors import Refused
 from ..ovsdb.endpoint import Endpoint, Tls
 from ..ovsdb.transport import Transport
-from .programs import PATIENCE, credentials, program, remote, run
+from .programs import PATIENCE, Sweeper, credentials, program, remote, run
 
 DATABASES = ("OVN_Northbound", "OVN_Southbound")
 LOOK = 0.02
@@ -30,6 +30,7 @@ class Shadow:
         self._sources = dict(zip(DATABASES, (northbound, southbound)))
         self._tls = tls
         self._folder = Path()
+        self._sweeper: Sweeper
         self._processes: list[subprocess.Popen] = []
 
     @property
@@ -40,6 +41,7 @@ class Shadow:
     def __enter__(self) -> Shadow:
         programs = {name: program(name) for name in ("ovsdb-client", "ovsdb-server", "ovn-northd")}
         self._folder = Path(tempfile.mkdtemp(prefix="ovn-shadow."))
+        self._sweeper = Sweeper("rm", "-rf", str(self._folder))
         try:
             for database, source in self._sources.items():
                 copied = [programs["ovsdb-client"], "--no-leader-only", *credentials(source, self._tls), "backup", remote(source), database]
@@ -59,6 +61,7 @@ class Shadow:
             process.kill()
             process.wait()
         shutil.rmtree(self._folder)
+        self._sweeper.dismiss()
 
     def _start(self, *command: str) -> None:
         """A process that ends with this one, however that ends."""

@@ -13,7 +13,7 @@ from pathlib import Path
 from ..errors import Refused
 from ..ovsdb.endpoint import Endpoint, Tls
 from ..ovsdb.transport import RpcError, Transport
-from .programs import PATIENCE, credentials, program, remote, run
+from .programs import PATIENCE, Sweeper, credentials, program, remote, run
 from .trace import Trace, read_trace
 
 PROGRAM = "ovn-trace"
@@ -34,6 +34,7 @@ class Tracer:
         self._command = [program(PROGRAM), f"--db={remote(endpoints)}", *credentials(endpoints, tls), *PLAINLY]
         self._state = state
         self._transport: Transport | None = None
+        self._sweeper: Sweeper | None = None
 
     def __enter__(self) -> Tracer:
         return self
@@ -65,14 +66,18 @@ class Tracer:
         if self._transport is None:
             folder = tempfile.mkdtemp(prefix="ovn-trace.")
             try:
-                socket = Path(folder, "ctl")
-                run([*self._command, "--detach", "--no-chdir", f"--unixctl={socket}", *[f"--ct={self._state}"] * STATES])
+                socket, pid = Path(folder, "ctl"), Path(folder, "pid")
+                run([*self._command, "--detach", "--no-chdir", f"--unixctl={socket}", f"--pidfile={pid}", *[f"--ct={self._state}"] * STATES])
+                self._sweeper = Sweeper("/bin/sh", "-c", f"kill {int(pid.read_text(encoding='ascii'))}")
                 self._transport = Transport(Endpoint("unix", str(socket)), Tls(), time.monotonic() + PATIENCE)
             finally:
                 shutil.rmtree(folder)  # a socket needs its name to be found only
         return self._transport
 
     def _stop(self) -> None:
+        if self._sweeper:
+            self._sweeper.dismiss()
+            self._sweeper = None
         if self._transport:
             try:
                 self._transport.call("exit", [], time.monotonic() + PATIENCE)

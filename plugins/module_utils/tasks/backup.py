@@ -12,6 +12,7 @@ import json
 from datetime import datetime, timezone
 from pathlib import Path
 
+from ..arguments import PREVIOUS
 from ..errors import Fault, InvalidInput, Refused
 from ..host.links.files import write_whole
 
@@ -19,18 +20,19 @@ ARGUMENTS = {
     "backup": {"type": "bool", "default": False},
     "backup_dir": {"type": "path", "default": "/var/lib/overlay-ovn/backups"},
     "backup_comment": {"type": "str"},
-    "return_previous": {"type": "bool", "default": False},
+    "backup_keep": {"type": "int", "default": 50},
+    **PREVIOUS,
     "restore": {"type": "str"},
 }
 LAST = "last"
-# How many there are at most of a kind.
-MOST = 50
 # Names stand in the order of the changes, also of those that are made within a second.
 FORM = "%Y-%m-%dT%H-%M-%S-%fZ"
 
 
 def require_folder(params: dict) -> None:
     """Before anything is written: the way back can be kept."""
+    if params["backup_keep"] < 1:
+        raise InvalidInput([Fault("backup_keep", f"{params['backup_keep']} would keep nothing. Keep 1 at least, or set backup: false.")])
     try:
         Path(params["backup_dir"]).mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as exc:
@@ -49,22 +51,22 @@ def way_back(params: dict, back: dict[str, list[dict]], kind: str = "") -> dict:
 
 
 def _keep(params: dict, back: dict[str, list[dict]], kind: str) -> str:
-    """Write a way back, and forget the oldest beyond MOST. Returns its file."""
+    """Write a way back, and forget the oldest beyond C(backup_keep). Returns its file."""
     folder = Path(params["backup_dir"])
     path = folder / f"{kind}{datetime.now(timezone.utc).strftime(FORM)}.json"
     kept = {"comment": params["backup_comment"], "owner": params["owner"], "document": back}
     try:
         write_whole(str(path), json.dumps(kept, indent=1, sort_keys=True) + "\n")
-        for old in _files(folder, kind)[MOST:]:
+        for old in _files(folder, kind)[params["backup_keep"]:]:
             old.unlink()
     except OSError as exc:
         raise Refused(f"{path} cannot be written: {exc.strerror}.", "The change is made, and the way back is not kept.") from None
     return str(path)
 
 
-def recalled(params: dict, kind: str = "") -> dict:
-    """The C(owner) and the C(document) of the task that takes a change back. Raises InvalidInput with all that are kept where none has that
-    name."""
+def recalled(params: dict, kind: str = "") -> list[dict]:
+    """The C(owner) and the C(document) of each task that takes a change back, from the last change to the one that is named. Raises
+    InvalidInput with all that are kept where none has that name."""
     files = {path.stem: path for path in _files(Path(params["backup_dir"]), kind)}
     name = next(iter(files), "") if params["restore"] == LAST else Path(params["restore"]).stem
     if not files:
@@ -73,7 +75,7 @@ def recalled(params: dict, kind: str = "") -> dict:
         known = "\n".join(f"  {each}  {_summary(path)}" for each, path in files.items())
         raise InvalidInput([Fault("restore", f"say which change is to be taken back, or last. {params['restore']!r} is none of those that are kept, the "
                                              f"last one first:\n{known}\n")])
-    return _read(files[name])
+    return [_read(path) for each, path in files.items() if each == name or each > name and params.get("restore_since")]
 
 
 def _files(folder: Path, kind: str) -> list[Path]:

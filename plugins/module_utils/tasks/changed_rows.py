@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Rows of networks that somebody else has changed, as events: what networks_info calls drift, asked again when a database has changed."""
+"""Rows of networks that somebody else has changed, as events: what networks_info calls drift and strangers, asked again when a database has changed."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class ChangedRows:
     def __init__(self, endpoint: Endpoint, tls: Tls, known: dict | None = None):
         files = {"ca_cert": tls.ca_cert, "certificate": tls.certificate, "private_key": tls.private_key, "verify_host": tls.verify_host}
         defaults = {name: spec.get("default") for name, spec in ARGUMENTS.items()}
-        self._params = {**defaults, **files, "nb_connection": [str(endpoint)], "sb_connection": None}
+        self._params = {**defaults, **files, "nb_connection": [str(endpoint)], "sb_connection": None, "strangers": True}
         self._transport = Transport(endpoint, tls, time.monotonic() + CONNECT)
         asked = {table.name: {"select": {"initial": False}} for table in (*NETWORK_TABLES, *NIC_TABLES)}
         self._transport.call("monitor", [DATABASE, "rows", asked], time.monotonic() + CONNECT)
@@ -51,6 +51,7 @@ class ChangedRows:
         self._transport.close()
 
     def _look(self) -> list[dict]:
-        before, drift = self.facts, run_networks_info(self._params, False)["drift"]
-        self.facts = {each["after_header"]: each["whose"] for each in drift}
-        return [{"event": "row_changed", "row": row, "whose": whose} for row, whose in self.facts.items() if row not in before]
+        before, info = self.facts, run_networks_info(self._params, False)
+        self.facts = {each["after_header"]: (each["whose"], each["before"]) for each in info["drift"]}
+        self.facts |= {f"{each['row']} at {each['at']}": (each["whose"], None) for each in info["strangers"]}
+        return [{"event": "row_changed", "row": row, "whose": fact[0]} for row, fact in self.facts.items() if before.get(row) != fact]

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ..arguments import NORTHBOUND, STATE, WAIT, merge
+from ..arguments import NORTHBOUND, PREVIOUS, STATE, WAIT, merge
 from ..network.document.compiler import DocumentChange
 from ..network.state.document import Network
 from .document.change import run_one
@@ -19,6 +19,7 @@ ARGUMENTS = merge(
         "force": {"type": "bool", "default": False},
     },
     STATE,
+    PREVIOUS,
     NORTHBOUND,
     WAIT,
 )

@@ -12,6 +12,7 @@ from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
 from ..model.purge import PURGE, read_purge_limits
 from ..network.document.compiler import Compiled, DocumentChange, Entry
+from ..network.document.kinds import KINDS
 from ..picture.formats import FORMATS
 from . import backup, network, nic
 from .backup import is_wanted, recalled, require_folder, way_back
@@ -27,6 +28,7 @@ ARGUMENTS = merge(
         "purge": {"type": "bool", "default": False},
         "adopt": {"type": "bool", "default": False},
         "force": {"type": "bool", "default": False},
+        "restore_since": {"type": "bool", "default": False},
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
         "graph": {"type": "str", "choices": list(FORMATS)},
@@ -62,9 +64,15 @@ def run_networks(params: dict, check_mode: bool) -> dict:
 
 
 def _taking_back(params: dict) -> dict:
-    """The parameters of the task that takes a change back."""
+    """The parameters of the task that takes changes back: each entry becomes what it was before the first of them."""
     kept = recalled(params)
-    return {**params, "owner": kept["owner"], "state": "present", "purge": False, **{kind: kept["document"].get(kind) for kind in ENTRIES}}
+    owners = sorted({each["owner"] for each in kept})
+    if len(owners) > 1:
+        raise InvalidInput([Fault("restore_since", f"the changes since then are of the owners {' and '.join(owners)}. Take them back one by one.")])
+    if len(kept) > 1 and any(entry.get("renamed_from") for each in kept for entry in each["document"].get("networks", ())):
+        raise InvalidInput([Fault("restore_since", "a network has got another name since then. Take the changes back one by one.")])
+    entries = {kind: {KINDS[kind].identity({"name": "eth0", **entry}): entry for each in kept for entry in each["document"].get(kind, ())} for kind in ENTRIES}
+    return {**params, "owner": owners[0], "state": "present", "purge": False, **{kind: list(some.values()) for kind, some in entries.items()}}
 
 
 def _networks(params: dict, compiled: Compiled) -> list[dict]:

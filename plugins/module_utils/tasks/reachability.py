@@ -53,9 +53,9 @@ def told(found: Finding, survey: Survey, *, details: bool = False) -> dict:
     shown = (*found.broken, *found.kept)[:MOST_TOLD]
     return {
         "expectation": found.expectation.text,
-        "met": not found.broken,
+        "met": found.is_met,
         "checked": len(found.broken) + len(found.kept),
-        "broken": sentences(list(found.broken)),
+        "broken": [*filter(None, [found.expectation.lack]), *sentences(list(found.broken))],
         "connections": [{**_connection(each, survey), **(_details(each, survey) if details else {})} for each in shown],
     }
 

@@ -60,5 +60,5 @@ def _make(make: Callable[[TaskOptions], dict], options: TaskOptions, copies: Con
 def _without(before: Finding) -> str:
     """Whether it is the change that breaks an expectation."""
     if not before.expectation.wanted:
-        return "Whom it speaks of comes with this change."
-    return "It is so without this change, too." if before.broken else "Without this change it is met."
+        return "Without this change there is nobody whom it speaks of."
+    return "Without this change it is met." if before.is_met else "It is so without this change, too."

@@ -74,7 +74,7 @@ def run_topology(params: dict, check_mode: bool) -> dict:
 
 def _taking_back(params: dict) -> dict:
     """The parameters of the task that takes a change back."""
-    kept = recalled(params, KIND)
+    (kept,) = recalled(params, KIND)
     return {**params, "owner": kept["owner"], "topology": kept["document"], "state": "merged", "adopt": False}
 
 

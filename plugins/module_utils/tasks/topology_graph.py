@@ -13,9 +13,11 @@ from ..picture.views import logical, physical
 from ..reach.survey import Survey
 from .reachability import EXPECTATIONS, told
 
+LOGICAL, PHYSICAL = "logical", "physical"
 ARGUMENTS = merge(
     {
         "format": {"type": "str", "choices": list(FORMATS), "default": HTML},
+        "view": {"type": "str", "choices": [LOGICAL, PHYSICAL], "default": LOGICAL},
         "title": {"type": "str", "default": "OVN"},
         "expectations": EXPECTATIONS,
         "sb_connection": endpoints("OVN_SB_DB", None),
@@ -30,7 +32,9 @@ def run_topology_graph(params: dict, connection: Connection) -> dict:
     expectations = params["expectations"] if params["format"] == HTML else []
     if expectations and not connection.sb:
         raise InvalidInput([Fault("expectations", "are followed through the southbound database. Say where that listens, in sb_connection.")])
+    if params["view"] == PHYSICAL and not connection.sb:
+        raise InvalidInput([Fault("view", "the hosts are in the southbound database. Say where that listens, in sb_connection.")])
     survey = Survey.of(connection)
-    views = [logical(survey), *([physical(survey)] if survey.placement.chassis else [])]
+    views = [physical(survey)] if params["view"] == PHYSICAL else [logical(survey), *([physical(survey)] if survey.placement.chassis else [])]
     ways = [told(each, survey) for each in survey.judge(expectations, partly=True) if each.expectation.wanted]
     return {"changed": False, "graph": drawn(params["format"], params["title"], views, ways)}

@@ -1,6 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Make the folder of the rules
+  ansible.builtin.file:
+    path: "{{ __central_firewall | dirname }}"
+    state: directory
+    mode: "0755"
+  when: __central_here.guarded is none
+
 - name: Write who may reach the inner ports of the databases
   ansible.builtin.template:
     src: central-firewall.nft.j2

@@ -7,6 +7,14 @@
 - name: See who is to do what
   ansible.builtin.include_tasks: plan.yml
 
+- name: Warn of an even number of hosts
+  ansible.builtin.debug:
+    msg: >-
+      {{ __common_central_hosts | length }} central hosts work while {{ __common_central_hosts | length // 2 + 1 }} of them do. One host
+      less would bear as many losses.
+  when: __common_central_hosts | length is even
+  run_once: true
+
 - name: Refuse TLS without a certificate
   ansible.builtin.assert:
     that: __central_here.has_certificate or not __common_tls or __pki_looked is defined

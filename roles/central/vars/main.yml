@@ -29,7 +29,7 @@ __central_backups: "{{ ovn_central_backup_dir | default('/var/backups/ovn') }}"
 
 # One process serves chassis, ovn-northd and the cluster, and takes the same certificates on all its ports.
 __central_guarded: "{{ __common_tls and __central_several and ovn_central_firewall | default(true) | bool }}"
-__central_firewall: /etc/ovn/central-firewall.nft
+__central_firewall: /etc/overlay-ovn/central-firewall.nft
 __central_firewall_units:
   - /etc/systemd/system/ovn-ovsdb-server-sb.service.d/overlay-ovn-guarded.conf
   - /etc/systemd/system/nftables.service.d/overlay-ovn-central.conf

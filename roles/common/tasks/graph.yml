@@ -4,6 +4,7 @@
 - name: Draw the networks and their hosts
   overlay.ovn.topology_graph:
     format: "{{ __common_graph_formats[__common_graph | splitext | last] | default('html') }}"
+    view: "{{ ovn_graph_view | default(omit) }}"
     expectations: "{{ ovn_expectations | default(omit) }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"

@@ -40,7 +40,8 @@ __common_tls: "{{ ovn_tls | default(true) | bool }}"
 __common_pki: /etc/ovn/pki
 # Whether chassis connect with its certificates, and may change what is their own only.
 __common_rbac: "{{ __common_tls and 'ssl:' in ovn_southbound_connection | default('ssl:') | string }}"
-__common_authorities: "{{ ovn_pki_folder | default(__common_pki ~ '/authorities') }}"
+# Not below /etc/ovn: ovn-ctl gives all of that to the user of the daemons.
+__common_authorities: "{{ ovn_pki_folder | default('/etc/overlay-ovn/authorities') }}"
 # The hosts that the playbook site gives certificates.
 __common_client_hosts: "{{ groups[ovn_clients_group | default('ovn_clients')] | default([]) }}"
 __common_certified: "{{ (__common_central_hosts + __common_chassis_hosts + __common_client_hosts) | unique }}"
@@ -107,3 +108,16 @@ __common_nic_leavers: >-
 __common_nic_entries: >-
   {{ __common_assigned.nics
      | overlay.ovn.nic_ports(__common_nic_places, __common_nic_hosts, __common_nic_leavers, ovn_state | default('present') == 'absent') }}
+
+# Whether the way back of a change is kept, and who makes it, for those who want to take it back.
+__common_backup: "{{ ovn_backup | default(ovn_northbound_host is not defined) | bool }}"
+__common_who: >-
+  {{ 'by ' ~ (awx_user_name | default(lookup('ansible.builtin.env', 'USER', default='somebody')))
+     ~ (', job ' ~ awx_job_id if awx_job_id is defined else '') }}
+
+__common_rehearsing: >-
+  {{ ovn_expectations | default([]) | length > 0 and ovn_state | default('present') == 'present'
+     and ovn_rehearse | default('warn') != 'never' }}
+__common_rehearsal_required: "{{ __common_rehearsing and ovn_rehearse | default('warn') == 'required' }}"
+# Whether the task that writes has to see to it, as nobody has before.
+__common_rehearsal_owed: "{{ __common_rehearsal_required and not __network_was_rehearsed | default(false) }}"

@@ -84,6 +84,11 @@ argument_specs:
         description:
           - The folder where they are kept there, V(/var/lib/overlay-ovn/backups) by default.
         type: path
+      ovn_backup_keep:
+        description:
+          - How many are kept there.
+        type: int
+        default: 50
       ovn_expectations:
         description:
           - Who shall reach whom, and who shall not. site.yml warns before a change that breaks one, and fails in the end when one is not

@@ -9,6 +9,7 @@
     sb_connection: "{{ __common_southbound }}"
   when:
     - ovn_expectations | default([]) | length > 0
+    - ovn_state | default('present') == 'present'
     - not ansible_check_mode
   run_once: true
   delegate_to: "{{ __common_northbound_host }}"

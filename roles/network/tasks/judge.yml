@@ -39,5 +39,6 @@
 
 - name: Forget what was only judged
   ansible.builtin.set_fact:
+    __network_was_rehearsed: "{{ __network_made.expectations is defined }}"
     __network_made: {}
   run_once: true

@@ -16,10 +16,11 @@
     adopt: "{{ __common_base_names | length > 0 }}"
     expectations: "{{ ovn_expectations if __network_rehearsed else omit }}"
     graph: "{{ __common_graph_formats[ovn_plan_graph | splitext | last] | default('html') if __network_drawn else omit }}"
-    backup: "{{ ovn_backup | default(ovn_northbound_host is not defined) and not __network_judging }}"
+    backup: "{{ __common_backup and not __network_judging }}"
     backup_dir: "{{ ovn_backup_dir | default(omit) }}"
-    backup_comment: "{{ __network_who }}"
-    unmet: "{{ 'fail' if ovn_rehearse | default('warn') == 'required' else 'warn' }}"
+    backup_keep: "{{ ovn_backup_keep | default(omit) }}"
+    backup_comment: "{{ __common_who }}"
+    unmet: "{{ 'fail' if __common_rehearsal_required else 'warn' }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
     # Judging waits for nothing, and the library that waiting needs may only come with the real run.
@@ -29,7 +30,9 @@
   check_mode: "{{ ansible_check_mode or __network_judging }}"
   changed_when: __network_made is changed and not __network_judging
   # A database that is not there yet, or is busy, is told when it is time.
-  failed_when: __network_made is failed and (not __network_judging or __network_made.faults is defined)
+  failed_when: >-
+    __network_made is failed
+    and (not __network_judging or __network_made.faults is defined or __network_rehearsed and __common_rehearsal_required)
   register: __network_made
   run_once: true
   delegate_to: "{{ __common_northbound_host }}"
@@ -40,5 +43,5 @@
 
 - name: Tell what the rehearsal has shown
   ansible.builtin.include_tasks: rehearsal.yml
-  when: __network_made.expectations is defined or __network_made.graph is defined
+  when: __network_rehearsed or __network_drawn
   run_once: true

@@ -1,6 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Say that the change could not be rehearsed
+  ansible.builtin.debug:
+    msg: "{{ __network_made.msg }} The expectations are judged when the change is made."
+  when: __network_made.msg is defined
+  run_once: true
+
 - name: Say which verdicts are others with this change
   ansible.builtin.debug:
     msg: "{{ turned }}"

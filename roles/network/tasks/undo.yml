@@ -26,17 +26,34 @@
     - ovn_undo is not defined
     - __common_central_hosts | length > 1
 
+- name: Refuse to go back past changes that another host keeps
+  ansible.builtin.assert:
+    that: __network_kept.files | map(attribute='path') | map('basename') | select('gt', ovn_undo) | length == 0
+    fail_msg: >-
+      {{ inventory_hostname }} keeps changes that came after {{ ovn_undo }}, which {{ __network_keeper }} keeps. Take them back one by one,
+      without ovn_undo_since. Nothing was changed.
+    quiet: true
+  any_errors_fatal: true
+  when:
+    - ovn_undo_since | default(false) | bool
+    - ovn_undo is defined and inventory_hostname != __network_keeper
+
+# Without a second word it is only shown.
 - name: Take a change of the networks back
   overlay.ovn.networks:
     # Whoever does not say which one is shown all.
     restore: "{{ ovn_undo | default('?', true) }}"
+    restore_since: "{{ ovn_undo_since | default(omit) }}"
     backup: true
+    backup_keep: "{{ ovn_backup_keep | default(omit) }}"
     backup_dir: "{{ ovn_backup_dir | default(omit) }}"
-    backup_comment: "{{ __network_who }}, taking back {{ ovn_undo | default('?') }}"
+    backup_comment: "{{ __common_who }}, taking back {{ ovn_undo | default('?') }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
-    wait: "{{ 'none' if ansible_check_mode else ovn_wait | default('sb') }}"
+    wait: "{{ 'none' if __network_undo_shown else ovn_wait | default('sb') }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
+  check_mode: "{{ __network_undo_shown }}"
+  diff: true
   run_once: true
   delegate_to: "{{ __network_keeper }}"
   environment: "{{ __common_credentials }}"
@@ -44,5 +61,6 @@
 
 - name: Say what that came to
   ansible.builtin.debug:
-    msg: "{{ __network_undone.plan.entries.text }}"
+    msg: >-
+      {{ __network_undone.plan.entries.text }}{{ ' Nothing was changed. To do it: -e ovn_undo_confirm=true' if __network_undo_shown else '' }}
   run_once: true

@@ -15,16 +15,10 @@ __network_unwired: >-
 # Whether the networks are only judged, and not made.
 __network_judging: false
 
-# Who makes a change, for those who want to take it back.
-__network_who: >-
-  {{ 'by ' ~ (awx_user_name | default(lookup('ansible.builtin.env', 'USER', default='somebody')))
-     ~ (', job ' ~ awx_job_id if awx_job_id is defined else '') }}
-
 # Whether expectations are judged with this task: in a real run before any host is touched, in a check run when the gateways are known.
 __network_rehearsed: >-
-  {{ ovn_expectations | default([]) | length > 0 and ovn_state | default('present') == 'present'
-     and ovn_rehearse | default('warn') != 'never' and __network_judging != ansible_check_mode
-     and (not __network_judging or (__common_remembered | default({})).document is defined) }}
+  {{ __common_rehearsing and (not __network_judging if ansible_check_mode
+     else (__common_remembered | default({})).document is defined if __network_judging else __common_rehearsal_owed) }}
 __network_drawn: "{{ ovn_plan_graph is defined and ansible_check_mode and not __network_judging }}"
 
 # For each uplink the system-ids of the gateways that wired all of theirs in this run.
@@ -36,6 +30,7 @@ __network_chosen: "{{ (hostvars | overlay.ovn.system_ids(__common_asked)).values
 __network_keeper: >-
   {{ ovn_northbound_host | default(hostvars | overlay.ovn.change_keeper(ansible_play_hosts, ovn_undo | default('last')), true)
      | default(__common_northbound_host, true) }}
+__network_undo_shown: "{{ ansible_check_mode or not ovn_undo_confirm | default(false) | bool }}"
 # The instances that are on these hosts.
 __network_staying: "{{ __network_document | overlay.ovn.instances_on(__network_chosen) }}"
 # Whether a decommission only says what it would do.

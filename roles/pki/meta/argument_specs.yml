@@ -24,7 +24,7 @@ argument_specs:
         description:
           - Where the authorities are on that host. For one of your own, put C(cert.pem) and C(key.pem) into C(central) or C(chassis) there.
         type: path
-        default: /etc/ovn/pki/authorities
+        default: /etc/overlay-ovn/authorities
       ovn_pki_files:
         description:
           - Variable of a host. Files on that host with keys and certificates of your own, which are checked and copied into place.

@@ -19,4 +19,5 @@
   loop_control:
     label: "{{ item.name }}"
   register: __uplink_wired
+  changed_when: __uplink_wired is changed and not __uplink_comparing | default(false)
   failed_when: __uplink_wired is failed and not __uplink_may_stay | default(false)

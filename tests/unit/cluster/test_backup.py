@@ -90,3 +90,7 @@ def test_what_is_no_backup_of_this_database_is_refused_while_the_server_goes_on(
         restore(host, folder / host.file.name, force=True, schema_folder=tmp_path)
     assert host.process.poll() is None
     assert restore(host, folder / host.file.name, force=True, schema_folder=tmp_path, convert=True)["changed"]
+
+
+def test_a_cluster_in_which_nothing_happens_is_compacted_again(host):
+    assert all(back_up(host, name=name, compact=True)["changed"] for name in ("first", "second", "third"))

@@ -10,12 +10,13 @@ import os
 import re
 import signal
 import subprocess
+import time
 from pathlib import Path
 
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import read_log, write_log
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import Refused
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
 
 from ...support.servers import SCHEMAS
 from .conftest import NAME, ROW
@@ -133,6 +134,18 @@ def test_all_members_leave_but_the_last(members):
     assert len(last.look()[0]["servers"]) == 1 and last.run(ROW)
     with pytest.raises(Refused, match="cannot leave"):
         last.member(state="left")
+
+
+def test_the_server_that_the_quorum_rests_on_is_not_let_go(members):
+    leader, living, dead = members
+    name = living.look()[0]["server_id"]
+    dead.stop()
+    while all(each["connected"] for each in leader.look()[0]["servers"]):
+        time.sleep(0.1)
+    with pytest.raises(Refused, match="1 of 2 servers of OVN_Northbound would work"):
+        leader.member(state="absent", server_id=name)
+    with pytest.raises(InvalidInput, match="is no id of a server"):
+        leader.member(state="absent", server_id=living.address)
 
 
 @pytest.mark.once

@@ -123,6 +123,7 @@ def test_a_host_that_is_down_keeps_no_cluster_from_working_but_none_from_being_m
 @pytest.mark.parametrize(("looks", "said"), [
     ((member("host1"), member("host2", cluster_id=OTHER), NOTHING), f"there are 2 clusters: {ONE} on host1; {OTHER} on host2"),
     ((member("host1", counted("host1")), member("host2", counted("host2"), cluster_id=OTHER, leader="aaa2"), NOTHING), "there are 2"),
+    (tuple(member(host, model="absent") for host in HOSTS), "the servers that still run there have the only rows"),
     ((ROWS, ROWS, NOTHING), "host1 and host2 each have rows of their own"),
     ((member("host1"), member("host2"), ROWS), "host3 has rows of its own beside the cluster of host1 and host2"),
     ((member("host1", [], leader="", role="candidate"), member("host2", [], leader="", role="follower"), FRESH), "host3 cannot join"),

@@ -66,6 +66,7 @@ def own(**more) -> dict:
 @pytest.mark.parametrize(("looks", "asked", "said"), [
     ((look("host1"), look("host2"), own()), ("host3",), "host3 has rows of its own, which are not in the cluster"),
     ((look("host1"), look("host2"), own(model="clustered", cluster_id="2222")), ("host3",), "would be deleted"),
+    ((look("host1"), look("host2"), own(model="clustered", cluster_id="1111")), ("host1",), "of the 2 servers that would stay only 1 work"),
     (tuple(map(look, HOSTS)), (), "no host is named"),
     (tuple(map(look, HOSTS)), ("host9",), "host9 is no central host, and no server of the databases is there"),
     (tuple(map(look, HOSTS)), HOSTS, "no central host would stay, and all rows would be lost"),

@@ -68,6 +68,20 @@ def test_random_changes_are_taken_back_by_what_they_return(site):
             site.apply(change)
 
 
+def test_an_earlier_state_comes_back_at_once(site, tmp_path):
+    site.apply(SITE)
+    random = Random(18)
+    for _number in range(rounds(8, 60)):
+        before, files = site.rows(), []
+        while len(files) < 4:
+            with suppress(InvalidInput):
+                change = random.choice(ENTRIES)(random)
+                if "renamed_from" not in str(change):
+                    files += filter(None, [site.apply(change, backup=True, backup_dir=str(tmp_path), backup_keep=4).get("backup_file")])
+        site.apply({}, restore=files[0], restore_since=True, backup_dir=str(tmp_path))
+        assert site.rows() == before and sorted(map(str, tmp_path.iterdir())) == files
+
+
 def test_an_instance_that_has_moved_since_keeps_its_host(site, tmp_path):
     """Its link is there: a port that asks for the host before would cut it off."""
     site.apply(WHOLE)

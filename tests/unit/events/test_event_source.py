@@ -7,12 +7,14 @@ from __future__ import annotations
 
 import asyncio
 import runpy
+import subprocess
 from pathlib import Path
 
 import ansible_collections.overlay.ovn as collection
 from ansible_collections.overlay.ovn.plugins.module_utils.events import Watch
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Tls, parse_endpoints
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.changed_rows import ChangedRows
 
 from ...support.servers import Server
 from ..document.conftest import WHOLE, Site
@@ -51,6 +53,8 @@ async def heard(server: Server) -> list[dict]:
     server.start()
     write(server, op.update("Port_Binding", [op.by_uuid(NIC)], {"up": False, "chassis": ["set", []]}), op.delete("Chassis", [op.by_uuid(HOSTS["host1"])]))
     found += [await asyncio.wait_for(queue.get(), 10) for _each in range(2)]
+    write(server, op.update("Port_Binding", [op.by_uuid(NIC)], {"up": True, "chassis": ["uuid", HOSTS["host2"]]}))
+    found.append(await asyncio.wait_for(queue.get(), 10))
     source.cancel()
     await asyncio.gather(source, return_exceptions=True)
     assert source.cancelled() and queue.empty()
@@ -64,6 +68,7 @@ def test_rules_hear_of_what_happens(schema_root, short_path):
         {"event": "gateway_moved", "port": "outer", "from": "host1", "to": "host2"},
         {"event": "chassis_lost", "chassis": "host1"},
         {"event": "port_down", "port": "c1"},
+        {"event": "port_up", "port": "c1"},
     ]
     server.stop()
 
@@ -110,6 +115,20 @@ def test_what_somebody_else_changes_is_an_event_and_what_we_change_is_none(schem
         "event": "row_changed", "row": "Logical_Router_Port overlay-net1-lr-lrp-int", "whose": "network overlay-net1, owner ansible"}
     north.stop()
     south.stop()
+
+
+def test_a_row_that_a_stranger_adds_or_changes_again_is_an_event(northbound):
+    site = Site(northbound)
+    site.apply(WHOLE)
+    rows = ChangedRows(parse_endpoints([northbound.endpoint], "nb_connection")[0], Tls())
+    port = "Logical_Router_Port overlay-net1-lr-lrp-int"
+    for command, row in (
+        (f"set {port} mac='00:00:00:00:00:98'", port), (f"set {port} mac='00:00:00:00:00:99'", port),
+        ("lsp-add overlay-net1-ls-int probe", "Logical_Switch_Port probe at Logical_Switch overlay-net1-ls-int"),
+    ):
+        subprocess.run(["ovn-nbctl", f"--db={northbound.endpoint}", *command.replace("'", '"').split()], check=True)
+        assert [each["row"] for _look in range(4) for each in rows.events(0.5)] == [row]
+    rows.close()
 
 
 def test_a_certificate_that_ends_soon_is_told_once(schema_root, tmp_path):

@@ -65,3 +65,15 @@ def test_each_example_works_and_then_has_nothing_left_to_do(site, run, name):
             continue
         assert not results[0].get("failed"), (example["name"], results[0]["msg"])
         assert not results[1]["changed"], example["name"]
+
+
+@pytest.mark.parametrize(("module", "options", "back"), [
+    ("logical_switch_port", {"name": "c1-eth0", "switch": "sw0", "state": "absent"}, lambda previous: ("topology", {"topology": previous})),
+    ("network", {"name": "net1", "network": "none"}, lambda previous: ("networks", previous)),
+])
+def test_a_task_of_one_row_or_entry_returns_its_way_back(site, run, module, options, back):
+    connection = {"nb_connection": [site.server.endpoint]}
+    before = run("topology_info", **connection)["topology"]
+    whole, previous = back(run(module, **options, **connection, return_previous=True)["previous"])
+    assert run(whole, **previous, **connection)["changed"]
+    assert {**run("topology_info", **connection)["topology"], "nb_global": None} == {**before, "nb_global": None}

@@ -34,9 +34,20 @@ def test_a_change_is_rehearsed_made_and_taken_back(cloud):
     assert refused.status != 0 and "Without this change it is met. Nothing was changed." in " ".join(refused.text.split())
     del CLOSED["ovn_expectations"]
     assert cloud.play("site.yml", "--tags", "networks", "-e", json.dumps(CLOSED)).status == 0
-    undone = cloud.play("undo.yml", "-e", "ovn_undo=last")
+    shown = cloud.play("undo.yml", "-e", "ovn_undo=last")
+    assert shown.status == 0 and "+++ after: ACL web" in shown.text and "To do it: -e ovn_undo_confirm=true" in shown.text, shown.text
+    undone = cloud.play("undo.yml", "-e", "ovn_undo=last ovn_undo_confirm=true")
     assert undone.status == 0 and "1 to change, 0 to destroy (change ACL web)" in undone.text, undone.text
     assert "Networks: No changes." in cloud.play("site.yml", "--tags", "networks").text
+
+
+def test_a_rehearsal_that_is_required_is_never_left_out(cloud):
+    required = {"ovn_rehearse": "required", "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80}]}
+    lost = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, **required, "ovn_southbound_connection": ["unix:/nowhere"]}))
+    assert lost.status != 0 and "ovsdb-client failed" in lost.text and "PLAY [Networks]" not in lost.text, lost.text
+    gone = [cloud.variables["ovn_instances"][0], {**cloud.variables["ovn_instances"][1], "state": "absent"}]
+    short = cloud.play("instances.yml", "-e", json.dumps({**required, "ovn_instances": gone, "ovn_only": "c1"}))
+    assert short.status != 0 and "'c1' is no instance" in short.text and not short.on("nics"), short.text
 
 
 def test_a_question_is_answered(cloud):

@@ -6,9 +6,13 @@
 from __future__ import annotations
 
 import pytest
+import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import survey, tracer
+from ansible_collections.overlay.ovn.plugins.modules import reachability as module
+
+from .conftest import SITE
 
 pytestmark = pytest.mark.each_release
 TRUE = [
@@ -29,6 +33,7 @@ TRUE = [
     {"from": "acl web", "to": "c1", "protocol": "udp", "port": 53},
     {"from": "c1", "to": "group overlay_acl_web", "port": 443},
     {"from": "empty", "to": "outside", "reachable": False},
+    {"from": "c1", "to": "empty", "reachable": False},
 ]
 
 
@@ -49,13 +54,14 @@ REASONS = {
     "a rule": ({"from": "c3", "to": "db1", "port": 5432}, "ACL db drops it"),
     "no way": ({"from": "c1", "to": "lonely"}, "the packet leaves by uplink UPLINK: there is no way to lonely eth0"),
     "translation": ({"from": "outside", "to": "c1"}, "no router has 10.10.1.10 on an uplink"),
+    "nobody": ({"from": "c1", "to": "empty"}, "there is no NIC in empty"),
     "whoever else can": ({"from": "c1", "to": "db1", "port": 5432, "only": True}, "www eth0 (10.10.1.20) reaches db1 eth0"),
 }
 
 
 def test_what_is_not_met_is_told_with_its_reason(site):
     result = site.expect(*(entry for entry, _reason in REASONS.values()))
-    assert result["failed"] and result["msg"].startswith("5 of 5 expectations are not met:")
+    assert result["failed"] and result["msg"].startswith("6 of 6 expectations are not met:")
     for (_entry, reason), told in zip(REASONS.values(), result["expectations"]):
         assert reason in " ".join(told["broken"]), told
 
@@ -120,3 +126,28 @@ def test_a_router_that_has_yet_to_ask_for_a_nic_comes_to_it(site):
     assert "failed" not in result, result["msg"]
     assert {each["reason"] for each in result["expectations"][2]["connections"]} == {
         "no rule of the ACLs of r2 eth0 allows it, and its default rejects it"}
+
+
+def test_a_load_balancer_with_one_open_backend_meets_no_expectation(site):
+    site.networks(network_acls=[{"name": "web"}], wait="sb")
+    result = site.expect(*({"from": "outside", "to": "203.0.113.6", "port": 443, "reachable": each} for each in (True, False)))
+    assert result["msg"].count("outside reaches only some backends of 203.0.113.6: no rule of the ACLs of www eth0 allows it") == 2
+
+
+def test_a_network_without_an_uplink_does_not_reach_the_outside(site):
+    site.networks(network_nics=[{"network": "empty", "instance": "e1", "ipv4_address": "10.10.4.10"}], wait="sb")
+    shut, wanted = site.expect(*({"from": "empty", "to": "outside", "reachable": each} for each in (False, True)))["expectations"]
+    assert shut["met"] and shut["checked"] and not wanted["met"] and "route" in wanted["broken"][0]
+
+
+def test_the_examples_run(site):
+    nics = [{"network": name, "instance": instance, "ipv4_address": f"10.10.{number}.10"} for number, (name, instance) in enumerate(
+        (("web", "w1"), ("db", "d1"), ("guests", "g1"), ("office", "o1")), 20)]
+    site.networks(
+        uplinks=[{**SITE["uplinks"][0], "ipv4_routes": ["203.0.113.0/24", "198.18.2.0/24"]}],
+        networks=[{**SITE["networks"][1], "name": each["network"], "ipv4_address": f"{each['ipv4_address'][:-1]}/24"} for each in nics],
+        network_peers=[{"network": "web", "target_network": "db"}], network_nics=nics,
+        network_forwards=[{"network": "web", "listen_address": "198.18.2.10", "target_address": "10.10.20.10"}], wait="sb")
+    (example,) = yaml.safe_load(module.EXAMPLES)
+    result = site.expect(*example["overlay.ovn.reachability"]["expectations"])
+    assert "failed" not in result, result["msg"]

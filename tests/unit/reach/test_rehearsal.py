@@ -5,13 +5,18 @@
 
 from __future__ import annotations
 
+import multiprocessing
+import os
+import signal
 import subprocess
 import tempfile
+import time
 from xml.etree import ElementTree
 
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.reach import tracer
 
 from .conftest import SITE
 
@@ -57,6 +62,25 @@ def test_nothing_of_the_shadow_remains(site, tmp_path_factory, monkeypatch):
     site.networks(check=True, expectations=[SERVED])
     assert not list(folder.iterdir())
     assert subprocess.run(["pgrep", "--full", f"{folder}/"], check=False).returncode == 1
+
+
+def test_nothing_remains_of_a_task_that_is_killed(site, tmp_path_factory, monkeypatch):
+    folder = tmp_path_factory.mktemp("r")
+    monkeypatch.setattr(tempfile, "tempdir", str(folder))
+    monkeypatch.setattr(tracer, "read_trace", lambda _text: os.kill(os.getpid(), signal.SIGKILL))
+    task = multiprocessing.get_context("fork").Process(target=lambda: site.networks(check=True, expectations=[SERVED]))
+    task.start()
+    task.join()
+    deadline = time.monotonic() + 20
+    while list(folder.iterdir()) or subprocess.run(["pgrep", "--full", f"{folder}/"], check=False).returncode == 0:
+        assert time.monotonic() < deadline
+        time.sleep(0.1)
+    assert task.exitcode == -signal.SIGKILL
+
+
+def test_a_change_that_leaves_nobody_to_be_reached_is_refused(site):
+    with pytest.raises(InvalidInput, match="there is no NIC in acl web. Without this change it is met"):
+        site.networks(network_nics=[{**SITE["network_nics"][1], "security_acls": []}], expectations=[{**SERVED, "to": ["acl web"]}])
 
 
 def test_verdicts_that_turn_are_told_both_ways(site):

@@ -79,6 +79,13 @@ def test_no_import_runs_in_a_circle():
     assert not circle, f"{'.py imports '.join(circle)}.py. Move what both need below both (docs/architecture.md)."
 
 
+def test_plugins_rest_on_module_utils_alone():
+    """By its whole name no file of module_utils passes the rules above, and no plugin imports another."""
+    for path in (ROOT / "plugins").rglob("*.py"):
+        for kind in re.findall(r"^ *(?:from|import) ansible_collections\.overlay\.ovn\.plugins\.(\w+)", path.read_text(), re.MULTILINE):
+            assert kind == "module_utils" and UTILS not in path.parents, f"{path} imports of {kind}. Put what is shared into module_utils."
+
+
 def test_no_import_is_for_types_alone():
     """A block for type checkers hides a circle."""
     assert not [place for place, path in FILES.items() if "TYPE_CHECKING" in path.read_text()]

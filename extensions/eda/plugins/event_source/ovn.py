@@ -23,7 +23,8 @@ description:
     C(port), C(from) and C(to), or V(port_up) or V(port_down) with the C(port).
   - V(certificate_ends) has the C(endpoint), and when the certificate C(ends) that the southbound database shows. It is told once, 30 days
     before that, or when the rulebook starts later.
-  - V(row_changed) has the C(row) of a network that somebody changed or removed by hand, and C(whose) it is. It needs O(nb_connection).
+  - V(row_changed) has the C(row) of a network that somebody changed, removed or added by hand, and C(whose) it is. It needs
+    O(nb_connection).
 options:
   sb_connection:
     description:

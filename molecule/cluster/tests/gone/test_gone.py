@@ -6,9 +6,9 @@
 from __future__ import annotations
 
 from conftest import CENTRAL, FILES, THREE, Site, changed
-from lab import CHASSIS, host, underlay
+from lab import CHASSIS, comes_true, host, rows, underlay
 
-AUTHORITIES, OWN = "/etc/ovn/pki/authorities", "/etc/ovn/pki/central/current"
+AUTHORITIES, OWN = "/etc/overlay-ovn/authorities", "/etc/ovn/pki/central/current"
 
 
 def test_all_databases_are_taken_away() -> None:
@@ -22,6 +22,15 @@ def test_three_hosts_become_a_cluster_from_nothing() -> None:
     host("host2").check_output("systemctl start ovn-central")
     Site(dead="host3").refuses("no other host knows the authorities", "site.yml", *CENTRAL)
     THREE.converges(*CENTRAL)
+
+
+def test_a_backup_comes_back_on_hosts_that_have_nothing() -> None:
+    host("host2").check_output("ovn-nbctl --no-leader-only ls-add kept")
+    before = rows("ovn-nbctl", "logical_switch", "_uuid", "name")
+    THREE.succeeds("backup.yml")
+    THREE.succeeds("teardown.yml", "-e", "ovn_teardown_central=true")
+    THREE.succeeds("central_restore.yml", "-e", "ovn_restore=last", "-e", "ovn_central_confirm=true")
+    assert comes_true(THREE.is_whole) and rows("ovn-nbctl", "logical_switch", "_uuid", "name") == before
 
 
 def test_the_users_own_authorities_sign_on_another_host() -> None:

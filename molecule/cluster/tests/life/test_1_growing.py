@@ -28,6 +28,7 @@ def test_the_cluster_gets_tls() -> None:
 
 
 def test_three_become_five_and_three_again() -> None:
+    assert "4 central hosts work while 3 of them do" in Site(FIVE.centrals[:4]).succeeds("site.yml", *CONTROL, "--check").text
     with unnoticed("three become five", FIVE):
         FIVE.converges(*CONTROL)
     THREE.refuses("the playbook central_remove with -e ovn_hosts=198.18.0.14", "site.yml", *CENTRAL)

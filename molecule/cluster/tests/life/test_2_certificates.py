@@ -56,7 +56,7 @@ def sessions() -> list[str]:
 
 
 def test_no_port_takes_plain_tcp_or_a_certificate_that_is_not_right() -> None:
-    central = "/etc/ovn/pki/authorities/central/current"
+    central = "/etc/overlay-ovn/authorities/central/current"
     assert opens("host1", signed("right", central, "clientAuth")) == set(PORTS)
     assert not opens("host1", "-")
     assert not opens("host1", signed("foreign", "", "clientAuth"))
@@ -113,7 +113,7 @@ def test_authorities_are_replaced_though_the_first_run_ends_half_way() -> None:
 
 def test_a_certificate_of_the_users_own_is_taken_and_its_end_is_told() -> None:
     last_day = host("host1").check_output("date -d '20 days' +%Y%m%d")
-    folder = signed("own", "/etc/ovn/pki/authorities/chassis/current", "clientAuth", last_day)
+    folder = signed("own", "/etc/overlay-ovn/authorities/chassis/current", "clientAuth", last_day)
     given = {"ovn_pki_files": {"chassis": {"certificate": f"{folder}/cert.pem", "private_key": f"{folder}/key.pem"}}}
     THREE.succeeds("site.yml", *CENTRAL, "--limit", "host1", "-e", json.dumps(given))
     host("host1").check_output("nft flush ruleset")

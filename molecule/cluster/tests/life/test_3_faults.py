@@ -19,7 +19,7 @@ from pathlib import Path
 
 import pytest
 from conftest import CENTRAL, SCENARIO, THREE, status
-from lab import CHASSIS, comes_true, first_process, host, rows, underlay
+from lab import CHASSIS, comes_true, first_process, host, underlay
 
 # The election timer of the inventory, and the second that servers add to it by chance (ovsdb(7)).
 ELECTION = 2 + 1
@@ -65,7 +65,9 @@ class Writer:
         return outcome
 
     def is_on(self, name: str) -> bool:
-        there = Counter(row["name"] for row in rows("ovn-nbctl", "logical_switch", "name", on=name))
+        """Also on a server that is cut off, which ovn-nbctl would not ask."""
+        dump = "ovsdb-client --no-leader-only --format=csv --no-headings dump unix:/run/ovn/ovnnb_db.sock Logical_Switch name"
+        there = Counter(host(name).run(dump).stdout.splitlines())
         return set(there.values()) == {1} and there.keys() >= set(self.acknowledged)
 
 
@@ -156,8 +158,9 @@ def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) 
             outcome = writer.end()
             stalled = stalled or is_stalled(faulty)
             assert outcome["seconds"] < 90 and (stalled or not outcome["error"]), (seed, steps[-4:], outcome)
-            for well in () if stalled else set(CHASSIS) - set(faulty):
-                assert comes_true(lambda well=well: writer.is_on(well)), (seed, steps[-4:])
+            # Without a cluster that works, who has been away cannot catch up.
+            enough = any if stalled else all
+            assert comes_true(lambda enough=enough: enough(map(writer.is_on, set(CHASSIS) - set(faulty)))), (seed, steps[-4:])
     finally:
         while faulty:
             spoilt += mend(faulty, min(faulty))

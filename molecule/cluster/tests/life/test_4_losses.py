@@ -30,6 +30,8 @@ def test_a_member_is_down_and_comes_back_without_its_disk() -> None:
         for made, words in (
             (f"ovsdb-tool create-cluster {NORTHBOUND} {SCHEMA} ssl:198.18.0.13:6643", "there are 2 clusters"),
             (f"ovsdb-tool create {NORTHBOUND} {SCHEMA} && ovsdb-tool transact {NORTHBOUND} {row}", "host3 has rows of its own"),
+            (f"ovsdb-tool join-cluster {NORTHBOUND} OVN_Northbound ssl:198.18.0.99:6643 ssl:198.18.0.11:6643", "is known as ssl:198.18.0.99:6643"),
+            (f"echo nonsense > {NORTHBOUND}", "the file on host3 is no database"),
         ):
             host("host3").check_output(made)
             THREE.refuses(words, "site.yml", *CENTRAL)
@@ -47,7 +49,7 @@ def test_members_restart_only_while_all_are_there_and_leaders_last() -> None:
     for name in CHASSIS:
         host(name).check_output("touch /etc/default/ovn-central")
     with unnoticed("members restart one by one"):
-        THREE.succeeds("site.yml", *CENTRAL)
+        THREE.converges(*CENTRAL)
     order = sorted(CHASSIS, key=lambda name: host(name).file("/run/ovn/ovnnb_db.pid").mtime)
     assert set(order[-len(leaders):]) == leaders
 
@@ -92,7 +94,7 @@ def test_three_become_one_which_goes_back_to_a_backup() -> None:
     three = Site(["host2", "host3", "host5"])
     three.refuses("no central host would stay", "central_remove.yml", "-e", "ovn_hosts=host2,host3,host5")
     with unnoticed("three become one", ALONE):
-        three.succeeds("central_remove.yml", "-e", "ovn_hosts=host3,host5")
+        three.foresees("central_remove.yml", "-e", "ovn_hosts=host3,host5")
         ALONE.converges(*CONTROL)
     assert not host("host2").check_output("ss -Hltn 'sport = :6643 or sport = :6644 or sport = :16642'")
     with unnoticed("restore on one host", ALONE):
@@ -104,7 +106,7 @@ def test_one_becomes_three_with_tls() -> None:
     for name in ("host1", "host4"):
         host(name).check_output(f"rm {FILES}")
     with unnoticed("one becomes three, with TLS", OTHERS):
-        OTHERS.succeeds("site.yml", *CONTROL)
+        OTHERS.converges(*CONTROL)
 
 
 def test_all_members_are_replaced_one_by_one() -> None:

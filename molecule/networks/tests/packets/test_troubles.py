@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What no flow shows: a link that is down, and a chassis that hangs."""
+"""What no flow shows: a link that is down, and a chassis that is killed."""
 
 from __future__ import annotations
 
@@ -29,24 +29,29 @@ def test_a_link_that_is_down_is_explained() -> None:
         assert run.rc == 0 and words in run.text, run.text[-4000:]
 
 
-async def heard(queue: asyncio.Queue, signal: str) -> tuple[str, str]:
-    host("host3").check_output(f"kill -{signal} $(cat /run/ovn/ovn-controller.pid)")
-    while "chassis" not in (event := await asyncio.wait_for(queue.get(), 60)):
+async def heard(queue: asyncio.Queue, command: str) -> tuple[str, str]:
+    host("host3").check_output(command)
+    while "chassis" not in (event := await asyncio.wait_for(queue.get(), 60)) or event["event"].startswith("port"):
         pass
     return event["event"], event["chassis"]
 
 
-def test_a_chassis_that_hangs_is_lost_and_comes_back() -> None:
+def test_a_chassis_that_is_killed_is_lost_and_comes_back() -> None:
     databases = {f"{name}_connection": f"unix:/proc/{first_process('host1')}/root/run/ovn/ovn{name}_db.sock" for name in ("nb", "sb")}
+    folder = "/run/systemd/system/ovn-controller.service.d"
+    kill = (f"mkdir {folder} && printf '[Service]\\nRestart=no\\n' > {folder}/dead.conf && systemctl daemon-reload && "
+            "systemctl kill --signal=KILL ovn-controller")
+    start = f"rm -rf {folder} && systemctl daemon-reload && systemctl start ovn-controller"
 
     async def happened() -> list:
         queue: asyncio.Queue = asyncio.Queue()
         source = asyncio.create_task(runpy.run_path(SOURCE)["main"](queue, {**databases, "heartbeat": HEARTBEAT}))
         await asyncio.sleep(3 * HEARTBEAT)
         assert queue.empty() and not source.done()
-        return [await heard(queue, signal) for signal in ("STOP", "CONT")]
+        return [await heard(queue, command) for command in (kill, start)]
 
     try:
         assert asyncio.run(happened()) == [("chassis_lost", "host3"), ("chassis_back", "host3")]
     finally:
-        host("host3").run("kill -CONT $(cat /run/ovn/ovn-controller.pid)")
+        host("host3").run(start)
+        host("host1").check_output("ovn-nbctl --timeout=60 --wait=hv sync")

@@ -85,8 +85,15 @@ def run_entry(kind: str, options: dict, params: dict, check_mode: bool) -> tuple
 
 def run_one(entry: Entry, params: dict, check_mode: bool, change: DocumentChange) -> tuple[dict, Compiled]:
     """Apply a change that is about one entry. A check run may come before the others that it speaks of are made."""
+    kept: dict = {}
+
+    def landed(last: Compiled) -> None:
+        if params.get("return_previous"):
+            kept["previous"] = last.back()
+
     try:
-        return run_change(TaskOptions.of(params, check_mode), change, adopt=bool(params.get("base_name")))
+        result, last = run_change(TaskOptions.of(params, check_mode), change, adopt=bool(params.get("base_name")), landed=landed)
+        return {**result, **kept}, last
     except InvalidInput as exc:
         if check_mode and entry in change.present and is_foreseeable(exc):
             return foreseen(*entry[:2], exc.faults)

@@ -1,0 +1,12 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Nothing is ever written here. What would be refused is a difference, too.
+- name: Compare the uplinks of this gateway with the inventory
+  ansible.builtin.import_tasks: wire.yml
+  check_mode: true
+  ignore_unreachable: true
+  when: __uplink_is_gateway
+  vars:
+    __uplink_may_stay: true
+    __uplink_comparing: true
