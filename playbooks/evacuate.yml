@@ -48,6 +48,15 @@
   hosts: ovn_chosen
   gather_facts: false
   tasks:
+    - name: Refuse to stop what others run
+      ansible.builtin.assert:
+        that: ovn_manage_services | default(true) | bool
+        fail_msg: >-
+          By ovn_manage_services, ovn-controller on {{ inventory_hostname }} is not ours to stop. Leave ovn_evacuate_services out, and stop
+          it afterwards with its own tool. Nothing was changed for this host.
+        quiet: true
+      when: ovn_evacuate_services | default('keep') == 'stop'
+
     - name: Look which instances are there
       ansible.builtin.include_role:
         name: overlay.ovn.network
@@ -72,9 +81,7 @@
       when: ovn_evacuate_nics | default('keep') == 'stop'
 
     - name: Stop ovn-controller
-      ansible.builtin.systemd_service:
-        name: "{{ item }}.service"
-        state: stopped
-        enabled: "{{ false if item == 'ovn-host' else omit }}"
-      loop: [ovn-host, ovn-controller]
+      ansible.builtin.include_role:
+        name: overlay.ovn.common
+        tasks_from: stop_controller
       when: ovn_evacuate_services | default('keep') == 'stop'

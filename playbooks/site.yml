@@ -56,7 +56,7 @@
         tasks_from: preflight
         apply:
           tags: [central]
-      when: inventory_hostname in groups[ovn_central_group | default('ovn_central')]
+      when: inventory_hostname in groups[ovn_central_group | default('ovn_central')] and ovn_manage_services | default(true) | bool
 
 - name: Certificates
   hosts: *certified

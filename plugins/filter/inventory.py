@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory import behind, central, faults, hosts, networks, nics, uplinks, zones
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory import behind, central, distributions, faults, hosts, networks, nics, uplinks, zones
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, names, without_key
 
 
@@ -37,6 +37,10 @@ def inventory_faults(lists: dict, chassis: list[str], gateways: list[str], ident
     return told([*faults.inventory_faults(lists, chassis, gateways, identities, southbound), *central.tls_faults(lists.get("tls") or {})])
 
 
+def distribution_faults(hostvars: Mapping[str, Mapping], running: list[str], central_hosts: list[str], known: list[str]) -> str:
+    return told(list(distributions.distribution_faults(hostvars, running, central_hosts, known)))
+
+
 def chassis_faults(identities: list[dict], southbound: bool) -> str:
     return told(faults.chassis_faults(identities, southbound))
 
@@ -55,6 +59,7 @@ class FilterModule:
             "chassis_faults": chassis_faults,
             "chassis_identities": hosts.chassis_identities,
             "chassis_left": behind.chassis_left,
+            "distribution_faults": distribution_faults,
             "free_uplinks": uplinks.free_uplinks,
             "gateway_members": uplinks.gateway_members,
             "host_nics": host_nics,

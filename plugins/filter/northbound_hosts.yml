@@ -38,6 +38,7 @@ EXAMPLES: |
 RETURN:
   _value:
     description:
-      - C(hosts) are all of them, those first that answer and have the databases. C(missing) is whether some answer, and none of these has
+      - C(hosts) are all of them, those first that answer and have the databases. C(found) is whether the first is known to
+        have OVN's packages. C(missing) is whether some answer, and none of these has
         the databases yet.
     type: dict

@@ -179,7 +179,7 @@ def test_drift_tells_what_was_done_to_hosts_and_nothing_else() -> None:
     finally:
         host("host2").check_output("ovs-vsctl set Open_vSwitch . %s", f"external_ids:ovn-bridge-mappings={mapping}")
         host("host3").check_output(f"ip link set {link} mtu 1442")
-    told = json.loads(re.findall(r"^fatal: .* => (\{.*)$", run.text, re.MULTILINE)[-1])["msg"]
+    told = json.loads(re.findall(r'"msg": (\[.*?\])\n', run.text, re.DOTALL)[-1])
     assert [line.partition(". ")[0] for line in told] == [
         "host2 does not have uplink UPLINK as it was made", "host3 has links that are not as they were made"], told
     assert not any(run.changed.values())

@@ -12,6 +12,7 @@ from pathlib import PurePosixPath
 
 from ..cluster.places import ADMIN_PORT
 from ..errors import Fault, first_few
+from .distributions import lacks_central
 from .hosts import address, facts_of, reached_by, told
 
 PORTS = {"northbound": 6641, "southbound": 6642}
@@ -44,12 +45,14 @@ def bracketed(place: str) -> str:
 
 def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost: Collection[str] = ()) -> dict:
     """The central hosts in the order in which northbound tasks may run on them (C(hosts)): one may be down, or new and empty. And whether
-    no host that answers has the database yet (C(missing)). C(lost) are those that this run has lost, whatever facts are left of them."""
+    no host that answers has the database yet (C(missing)), or one is known to have OVN (C(found)). C(lost) are those that this run has lost,
+    whatever facts are left of them."""
     known = {host: hostvars[host] for host in hosts}
     answering = [host for host, variables in known.items()
                  if host not in lost and {"default_ipv4", "packages"} & facts_of(variables).keys()]
     ready = [host for host in answering if not _is_empty(known[host])]
-    return {"hosts": list(dict.fromkeys([*ready, *answering, *known])), "missing": bool(answering) and not ready}
+    found = bool(ready) and "packages" in facts_of(known[ready[0]])
+    return {"hosts": list(dict.fromkeys([*ready, *answering, *known])), "missing": bool(answering) and not ready, "found": found}
 
 
 def _is_empty(variables: Mapping) -> bool:
@@ -57,7 +60,7 @@ def _is_empty(variables: Mapping) -> bool:
     options, plan, looked, file = (
         variables.get(name) or {} for name in ("__central_options", "__central_plan", "__pki_looked", "__common_database"))
     return (
-        "ovn-central" not in facts_of(variables).get("packages", ["ovn-central"])
+        lacks_central(variables)
         or bool(options.get("changed")) and not plan.get("serving")
         or not all(each["usable"] for each in looked.get("results", ()) if each["item"]["name"] == "central")
         or not file.get("stat", {}).get("exists", True)

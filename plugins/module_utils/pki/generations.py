@@ -36,6 +36,8 @@ def put(folder: Path, files: dict[str, str]) -> None:
         (new / name).write_text(text)
     new.chmod(0o755)
     before = (folder / CURRENT).resolve()
+    if KEY in files and (before / KEY).exists():
+        os.chown(new / KEY, (before / KEY).stat().st_uid, -1)  # daemons need not run as root
     link = folder / f"{CURRENT}.new"
     link.unlink(missing_ok=True)
     link.symlink_to(new.name)

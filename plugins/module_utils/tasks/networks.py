@@ -71,8 +71,17 @@ def _taking_back(params: dict) -> dict:
         raise InvalidInput([Fault("restore_since", f"the changes since then are of the owners {' and '.join(owners)}. Take them back one by one.")])
     if len(kept) > 1 and any(entry.get("renamed_from") for each in kept for entry in each["document"].get("networks", ())):
         raise InvalidInput([Fault("restore_since", "a network has got another name since then. Take the changes back one by one.")])
-    entries = {kind: {KINDS[kind].identity({"name": "eth0", **entry}): entry for each in kept for entry in each["document"].get(kind, ())} for kind in ENTRIES}
-    return {**params, "owner": owners[0], "state": "present", "purge": False, **{kind: list(some.values()) for kind, some in entries.items()}}
+    return {**params, "owner": owners[0], "state": "present", "purge": False, **{kind: _earliest(kind, kept) for kind in ENTRIES}}
+
+
+def _earliest(kind: str, kept: list[dict]) -> list[dict]:
+    """Each entry as the last of these ways back has it. Only one that brings a network back to an uplink knows its gateways."""
+    found: dict[tuple, dict] = {}
+    for entry in (entry for each in kept for entry in each["document"].get(kind, ())):
+        identity = KINDS[kind].identity({"name": "eth0", **entry})
+        gateways = found.get(identity, {}).get("chassis")
+        found[identity] = {"chassis": gateways, **entry} if gateways else entry
+    return list(found.values())
 
 
 def _networks(params: dict, compiled: Compiled) -> list[dict]:

@@ -68,6 +68,44 @@ argument_specs:
           - Without it, whoever reaches the ports of the databases owns the networks.
         type: bool
         default: true
+      ovn_distribution:
+        description:
+          - Variable of a host. Whose names of packages, services and files it has. Default is what its facts say.
+        type: str
+        choices: [Debian, RedHat, Fedora, Suse]
+      ovn_manage_packages:
+        description:
+          - Variable of a host. Whether packages are installed there. With V(false) all that is needed is taken to be there.
+        type: bool
+        default: true
+      ovn_manage_services:
+        description:
+          - Variable of a host. With V(false) others run Open vSwitch and OVN there, and nothing is started or stopped. Databases are left
+            as they are. A chassis gets the settings of the inventory, and keeps them when it is taken away.
+        type: bool
+        default: true
+      ovn_service_user:
+        description:
+          - The user that OVN's daemons run as. Default is V(root) on Debian, and V(openvswitch) on the others.
+        type: str
+      ovn_central_packages:
+        description:
+          - The packages of a central host, the one with OVN's daemons first. Default is that of O(ovn_distribution).
+        type: list
+        elements: str
+      ovn_central_options_file:
+        description:
+          - The file in which the units find the options of ovn-ctl. Default is that of O(ovn_distribution).
+          - This, and the two options that follow, are the same on all central hosts.
+        type: path
+      ovn_central_options_variable:
+        description:
+          - The variable in that file. Default is that of O(ovn_distribution).
+        type: str
+      ovn_central_units:
+        description:
+          - Whether the role adds units for the databases, as where the packages have none. Default is V(false) on Debian only.
+        type: bool
       ovn_state:
         description:
           - V(absent) takes away what the role makes.

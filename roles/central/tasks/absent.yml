@@ -2,8 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Look for the packages
-  ansible.builtin.package_facts:
-    manager: apt
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: look
+
+- name: Look for the units that this role adds
+  ansible.builtin.stat:
+    path: /etc/systemd/system/ovn-central.service
+  register: __central_unit
 
 - name: Stop the central services
   ansible.builtin.systemd_service:
@@ -13,13 +19,21 @@
   loop: "{{ __central_services }}"
   loop_control:
     label: "{{ item.name }}"
-  when: "'ovn-central' in ansible_facts['packages']"
+  when: not __common_central_lacks and (__central_unit.stat.exists or not __central_adds_units)
 
 - name: Remove the databases, their options and their certificate
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
   loop: "{{ __central_files }}"
+
+- name: Remove the units that this role has added
+  ansible.builtin.file:
+    path: /etc/systemd/system/{{ item.path }}
+    state: absent
+  loop: "{{ __central_added_units if __central_adds_units else [] }}"
+  loop_control:
+    label: "{{ item.path }}"
 
 - name: Look for authorities that were made here
   overlay.ovn.pki_info:

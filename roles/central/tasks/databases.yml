@@ -12,7 +12,7 @@
 - name: Write the options of the databases
   ansible.builtin.template:
     src: ovn-central.j2
-    dest: /etc/default/ovn-central
+    dest: "{{ __central_options_file }}"
     mode: "0644"
   register: __central_options
 

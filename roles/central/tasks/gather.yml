@@ -2,8 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # central_wait_for: what the hosts of this run have been started for, and is worth a minute. central_logs: whether logs are read.
+- name: Refuse to work on databases that others run
+  ansible.builtin.fail:
+    msg: By ovn_manage_services the databases on {{ inventory_hostname }} are not ours. Use the tools of who runs them. Nothing was changed.
+  when: not __common_manages_services
+
 - name: Look at the databases of all central hosts, also of those that this run leaves out
   overlay.ovn.cluster_info:
+    options_file: "{{ __central_options_file }}"
     rows: "{{ __central_several }}"
     logs: "{{ central_logs | default(false) }}"
     peers: "{{ __common_central_addresses.values() | list }}"

@@ -3,3 +3,4 @@
 ---
 - name: Set up or take away, as ovn_state says
   ansible.builtin.include_tasks: "{{ ovn_state | default('present') }}.yml"
+  when: __common_manages_services

@@ -31,6 +31,10 @@
     common_packages: "{{ __central_packages }}"
     common_start: false
 
+- name: Give each daemon a unit of its own
+  ansible.builtin.include_tasks: units.yml
+  when: __central_adds_units
+
 - name: Run the databases and ovn-northd
   ansible.builtin.include_tasks: databases.yml
   when: not __central_pending

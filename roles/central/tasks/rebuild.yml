@@ -15,6 +15,10 @@
   vars:
     central_trying: true
 
+- name: Give each daemon a unit of its own
+  ansible.builtin.include_tasks: units.yml
+  when: __central_adds_units
+
 - name: Stop ovn-northd and the databases
   ansible.builtin.systemd_service:
     name: "{{ __central_units[item] }}.service"
@@ -32,7 +36,7 @@
 # Should the run end here, and the host start anew: with them ovn-ctl would put the rows aside, and look for the old cluster.
 - name: Take the options of a member away
   ansible.builtin.file:
-    path: /etc/default/ovn-central
+    path: "{{ __central_options_file }}"
     state: absent
   when: inventory_hostname in __central_rebuild.sources | map(attribute='host')
 

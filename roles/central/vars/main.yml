@@ -1,10 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-__central_packages: "{{ ['ovn-central', 'python3-ovsdbapp'] + (['nftables'] if __central_guarded else []) }}"
+__central_packages: "{{ __common_central_packages + (['nftables'] if __central_guarded else []) }}"
 __central_address: "{{ __common_central_addresses[inventory_hostname] | default('') }}"
 __central_listen: "{{ __common_central.places[inventory_hostname] | default('') }}"
-__central_pending: "{{ ansible_check_mode and 'ovn-central' not in ansible_facts['packages'] | default([]) }}"
+# A check run cannot start what it has not installed.
+__central_pending: "{{ ansible_check_mode and (__common_central_lacks or __central_written | default({}) is changed) }}"
 # The other central hosts, in an order that stays while hosts come.
 __central_others: "{{ __common_central_hosts | difference([inventory_hostname]) | sort }}"
 __central_several: "{{ __common_central_hosts | length > 1 }}"
@@ -17,11 +18,20 @@ __central_services:
   - {name: ovn-ovsdb-server-sb}
   - {name: ovn-northd}
 __central_units: {OVN_Northbound: ovn-ovsdb-server-nb, OVN_Southbound: ovn-ovsdb-server-sb, ovn-northd: ovn-northd}
+# Where the packages have one unit for all, which knows nothing of daemons that end, the role adds those that Debian has.
+__central_adds_units: "{{ ovn_central_units | default(__common_known.central_units) | bool }}"
+__central_added_units:
+  - {path: ovn-central.service, template: ovn-central.service.j2}
+  - {path: ovn-ovsdb-server-nb.service, template: ovn-ovsdb-server.service.j2, database: nb}
+  - {path: ovn-ovsdb-server-sb.service, template: ovn-ovsdb-server.service.j2, database: sb}
+  - {path: ovn-northd.service.d/overlay-ovn.conf, template: ovn-northd.conf.j2}
+__central_options_file: "{{ ovn_central_options_file | default(__common_known.central_options_file) }}"
+__central_options_variable: "{{ ovn_central_options_variable | default(__common_known.central_options_variable) }}"
 __central_northd_file: /etc/ovn/ovn-northd-db-params.conf
 __central_files:
   - /var/lib/ovn/ovnnb_db.db
   - /var/lib/ovn/ovnsb_db.db
-  - /etc/default/ovn-central
+  - "{{ __central_options_file }}"
   - "{{ __central_northd_file }}"
   # The host may go on as a chassis, and is to have no more rights than one.
   - "{{ __common_pki }}/central"

@@ -587,6 +587,45 @@ argument_specs:
           - How many seconds it waits until the host is registered in the southbound database.
         type: int
         default: 60
+      ovn_distribution:
+        description:
+          - Variable of a host. Whose names of packages, services and files it has. Default is what its facts say.
+        type: str
+        choices: [Debian, RedHat, Fedora, Suse]
+      ovn_manage_packages:
+        description:
+          - Variable of a host. Whether packages are installed there. With V(false) all that is needed is taken to be there.
+        type: bool
+        default: true
+      ovn_manage_services:
+        description:
+          - Variable of a host. With V(false) others run Open vSwitch and OVN there, and nothing is started or stopped. Databases are left
+            as they are. A chassis gets the settings of the inventory, and keeps them when it is taken away.
+        type: bool
+        default: true
+      ovn_service_user:
+        description:
+          - The user that OVN's daemons run as. Default is V(root) on Debian, and V(openvswitch) on the others.
+        type: str
+      ovn_ovs_connection:
+        description:
+          - Variable of a host. Where its Open_vSwitch database listens.
+        type: list
+        elements: str
+        default: ["unix:/var/run/openvswitch/db.sock"]
+      ovn_chassis_packages:
+        description:
+          - The packages of a chassis, the one with ovn-controller first. Default is that of O(ovn_distribution).
+        type: list
+        elements: str
+      ovn_ovs_service:
+        description:
+          - The service of Open vSwitch. Default is that of O(ovn_distribution).
+        type: str
+      ovn_controller_service:
+        description:
+          - The service of ovn-controller. Default is that of O(ovn_distribution).
+        type: str
       ovn_state:
         description:
           - V(absent) takes away what the role makes.

@@ -2,22 +2,27 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Look for the packages
-  ansible.builtin.package_facts:
-    manager: apt
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: look
+
+- name: Say what is left to who runs ovn-controller
+  ansible.builtin.debug:
+    msg: By ovn_manage_services, ovn-controller on {{ inventory_hostname }} is not ours. It goes on, with its settings, until you stop it.
+  when: not __common_manages_services
 
 - name: Leave the cluster
-  when: "'ovn-host' in ansible_facts['packages']"
+  when: __common_manages_services and not __common_chassis_lacks
   block:
     # Ended in order, ovn-controller removes its chassis from the southbound database and its flows from the host.
     - name: Stop ovn-controller
-      ansible.builtin.systemd_service:
-        name: "{{ item }}.service"
-        state: stopped
-        enabled: "{{ false if item == 'ovn-host' else omit }}"
-      loop: [ovn-host, ovn-controller]
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: stop_controller
 
     - name: Remove the chassis from the Open_vSwitch database
       overlay.ovn.chassis:
+        ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         bridge_mappings: "{{ __chassis_settings.bridge_mappings | default(omit) }}"
         chassis_mac_mappings: "{{ __chassis_settings.chassis_mac_mappings | default(omit) }}"
         cms_options: "{{ __chassis_settings.cms_options | default(omit) }}"
@@ -32,6 +37,7 @@
 
     - name: Disconnect bridges
       overlay.ovn.ovs_patch:
+        ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         name: "{{ item.name }}"
         bridge: "{{ item.bridge }}"
         peer: "{{ item.peer }}"
@@ -43,6 +49,7 @@
 
     - name: Dissolve bonds
       overlay.ovn.ovs_bond:
+        ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         name: "{{ item.name }}"
         bridge: "{{ item.bridge | default(omit) }}"
         state: absent
@@ -52,6 +59,7 @@
 
     - name: Let managers connect no longer
       overlay.ovn.ovs_manager:
+        ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         target: "{{ item.target }}"
         state: absent
       loop: "{{ ovn_ovs_managers | default([]) }}"
@@ -60,6 +68,7 @@
 
     - name: Forget the files of TLS connections
       overlay.ovn.ovs_ssl:
+        ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         state: absent
       when: __chassis_ssl_files | length > 0
 
@@ -67,4 +76,4 @@
   ansible.builtin.file:
     path: "{{ __common_pki }}/chassis"
     state: absent
-  when: __common_rbac
+  when: __common_rbac and __common_manages_services

@@ -3,6 +3,7 @@
 ---
 - name: Make bridges
   overlay.ovn.ovs_bridge:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item.name }}"
     datapath_type: "{{ item.datapath_type | default(omit) }}"
     fail_mode: "{{ item.fail_mode | default(omit) }}"
@@ -21,6 +22,7 @@
 
 - name: Bond links
   overlay.ovn.ovs_bond:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item.name }}"
     bridge: "{{ item.bridge | default(omit) }}"
     interfaces: "{{ item.interfaces | default(omit) }}"
@@ -44,6 +46,7 @@
 
 - name: Connect bridges
   overlay.ovn.ovs_patch:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item.name }}"
     bridge: "{{ item.bridge }}"
     peer: "{{ item.peer }}"
@@ -56,6 +59,7 @@
 
 - name: Let managers connect
   overlay.ovn.ovs_manager:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     target: "{{ item.target }}"
     connection_mode: "{{ item.connection_mode | default(omit) }}"
     inactivity_probe: "{{ item.inactivity_probe | default(omit) }}"

@@ -2,14 +2,23 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Start Open vSwitch and ovn-controller
-  ansible.builtin.import_role:
+  ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: services
   vars:
     common_services: "{{ __chassis_services }}"
+  when: __common_manages_services
+
+# Certificates come before the packages that make this user. Later keys get the owner of the one before.
+- name: Let ovn-controller read its key
+  ansible.builtin.file:
+    path: "{{ __chassis_certificates.private_key }}"
+    owner: "{{ __common_service_user }}"
+  when: __common_service_user != 'root' and __common_rbac and not __chassis_unsigned
 
 - name: Name the files of TLS connections
   overlay.ovn.ovs_ssl:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     private_key: "{{ __chassis_ssl_files.private_key | default(omit) }}"
     certificate: "{{ __chassis_ssl_files.certificate | default(omit) }}"
     ca_cert: "{{ __chassis_ssl_files.ca_cert | default(omit) }}"
@@ -23,6 +32,7 @@
 # Where the databases were not named, the module warns of one that does not answer, and goes on.
 - name: Register the chassis in the southbound database
   overlay.ovn.chassis:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     system_id: "{{ __common_system_id }}"
     remote: "{{ __common_southbound }}"
     encap_type: "{{ [ovn_encap_type | default('geneve')] | flatten }}"

@@ -9,7 +9,7 @@
     name: overlay.ovn.common
     tasks_from: packages
   vars:
-    common_packages: "{{ __chassis_packages }}"
+    common_packages: "{{ __common_chassis_packages }}"
 
 - name: Configure the chassis
   ansible.builtin.include_tasks: configure.yml

@@ -3,7 +3,7 @@
 ---
 # Its connection has the rights of the name that its certificate had then.
 - name: Let ovn-controller connect under its new name
-  when: __chassis_registered.replaced | length > 0
+  when: __chassis_registered.replaced | length > 0 and __common_manages_services
   block:
     - name: End it, and keep its flows
       ansible.builtin.command:
@@ -12,8 +12,13 @@
 
     - name: Start it again
       ansible.builtin.systemd_service:
-        name: ovn-controller.service
+        name: "{{ __common_controller_services | last }}.service"
         state: restarted
+
+- name: Say that it has to start again
+  ansible.builtin.debug:
+    msg: Restart ovn-controller on {{ inventory_hostname }} now, so that it connects under its new name. This run waits for that.
+  when: __chassis_registered.replaced | length > 0 and not __common_manages_services
 
 - name: Remove the rows that a chassis may not
   overlay.ovn.chassis_removal:
@@ -29,6 +34,7 @@
 
 - name: Wait until the chassis is registered
   overlay.ovn.chassis_info:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     sb_connection: "{{ __common_southbound }}"
     ca_cert: "{{ __chassis_ssl_files.ca_cert }}"
     certificate: "{{ __chassis_ssl_files.certificate }}"

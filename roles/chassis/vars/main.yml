@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-__chassis_packages: [openvswitch-switch, ovn-host, python3-ovsdbapp, python3-pyroute2]
-__chassis_pending: "{{ ansible_check_mode and __chassis_packages | difference(ansible_facts['packages'] | default([])) | length > 0 }}"
-# openvswitch-switch goes down with its parts and comes up with them; ovn-host only starts ovn-controller along.
+__chassis_pending: >-
+  {{ ansible_check_mode and __common_looked_for and __common_chassis_packages | difference(ansible_facts['packages']) | length > 0 }}
+# That of Open vSwitch goes down with its parts and comes up with them; Debian's ovn-host only starts ovn-controller along.
 __chassis_services:
-  - {name: openvswitch-switch, enabled: true}
-  - {name: ovn-host, enabled: true}
-  - {name: ovn-controller}
+  - {name: "{{ __common_ovs_service }}", enabled: true}
+  - {name: "{{ __common_controller_services | first }}", enabled: true}
+  - {name: "{{ __common_controller_services | last }}"}
 
 # What Open vSwitch and ovn-controller connect with: the files that the inventory names, else those of the role "pki".
 __chassis_ssl_files: "{{ ovn_ovs_ssl | default(__chassis_certificates if __common_rbac else {}) }}"

@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Look for the packages
-  ansible.builtin.package_facts:
-    manager: apt
+  ansible.builtin.import_tasks: look.yml
 
 - name: Look for the northbound database
   ansible.builtin.stat:
     path: /var/lib/ovn/ovnnb_db.db
   register: __common_database
+  when: __common_manages_services

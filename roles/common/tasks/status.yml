@@ -18,4 +18,4 @@
 
 - name: Look at the databases of this host, where they are in a cluster
   ansible.builtin.include_tasks: members.yml
-  when: __common_central_hosts | length > 1
+  when: __common_central_hosts | length > 1 and __common_manages_services

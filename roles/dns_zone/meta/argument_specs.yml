@@ -91,6 +91,26 @@ argument_specs:
                   - The secret of the peer's TSIG key (hmac-sha256), in base64. Without it the address alone decides.
                 type: str
                 no_log: true
+      ovn_distribution:
+        description:
+          - Variable of a host. Whose names of packages, services and files it has. Default is what its facts say.
+        type: str
+        choices: [Debian, RedHat, Fedora, Suse]
+      ovn_manage_packages:
+        description:
+          - Variable of a host. Whether packages are installed there. With V(false) all that is needed is taken to be there.
+        type: bool
+        default: true
+      ovn_dns_packages:
+        description:
+          - The packages of a name server, that of NSD first.
+        type: list
+        elements: str
+        default: [nsd]
+      ovn_dns_configuration_dir:
+        description:
+          - The folder whose files NSD's configuration includes. Default is that of O(ovn_distribution).
+        type: path
       ovn_state:
         description:
           - Whether the zones are served.

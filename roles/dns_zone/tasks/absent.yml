@@ -2,11 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Look for the packages
-  ansible.builtin.package_facts:
-    manager: apt
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: look
 
 - name: Serve the zones no longer
-  when: "'nsd' in ansible_facts['packages']"
+  when: not __dns_zone_lacks
   block:
     - name: Remove what configures NSD
       ansible.builtin.file:

@@ -18,4 +18,4 @@
 
 - name: Serve the zones
   ansible.builtin.include_tasks: zones.yml
-  when: not (ansible_check_mode and 'nsd' not in ansible_facts['packages'])
+  when: not (ansible_check_mode and __dns_zone_lacks)

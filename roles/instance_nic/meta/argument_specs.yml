@@ -300,6 +300,12 @@ argument_specs:
           - How many seconds it waits.
         type: int
         default: 60
+      ovn_ovs_connection:
+        description:
+          - Variable of a host. Where its Open_vSwitch database listens.
+        type: list
+        elements: str
+        default: ["unix:/var/run/openvswitch/db.sock"]
       ovn_state: &id008
         description:
           - V(absent) takes away what the role makes.

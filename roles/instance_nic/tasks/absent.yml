@@ -10,6 +10,7 @@
 
 - name: Detach the NICs from instances that lose them
   overlay.ovn.nics:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     nics: "{{ __instance_nic_half.absent }}"
   register: __instance_nic_gone
   when:

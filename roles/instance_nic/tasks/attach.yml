@@ -35,6 +35,7 @@
   block:
     - name: Detach what has moved away, and wait until the NICs are up
       overlay.ovn.nics:
+        ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         nics: "{{ __instance_nic_served + __instance_nic_moved }}"
         integration_bridge: "{{ ovn_integration_bridge | default(omit) }}"
         wait: "{{ ovn_wait | default('sb') != 'none' }}"

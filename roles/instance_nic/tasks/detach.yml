@@ -9,6 +9,7 @@
 
 - name: Detach all NICs of this host's instances
   overlay.ovn.nics:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     nics: "{{ __instance_nic_half.own }}"
   when:
     - not __common_host_missing

@@ -10,6 +10,7 @@
 # A host that cannot say what it has is named with the differences.
 - name: Compare the links of this host with that
   overlay.ovn.nics:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     nics: "{{ __instance_nic_here }}"
     integration_bridge: "{{ ovn_integration_bridge | default(omit) }}"
     partial: true

@@ -21,6 +21,11 @@
     name: overlay.ovn.common
     tasks_from: assigned
 
+- name: Rehearse the change, where that is required and nobody has
+  ansible.builtin.include_tasks: rehearse.yml
+  when: __common_rehearsal_owed and not __instance_nic_by_network and not __common_northbound_missing
+  run_once: true
+
 - name: Detach the NICs that are marked absent
   ansible.builtin.include_tasks: absent.yml
   when: not __instance_nic_by_network

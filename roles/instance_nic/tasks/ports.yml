@@ -6,7 +6,6 @@
     network_nics: "{{ __common_nic_entries }}"
     state: "{{ ovn_state | default(omit) }}"
     adopt: "{{ __common_base_names | length > 0 }}"
-    expectations: "{{ ovn_expectations if __common_rehearsal_owed else omit }}"
     backup: "{{ __common_backup }}"
     backup_dir: "{{ ovn_backup_dir | default(omit) }}"
     backup_keep: "{{ ovn_backup_keep | default(omit) }}"

@@ -18,7 +18,7 @@ __network_judging: false
 # Whether expectations are judged with this task: in a real run before any host is touched, in a check run when the gateways are known.
 __network_rehearsed: >-
   {{ __common_rehearsing and (not __network_judging if ansible_check_mode
-     else (__common_remembered | default({})).document is defined if __network_judging else __common_rehearsal_owed) }}
+     else ((__common_remembered | default({})).document is defined) if __network_judging else __common_rehearsal_owed) }}
 __network_drawn: "{{ ovn_plan_graph is defined and ansible_check_mode and not __network_judging }}"
 
 # For each uplink the system-ids of the gateways that wired all of theirs in this run.

@@ -4,8 +4,7 @@
 # preflight_central: the host to look at. Not in a loop of one task: with one host that is dead, the facts of all others would be lost.
 - name: Look whether the central host answers, and has the databases
   ansible.builtin.package_facts:
-    manager: apt
-  when: "'ovn-central' not in hostvars[__common_working_central].ansible_facts.packages | default([])"
+  when: not (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_lost)).found
   run_once: true
   delegate_to: "{{ preflight_central }}"
   delegate_facts: true

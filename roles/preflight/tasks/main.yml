@@ -31,3 +31,11 @@
       uncertified: >-
         {{ '' if ovn_ca_cert is defined or not __common_client_files or __common_northbound_host in __common_certified
            else __common_northbound_host }}
+
+- name: Refuse hosts whose packages and services are not known
+  ansible.builtin.fail:
+    msg: "{{ __common_faults }}"
+  when: __common_faults | length > 0
+  vars:
+    __common_faults: >-
+      {{ hostvars | overlay.ovn.distribution_faults(ansible_play_hosts, __common_central_hosts, __common_distributions | list) }}

@@ -178,6 +178,12 @@ argument_specs:
           - system
           - netdev
         default: ''
+      ovn_ovs_connection:
+        description:
+          - Variable of a host. Where its Open_vSwitch database listens.
+        type: list
+        elements: str
+        default: ["unix:/var/run/openvswitch/db.sock"]
       ovn_state:
         description:
           - V(absent) takes away what the role makes.

@@ -3,9 +3,11 @@
 ---
 # Nothing is ever written here. What would be refused is a difference, too.
 - name: Compare the uplinks of this gateway with the inventory
-  ansible.builtin.import_tasks: wire.yml
-  check_mode: true
-  ignore_unreachable: true
+  ansible.builtin.include_tasks:
+    file: wire.yml
+    apply:
+      check_mode: true
+      ignore_unreachable: true
   when: __uplink_is_gateway
   vars:
     __uplink_may_stay: true

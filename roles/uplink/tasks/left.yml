@@ -16,6 +16,7 @@
 
 - name: Take the gateway off the uplinks that it has no parent for, or that are marked absent
   overlay.ovn.uplink:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item }}"
     state: absent
     # Networks that a check run only foresees elsewhere are still there; those that it has no parent for stay, on others.

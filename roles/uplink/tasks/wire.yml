@@ -4,6 +4,7 @@
 # The role "network" lets a host join the gateways of an uplink's networks when it finds this result.
 - name: Wire the gateway to its uplinks, or take it off them
   overlay.ovn.uplink:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item.name }}"
     type: "{{ item.type | default(omit) }}"
     parent: "{{ item.parent | default(omit) }}"

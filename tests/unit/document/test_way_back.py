@@ -76,10 +76,10 @@ def test_an_earlier_state_comes_back_at_once(site, tmp_path):
         while len(files) < 4:
             with suppress(InvalidInput):
                 change = random.choice(ENTRIES)(random)
-                if "renamed_from" not in str(change):
+                if not any({"renamed_from", "chassis"} & each.keys() for each in change.get("networks", ())):
                     files += filter(None, [site.apply(change, backup=True, backup_dir=str(tmp_path), backup_keep=4).get("backup_file")])
         site.apply({}, restore=files[0], restore_since=True, backup_dir=str(tmp_path))
-        assert site.rows() == before and sorted(map(str, tmp_path.iterdir())) == files
+        assert site.rows() == before and sorted(map(str, tmp_path.glob("*.json"))) == files
 
 
 def test_an_instance_that_has_moved_since_keeps_its_host(site, tmp_path):

@@ -18,7 +18,7 @@ import ansible_collections.overlay.ovn as collection
 yaml = pytest.importorskip("yaml")
 pytestmark = pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="templates are Ansible's")
 ROLES = Path(next(iter(collection.__path__))) / "roles"
-VARIABLES = [str(ROLES / role / "vars" / "main.yml") for role in ("common", "uplink")]
+VARIABLES = [str(file) for role in ("common", "uplink") for file in (ROLES / role / "vars").rglob("*.yml")]
 UPLINKS = [
     {"name": "UPLINK", "type": "physical", "parent": "eth1", "vlan": 100, "mtu": 9000, "ipv4_gateway": "198.18.1.1/24"},
     {"name": "br0", "type": "bridge", "ipv4_address": "198.18.2.1/24"},

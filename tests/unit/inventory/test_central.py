@@ -41,7 +41,7 @@ def test_the_first_host_does_not_stand_for_all(seen, host, missing):
 
 def test_facts_in_a_cache_do_not_answer():
     hosts = dict(zip(HOSTS, (WORKS, WORKS, WORKS)))
-    assert northbound_hosts(hosts, HOSTS, ["h1"]) == {"hosts": ["h2", "h3", "h1"], "missing": False}
+    assert northbound_hosts(hosts, HOSTS, ["h1"]) == {"hosts": ["h2", "h3", "h1"], "missing": False, "found": True}
 
 
 @pytest.mark.parametrize(("serving", "usable", "missing"), [(False, True, True), (True, True, False), (True, False, True)])

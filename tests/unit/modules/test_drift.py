@@ -72,7 +72,7 @@ def test_each_difference_is_told_and_nothing_is_written(cloud):
     ):
         assert line in said, run.text
     assert "lxd-net7" not in said, "what others have for themselves is no drift"
-    assert len(json.loads(re.search(r"^fatal: .* => (\{.*)$", run.text.rpartition("Fail where something differs")[2], re.MULTILINE)[1])["msg"]) == 9, said
+    assert len(json.loads(re.findall(r'"msg": (\[.*?\])\n', run.text, re.DOTALL)[-1])) == 9, said
 
 
 @pytest.mark.parametrize(("add", "change", "is_missing", "told"), [

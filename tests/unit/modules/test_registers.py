@@ -15,7 +15,7 @@ yaml = pytest.importorskip("yaml")
 
 PLACE = Path(__file__).parents[3]
 FILES = sorted([*PLACE.glob("roles/*/tasks/*.yml"), *PLACE.glob("playbooks/*.yml")])
-TEXTS = {path: path.read_text() for path in [*FILES, *PLACE.glob("roles/*/*/*.yml"), *PLACE.glob("roles/*/templates/*")]}
+TEXTS = {path: path.read_text() for path in [*FILES, *PLACE.glob("roles/**/*.yml"), *PLACE.glob("roles/*/templates/*")]}
 BLOCKS = ("block", "rescue", "always", "tasks", "pre_tasks", "post_tasks", "roles")
 IMPORTS = ("import_tasks", "import_role", "import_playbook", "role")
 TRUNKS = {path: yaml.safe_load(TEXTS[path]) or [] for path in FILES}

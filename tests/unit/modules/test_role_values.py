@@ -25,7 +25,7 @@ HERE = {"ansible_connection": "local", "ansible_python_interpreter": sys.executa
 def play(folder: Path, hosts: dict[str, dict], tasks: list[dict], roles: tuple[str, ...] = (), arguments: tuple[str, ...] = ()) -> str:
     """Tasks on these chassis, with the variables of some roles; what Ansible says."""
     book = [{"hosts": "all", "gather_facts": False, "tasks": tasks,
-             "vars_files": [str(PLACE / "roles" / role / "vars" / "main.yml") for role in roles]}]
+             "vars_files": [str(file) for role in roles for file in (PLACE / "roles" / role / "vars").rglob("*.yml")]}]
     known = {name: {**HERE, **its} for name, its in hosts.items()}
     (folder / "play.yml").write_text(json.dumps(book))
     (folder / "hosts.json").write_text(json.dumps({"all": {"children": {

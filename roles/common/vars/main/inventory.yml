@@ -65,7 +65,7 @@ __common_client_files: >-
 
 # A check run cannot look into what is not installed yet, and there is nothing to take away where nothing was installed.
 __common_bare: "{{ ansible_check_mode or ovn_state | default('present') == 'absent' }}"
-__common_host_missing: "{{ __common_bare and 'ovn-host' not in ansible_facts['packages'] | default(['ovn-host']) }}"
+__common_host_missing: "{{ __common_bare and __common_chassis_lacks }}"
 __common_northbound_missing: >-
   {{ __common_bare and (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_lost)).missing }}
 

@@ -1,0 +1,23 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Make the folder for an addition to the unit of ovn-northd
+  ansible.builtin.file:
+    path: /etc/systemd/system/ovn-northd.service.d
+    state: directory
+    mode: "0755"
+
+- name: Write the units
+  ansible.builtin.template:
+    src: "{{ item.template }}"
+    dest: /etc/systemd/system/{{ item.path }}
+    mode: "0644"
+  loop: "{{ __central_added_units }}"
+  loop_control:
+    label: "{{ item.path }}"
+  register: __central_written
+
+- name: Tell systemd  # noqa: no-handler
+  ansible.builtin.systemd_service:
+    daemon_reload: true
+  when: __central_written is changed

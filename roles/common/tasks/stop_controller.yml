@@ -1,0 +1,14 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Learn what the service of ovn-controller is called
+  ansible.builtin.setup:
+    gather_subset: ["!all", min]
+  when: ansible_facts['os_family'] is not defined
+
+- name: Stop ovn-controller
+  ansible.builtin.systemd_service:
+    name: "{{ item }}.service"
+    state: stopped
+    enabled: "{{ false if item == __common_controller_services[0] else omit }}"
+  loop: "{{ __common_controller_services }}"

@@ -1,0 +1,28 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# What things are called on this host: what the inventory says, else the file of its distribution here.
+__common_distributions:
+  Debian: "{{ __common_debian }}"
+  RedHat: "{{ __common_redhat }}"
+  Fedora: "{{ __common_redhat | combine(__common_fedora) }}"
+  Suse: "{{ __common_redhat | combine(__common_suse) }}"
+__common_distribution: >-
+  {{ ovn_distribution | default('Fedora' if ansible_facts['distribution'] | default('') == 'Fedora' else ansible_facts['os_family'])
+     | default('Debian') }}
+__common_known: "{{ __common_distributions[__common_distribution] | default(__common_debian) }}"
+
+__common_manages_packages: "{{ ovn_manage_packages | default(true) | bool }}"
+__common_manages_services: "{{ ovn_manage_services | default(true) | bool }}"
+__common_central_packages: "{{ ovn_central_packages | default(__common_known.central_packages) }}"
+__common_chassis_packages: "{{ ovn_chassis_packages | default(__common_known.chassis_packages) }}"
+__common_ovs_service: "{{ ovn_ovs_service | default(__common_known.ovs_service) }}"
+# The one that is enabled, then the daemon's own. On Debian they are two.
+__common_controller_services: >-
+  {{ [ovn_controller_service] if ovn_controller_service is defined else [__common_known.controller_service, 'ovn-controller'] | unique }}
+__common_service_user: "{{ ovn_service_user | default(__common_known.service_user) }}"
+
+# What nobody has looked for, and what others install, is taken to be there.
+__common_looked_for: "{{ __common_manages_packages and 'packages' in ansible_facts }}"
+__common_central_lacks: "{{ __common_looked_for and __common_central_packages[0] not in ansible_facts['packages'] }}"
+__common_chassis_lacks: "{{ __common_looked_for and __common_chassis_packages[0] not in ansible_facts['packages'] }}"

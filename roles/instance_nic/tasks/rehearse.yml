@@ -1,0 +1,16 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Refuse NICs with which an expectation is not met
+  overlay.ovn.networks:
+    network_nics: "{{ __common_nic_entries }}"
+    adopt: "{{ __common_base_names | length > 0 }}"
+    expectations: "{{ ovn_expectations }}"
+    nb_connection: "{{ __common_northbound }}"
+    sb_connection: "{{ __common_southbound }}"
+  check_mode: true
+  changed_when: false
+  diff: false
+  run_once: true
+  delegate_to: "{{ __common_northbound_host }}"
+  environment: "{{ __common_credentials }}"

@@ -1,0 +1,50 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Hosts that are not Debian get their own names of things, and one that the roles do not know is refused before anything is written."""
+
+from __future__ import annotations
+
+import importlib.util
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import distribution_faults, lacks_central
+
+from ...support.cloud import Cloud
+from .test_role_values import values
+
+pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="templates are Ansible's")]
+
+
+@pytest.mark.parametrize(("facts", "told", "package", "services"), [
+    ({"distribution": "Ubuntu", "os_family": "Debian"}, {}, "ovn-host", ["openvswitch-switch", "ovn-host", "ovn-controller"]),
+    ({"distribution": "Rocky", "os_family": "RedHat"}, {}, "ovn25.03-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
+    ({"distribution": "Fedora", "os_family": "RedHat"}, {}, "ovn-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
+    ({"distribution": "Other", "os_family": "Other"},
+     {"ovn_distribution": "Suse", "ovn_chassis_packages": ["own"], "ovn_ovs_service": "ovs", "ovn_controller_service": "ovn"}, "own", ["ovs", "ovn", "ovn"]),
+])
+def test_names_follow_the_distribution_or_the_inventory(tmp_path, facts, told, package, services):
+    found = values(tmp_path, {"h1": told}, "chassis", "__common_chassis_packages", "__chassis_services", facts=facts)
+    assert (found["__common_chassis_packages"][0], [each["name"] for each in found["__chassis_services"]]) == (package, services)
+
+
+@pytest.mark.parametrize(("packages", "told", "lacks"), [
+    (["ovn24.09-central"], {}, False), (["ovn24.09"], {}, True), ([], {"ovn_manage_packages": "false"}, False),
+    (["own"], {"ovn_central_packages": ["own"]}, False),
+])
+def test_a_central_host_is_known_under_any_name(packages, told, lacks):
+    assert lacks_central({"ansible_facts": {"packages": dict.fromkeys(packages)}, **told}) == lacks
+
+
+def test_databases_of_others_get_no_certificates_of_ours():
+    others = {"ovn_manage_packages": False, "ovn_manage_services": False, "ansible_facts": {"os_family": "Alpine"}}
+    for told, paths in (({}, ["ovn_tls"]), ({"ovn_tls": False}, [])):
+        assert [fault.path for fault in distribution_faults({"h1": {**others, **told}}, ["h1"], ["h1"], ["Debian"])] == paths
+
+
+def test_a_distribution_that_is_not_known_is_refused_first(tmp_path_factory, schema_root):
+    cloud = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=0, networks=1)
+    run = cloud.play("site.yml", "-e", "ovn_distribution=Alpine")
+    cloud.stop()
+    assert run.status != 0 and "do not know the packages and services of Alpine" in run.text and "PLAY [Central" not in run.text, run.text
