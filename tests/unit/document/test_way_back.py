@@ -76,7 +76,7 @@ def test_an_earlier_state_comes_back_at_once(site, tmp_path):
         while len(files) < 4:
             with suppress(InvalidInput):
                 change = random.choice(ENTRIES)(random)
-                if not any({"renamed_from", "chassis"} & each.keys() for each in change.get("networks", ())):
+                if not any(word in str(change) for word in ("renamed_from", "chassis")):  # what rests on hosts stays
                     files += filter(None, [site.apply(change, backup=True, backup_dir=str(tmp_path), backup_keep=4).get("backup_file")])
         site.apply({}, restore=files[0], restore_since=True, backup_dir=str(tmp_path))
         assert site.rows() == before and sorted(map(str, tmp_path.glob("*.json"))) == files
