@@ -53,8 +53,9 @@
         that: ovn_manage_services | default(true) | bool
         fail_msg: >-
           By ovn_manage_services, ovn-controller on {{ inventory_hostname }} is not ours to stop. Leave ovn_evacuate_services out, and stop
-          it afterwards with its own tool. Nothing was changed for this host.
+          it afterwards with its own tool. Nothing was changed.
         quiet: true
+      any_errors_fatal: true
       when: ovn_evacuate_services | default('keep') == 'stop'
 
     - name: Look which instances are there

@@ -7,3 +7,4 @@ minor_changes:
   - networks_info, topology_info - each kind of entry has its list in the result, which may be empty.
   - networks_info - returns the chassis that are registered, with their tunnels.
   - The new playbook C(status) shows chassis, networks, NICs and pings between instances, and fails where something is wrong.
+  - The new filters C(instance_addresses) and C(port_name). A local task that cannot run in Ansible's own process says why with C(-v).

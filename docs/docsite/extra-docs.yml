@@ -5,6 +5,7 @@ sections:
   - title: Begin
     toctree:
       - guide_tutorial
+      - guide_hosts
       - guide_instances
       - guide_lxd
       - guide_openvswitch

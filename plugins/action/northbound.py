@@ -13,6 +13,7 @@ from __future__ import annotations
 import contextlib
 import json
 import os
+import sys
 from collections.abc import Iterator
 from functools import partial
 from importlib import import_module
@@ -57,19 +58,31 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: str | None = None, task_vars: dict | None = None) -> dict:
         result = super().run(tmp, task_vars)
-        task = self._task_for_here()
+        obstacle = self._obstacle()
+        task = None if obstacle else self._task_for_here()
         if task:
             try:
                 return merge_hash(result, self._run_here(task))
-            except MissingLibrary:
-                pass  # nothing is written yet, and the module's Python may have the library
+            except MissingLibrary:  # nothing is written yet, and the module's Python may have the library
+                obstacle = f"{sys.executable}, the controller's Python, lacks ovs or ovsdbapp"
+        if self._connection.transport == "local" and obstacle:
+            self._display.v(f"{self._task.action} runs as a module, which takes longer: {obstacle}.")
         return merge_hash(result, self._run_module(task_vars))
 
+    def _obstacle(self) -> str:
+        """Why this process is not the place to run the task; nothing where it is."""
+        reasons = {
+            "it is for another host": self._connection.transport != "local",
+            "this ansible-core is newer than the collection": not HAS_ALL,
+            "it is async": self._task.async_val,
+            "it becomes another user": self._becomes_another(),
+        }
+        return next((reason for reason, applies in reasons.items() if applies), "")
+
     def _task_for_here(self) -> Task | None:
-        """The task, if this process is the place to run it."""
-        local = HAS_ALL and self._connection.transport == "local" and not self._task.async_val and not self._becomes_another()
+        """The task, if it is one of this collection's."""
         collection, _dot, name = (self._task.resolved_action or "").rpartition(".")
-        if not local or collection != COLLECTION:
+        if collection != COLLECTION:
             return None
         if name == "northbound":  # this plugin: before ansible-core 2.19, the module is what the task says
             name = self._task.action.rpartition(".")[2]

@@ -58,6 +58,12 @@ def test_tasks_run_as_modules_with_the_pythons_that_hosts_have(northbound, tmp_p
     assert "runs in the controller's process" not in four_steps(northbound, tmp_path, pythons()[python], "elsewhere")
 
 
+def test_a_task_that_has_to_be_a_module_says_why(northbound, tmp_path):
+    said = ansible(tmp_path, "ansible", "localhost", "-v", "-B", "60", "-P", "1", "-m", "overlay.ovn.logical_switch", "-a",
+                   f"name=sw0 nb_connection={northbound.endpoint}")
+    assert "overlay.ovn.logical_switch runs as a module, which takes longer: it is async." in said
+
+
 def test_the_documentation_is_read(tmp_path):
     for kind, name in (("module", "networks"), ("module", "acl"), ("role", "network"), ("filter", "run_plan")):
         said = ansible(tmp_path, "ansible-doc", "-t", kind, f"overlay.ovn.{name}")

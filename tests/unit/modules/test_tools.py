@@ -60,3 +60,11 @@ def test_a_question_is_answered(cloud):
 def test_the_status_tells_what_is_not_as_expected(cloud):
     run = cloud.play("status.yml", "-e", json.dumps({"ovn_expectations": [{"from": "c0", "to": "c1"}]}))
     assert run.status != 0 and "1 of 1 expectations are not met" in run.text, run.text
+
+
+def test_filters_tell_what_the_database_has(cloud):
+    that = ["info | overlay.ovn.instance_addresses('c1') | first == '10.10.0.3'", "info | overlay.ovn.instance_addresses('c1', 'eth0') | length == 2",
+            "'c1' | overlay.ovn.port_name('net0', networks=ovn_networks) in info.nics | map(attribute='lsp')"]
+    tasks = [{"overlay.ovn.networks_info": {"nb_connection": [cloud.northbound.endpoint]}, "register": "info"}, {"ansible.builtin.assert": {"that": that}}]
+    run = cloud.play([{"hosts": "central", "gather_facts": False, "tasks": tasks}])
+    assert run.status == 0, run.text

@@ -1,0 +1,106 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the guides tell a reader to type works, and prints what they show."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+import textwrap
+from pathlib import Path
+
+import pytest
+from lab import INVENTORY, PROJECT, host
+
+GUIDES = PROJECT / "docs" / "docsite" / "rst"
+# The tutorial's steps, by their numbers.
+STEPS = re.split(r"^\d\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), flags=re.MULTILINE)
+LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2}]}"
+# What is said to commands that the tutorial's site has nothing for.
+REFUSED = {
+    "central_recover": "there is nothing to recover", "central_remove -e ovn_hosts=host3": "host3 is no central host",
+    "central_restore -e ovn_restore=last": "To do it: -e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "say which change",
+    "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is no instance", "instances -e ovn_only=web": "ovn_instances has no web",
+}
+PLAY = "$ ansible-playbook -i inventory.yml overlay.ovn."
+
+
+def blocks(text: str, kind: str) -> list[str]:
+    return [textwrap.dedent(each).strip() for each in re.findall(rf"^\.\. code-block:: {kind}\n((?:\n| {{4}}.*\n)+)", text, re.MULTILINE)]
+
+
+def commands(text: str) -> list[str]:
+    return [re.sub(r"  +#.*", "", line) for block in blocks(text, "console") for line in block.splitlines()]
+
+
+class Reader:
+    """Has a folder, a fresh ansible-core, and the way to the hosts."""
+
+    def __init__(self, folder: Path):
+        self.folder = folder
+        kept = {name: value for name, value in os.environ.items() if name.startswith(("LAB_", "PIP_")) or name.lower().endswith("_proxy")}
+        self.environment = {**kept, "PATH": f"{folder}/venv/bin:/usr/bin:/usr/sbin", "HOME": str(folder), "LC_ALL": "C.UTF-8",
+                            "ANSIBLE_CONNECTION_PLUGINS": str(PROJECT / "molecule" / "lab" / "connection")}
+
+    def runs(self, command: str) -> tuple[int, str]:
+        prompt, _blank, line = command.partition(" ")
+        if prompt != "$":
+            there = host(prompt.removesuffix("#")).run(line)
+            return there.rc, there.stdout + there.stderr
+        done = subprocess.run(line, shell=True, cwd=self.folder, env=self.environment, capture_output=True, text=True, check=False)
+        return done.returncode, done.stdout + done.stderr
+
+    def types(self, command: str) -> str:
+        status, said = self.runs(command)
+        assert status == 0, f"{command}\n{said[-4000:]}"
+        return said
+
+    def follows(self, step: str) -> None:
+        said = "".join(map(self.types, commands(step)))
+        for line in "\n".join(blocks(step, "text")).splitlines():
+            assert line.removesuffix('..."').removesuffix(",") in said, said[-4000:]
+
+
+@pytest.fixture(name="reader", scope="module")
+def _reader(tmp_path_factory: pytest.TempPathFactory) -> Reader:
+    """The tarball stands in for the first step, which asks the internet."""
+    reader = Reader(tmp_path_factory.mktemp("reader"))
+    venv, source = reader.folder / "venv", reader.folder / "source"
+    subprocess.run([sys.executable, "-m", "venv", venv], check=True)
+    subprocess.run([venv / "bin" / "pip", "install", "--quiet", "ansible-core"], check=True)
+    reader.types(f"$ mkdir {source} && cd {PROJECT} && git ls-files -z | tar --null --files-from=- -cf - | tar -C {source} -xf -")
+    reader.types(f"$ ansible-galaxy collection build {source} && rm -r {source} && ansible-galaxy collection install --offline overlay-ovn-*.tar.gz")
+    (reader.folder / "group_vars").mkdir()
+    shutil.copy(INVENTORY / "group_vars" / "lab.yml", reader.folder / "group_vars" / "all.yml")
+    (reader.folder / "inventory.yml").write_text(*blocks(STEPS[2], "yaml"))
+    return reader
+
+
+def test_the_tutorial_leads_to_packets(reader: Reader) -> None:
+    for step in STEPS[2:5]:
+        reader.follows(step)
+    inventory = reader.folder / "inventory.yml"
+    inventory.write_text(inventory.read_text().replace(LAST_INSTANCE, f"{LAST_INSTANCE}\n      {LAST_INSTANCE.replace('c2', 'c3')}"))
+    reader.types("host2# ip netns add c3")
+    reader.follows(STEPS[5])
+    reader.types("host2# rm /var/lib/dhcpcd/eth0.lease && ip netns exec c3 dhcpcd --oneshot --ipv4only --nohook resolv.conf eth0")
+
+
+@pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="some thirty runs: make test-long")
+def test_the_playbooks_of_all_other_guides_run(reader: Reader) -> None:
+    """On the tutorial's site. What takes a change back or a host away is followed by site, which brings it back."""
+    others = [each for guide in sorted(GUIDES.glob("*.rst")) for each in commands(guide.read_text()) if each.startswith(PLAY)]
+    for command in dict.fromkeys(each for each in others if "NAME" not in each and each not in commands("".join(STEPS))):
+        words, (status, said) = REFUSED.get(command.removeprefix(PLAY), ""), reader.runs(command)
+        assert bool(status) == bool(words) and words in " ".join(said.split()), f"{command}\n{said[-3000:]}"
+        if "confirm=true" in command:
+            reader.types(f"{PLAY}site")
+
+
+def test_the_tutorial_takes_it_away(reader: Reader) -> None:
+    reader.follows(STEPS[6])
+    assert reader.runs("host1# ip -n c1 link show eth0 || ls /var/lib/ovn/ovnnb_db.db")[0] != 0

@@ -1,0 +1,17 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""playbooks/teardown.yml takes away what is ours, and leaves what others run."""
+
+from __future__ import annotations
+
+from conftest import C4, daemons, play
+from lab import CHASSIS, host
+
+
+def test_the_vendors_chassis_goes_on() -> None:
+    run = play("teardown.yml", "-e", "ovn_teardown_central=true")
+    assert run.rc == 0, run.text[-4000:]
+    assert daemons("host4") == {"root ovn-controller"} and C4.run("ip link show eth0").rc != 0
+    for name in CHASSIS:
+        assert not daemons(name) and not host(name).run("find /etc/systemd/system -type f -path '*ovn*'").stdout
