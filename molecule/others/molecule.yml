@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Hosts that are not Debian's, or not ours. No other distribution can be installed here, so prepare.yml lays Debian's programs out as they do.
+# Hosts that are not Debian's, or not ours. They are Debian all the same: prepare.yml lays its programs out as others do.
 ansible:
   executor:
     args:

@@ -15,7 +15,7 @@ def instance_addresses(info: dict, instance: str, name: str | None = None) -> li
     nics = [each for each in info["nics"] if each["instance"] == instance and name in (None, each["name"])]
     if not nics:
         raise AnsibleFilterError(f"No network has a NIC {f'{name} ' if name else ''}of the instance {instance}.")
-    return [address for key in ("ipv4_address", "ipv6_address") for each in nics if (address := each[key])]
+    return sorted((address for each in nics for address in each["addresses"]), key=lambda address: ":" in address)
 
 
 def port_name(instance: str, network: str, name: str = ETH0, networks: list[dict] | None = None) -> str:

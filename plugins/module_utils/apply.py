@@ -63,7 +63,8 @@ def table_task(table: Table) -> Task:
     """The task that manages one row of one northbound table."""
 
     def work(params: dict, check_mode: bool) -> dict:
-        want, kept = entry_want(table, params), {}
+        want = entry_want(table, params)
+        kept: dict = {}
         landed = (lambda outcome: kept.update(previous=outcome.back())) if params.get("return_previous") and not check_mode else None
         return {**apply_northbound(TaskOptions.of(params, check_mode), lambda _: want, foresee=True, landed=landed), **kept}
 

@@ -62,5 +62,6 @@
 - name: Say what that came to
   ansible.builtin.debug:
     msg: >-
-      {{ __network_undone.plan.entries.text }}{{ ' Nothing was changed. To do it: -e ovn_undo_confirm=true' if __network_undo_shown else '' }}
+      {{ __network_undone.plan.entries.text }}
+      {{ 'Nothing was changed. To do it: -e ovn_undo_confirm=true' if __network_undo_shown else '' }}
   run_once: true

@@ -68,7 +68,7 @@ def test_lists_have_the_options_of_their_modules(variable):
 def test_the_files_of_tls_have_the_options_of_their_module():
     mine = variables()["ovn_ovs_ssl"]["options"]
     assert plain(mine) == plain(managers.SSL_ARGUMENTS, RUN, {"state"})
-    assert mine.keys() == passed("ovs_ssl").keys()
+    assert mine.keys() == passed("ovs_ssl").keys() - {"ovs_connection"}
 
 
 def preflight(path: Path, **hosts: dict) -> str:
