@@ -9,7 +9,17 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory import behind, central, distributions, faults, hosts, networks, nics, uplinks, zones
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory import (
+    behind,
+    central,
+    distributions,
+    faults,
+    hosts,
+    networks,
+    nics,
+    uplinks,
+    zones,
+)
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, names, without_key
 
 
