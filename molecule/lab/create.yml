@@ -72,7 +72,7 @@
               - --env=container_uuid={{ lab_container | to_uuid }}
               - --env=LAB_UNDERLAY={{ lab_underlay }}
               - --env=LAB_WIRE={{ lab_wire | default([]) | join(',') }}
-              - localhost/overlay-ovn-lab{{ '-base' if lab_image == 'base' else '' }}:{{ lab_suite }}
+              - localhost/overlay-ovn-lab{{ '' if lab_image == 'full' else '-' ~ lab_image }}:{{ lab_suite }}
               - /sbin/init
           when: lab_found.stdout | lower in ["", "created"]
           changed_when: true

@@ -135,6 +135,11 @@ options:
         is none shows all of them.
       - It takes the place of all entries in the task. Entries that others changed since are as they were before that change, too.
     type: str
+  uplink_addresses:
+    description:
+      - Part of RV(previous). By network, the addresses that its router had on the uplink. It gets them back where they are free, and within
+        the uplink's ranges.
+    type: dict
   restore_since:
     description:
       - Whether O(restore) takes all later changes back, too, in one transaction. The networks are then as they were before that change.

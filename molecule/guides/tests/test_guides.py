@@ -10,13 +10,12 @@ import re
 import shutil
 import subprocess
 import sys
-import textwrap
 from pathlib import Path
 
 import pytest
+from guides import GUIDES, blocks
 from lab import INVENTORY, PROJECT, host
 
-GUIDES = PROJECT / "docs" / "docsite" / "rst"
 # The tutorial's steps, by their numbers.
 STEPS = re.split(r"^\d\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), flags=re.MULTILINE)
 LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2}]}"
@@ -27,10 +26,6 @@ REFUSED = {
     "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is no instance", "instances -e ovn_only=web": "ovn_instances has no web",
 }
 PLAY = "$ ansible-playbook -i inventory.yml overlay.ovn."
-
-
-def blocks(text: str, kind: str) -> list[str]:
-    return [textwrap.dedent(each).strip() for each in re.findall(rf"^\.\. code-block:: {kind}\n((?:\n| {{4}}.*\n)+)", text, re.MULTILINE)]
 
 
 def commands(text: str) -> list[str]:

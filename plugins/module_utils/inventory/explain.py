@@ -126,7 +126,7 @@ def _changes(hostvars: Mapping[str, Mapping], central: Iterable[str]) -> Iterato
              for each in (hostvars[host].get("__common_last_changes") or {}).get("results", ()) if "content" in each}
     for name in sorted(files, reverse=True)[:MOST_CHANGES]:
         kept = json.loads(base64.b64decode(files[name]))
-        entries = [_called(kind, entry) for kind, some in kept["document"].items() for entry in some]
+        entries = [_called(kind, entry) for kind, some in kept["document"].items() if isinstance(some, list) for entry in some]
         more = f" and {len(entries) - MOST_ENTRIES} more" if entries[MOST_ENTRIES:] else ""
         yield f"{name} {kept['comment'] or 'by somebody'}: {', '.join(entries[:MOST_ENTRIES])}{more}"
 

@@ -91,5 +91,5 @@ def _read(path: Path) -> dict:
 
 def _summary(path: Path) -> str:
     kept = _read(path)
-    count = sum(map(len, kept["document"].values()))
+    count = sum(len(each) for each in kept["document"].values() if isinstance(each, list))
     return f"{count} {'entry' if count == 1 else 'entries'}{', ' + kept['comment'] if kept['comment'] else ''}"

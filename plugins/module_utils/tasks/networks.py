@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
+import ipaddress
 from functools import partial
 
 from ..apply import TaskOptions
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
 from ..model.purge import PURGE, read_purge_limits
-from ..network.document.compiler import Compiled, DocumentChange, Entry
+from ..network.document.compiler import UPLINK_ADDRESSES, Compiled, DocumentChange, Entry
 from ..network.document.kinds import KINDS
 from ..picture.formats import FORMATS
 from . import backup, network, nic
@@ -28,6 +29,7 @@ ARGUMENTS = merge(
         "purge": {"type": "bool", "default": False},
         "adopt": {"type": "bool", "default": False},
         "force": {"type": "bool", "default": False},
+        UPLINK_ADDRESSES: {"type": "dict"},
         "restore_since": {"type": "bool", "default": False},
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
@@ -71,7 +73,11 @@ def _taking_back(params: dict) -> dict:
         raise InvalidInput([Fault("restore_since", f"the changes since then are of the owners {' and '.join(owners)}. Take them back one by one.")])
     if len(kept) > 1 and any(entry.get("renamed_from") for each in kept for entry in each["document"].get("networks", ())):
         raise InvalidInput([Fault("restore_since", "a network has got another name since then. Take the changes back one by one.")])
-    return {**params, "owner": owners[0], "state": "present", "purge": False, **{kind: _earliest(kind, kept) for kind in ENTRIES}}
+    addresses: dict[str, list[str]] = {}
+    for name, some in (item for each in kept for item in each["document"].get(UPLINK_ADDRESSES, {}).items()):
+        addresses.setdefault(name, []).extend(some)
+    entries = {kind: _earliest(kind, kept) for kind in ENTRIES}
+    return {**params, "owner": owners[0], "state": "present", "purge": False, UPLINK_ADDRESSES: addresses, **entries}
 
 
 def _earliest(kind: str, kept: list[dict]) -> list[dict]:
@@ -111,7 +117,15 @@ def _change(params: dict) -> DocumentChange:
         force=params["force"],
         limits=read_purge_limits(params),
         in_place=bool(params["restore"]),
+        uplink_addresses={name: _addresses(name, texts) for name, texts in (params.get(UPLINK_ADDRESSES) or {}).items()},
     )
+
+
+def _addresses(network_name: str, texts: list) -> list:
+    try:
+        return [ipaddress.ip_address(str(text)) for text in texts]
+    except (TypeError, ValueError):
+        raise InvalidInput([Fault(f"{UPLINK_ADDRESSES}.{network_name}", f"{texts!r} is no list of IP addresses.")]) from None
 
 
 def _entries(params: dict) -> tuple[list[Entry], list[Entry]]:

@@ -48,12 +48,14 @@ def test_what_was_there_is_there_again(site, tmp_path, change):
     assert after == before
 
 
-def test_random_changes_are_taken_back_by_what_they_return(site):
-    """Every other one is made again, so that the next meets other rows."""
+@pytest.mark.parametrize("seed", range(rounds(1, 4)))
+def test_random_changes_are_taken_back_by_what_they_return(site, seed):
+    """Every other one is made again, so that the next meets other rows. Gateways that join stay, so none does."""
     site.apply(SITE)
-    random, undone = Random(17), 0
-    while undone < rounds(50, 300):
+    random, undone = Random(seed), 0
+    while undone < rounds(50, 100):
         change = {kind: entries for draw in random.choices(ENTRIES, k=random.randint(1, 3)) for kind, entries in draw(random).items()}
+        change["networks"] = [each for each in change.get("networks", ()) if "chassis" not in each]
         before, others, done = site.rows(), str(uuid.uuid4()), {}
         with suppress(InvalidInput):
             done = site.apply(change, return_previous=True)
@@ -106,3 +108,14 @@ def test_of_two_changes_in_one_moment_the_later_one_is_the_last(site, tmp_path):
     site.apply({}, restore="last", backup_dir=str(tmp_path))
     ports = {row["name"] for row in site.rows("Logical_Switch_Port")["Logical_Switch_Port"].values()}
     assert "overlay-net1-instance-c18-eth0" in ports and "overlay-net1-instance-c19-eth0" not in ports
+
+
+def test_routers_get_back_the_addresses_that_the_outside_knows(site):
+    """They were not given out in the order of the names."""
+    site.apply({"uplinks": [UPLINK], "networks": [network("net2", 2)]})
+    site.apply({"networks": [network("net1", 1)]})
+    before = site.rows()
+    for change in ({"uplinks": [{**UPLINK, "ipv4_ovn_ranges": ["198.18.1.50-198.18.1.60"]}]},
+                   {"networks": [{"name": name, "state": "absent"} for name in ("net1", "net2")]}):
+        site.apply(site.apply(change, return_previous=True)["previous"])
+        assert site.rows() == before

@@ -48,6 +48,9 @@ SHARED = ("uplinks", "network_address_sets", "network_acls")
 # Its kind, its options, and its path in the task's input.
 Entry = tuple[str, dict, str]
 
+# Of a way back, beside its entries.
+UPLINK_ADDRESSES = "uplink_addresses"
+
 
 @dataclass
 class DocumentChange:
@@ -63,6 +66,8 @@ class DocumentChange:
     force: bool = False
     # NICs stay on the chassis that have them, whatever their entries say: these are older.
     in_place: bool = False
+    # The addresses that routers had on their uplinks, by network.
+    uplink_addresses: dict[str, list] = field(default_factory=dict)
     limits: PurgeLimits = PurgeLimits()
 
 
@@ -143,9 +148,20 @@ class _Compiler:
         self.looks.require()
         want = Want(self._adopted(rows), scopes, guards=guards, closed=True)
         want.entries = entry_changes({address: self.readings[address] for address in self.given}, self.removed, self.homes)
-        back = partial(way_back, {address: self.readings[address] for address in self.given}, self.removed, self.homes, self.renames,
-                       lambda name: sorted(former.networks[name].members))
+        back = partial(self._way_back, document, former, touched)
         return Compiled(want, document, tuple(touched), frozenset(self.given), is_marked=self._is_marked(former, touched), back=back)
+
+    def _way_back(self, document: Document, former: Document, touched: list[Address]) -> dict:
+        """With the addresses that routers lose, which no entry has."""
+        back: dict = way_back({address: self.readings[address] for address in self.given}, self.removed, self.homes, self.renames,
+                              lambda name: sorted(former.networks[name].members))
+        for kind, identity in (*touched, *self.removed):
+            if kind == "networks" and (settings := document.former_network(identity)):
+                has = () if (kind, identity) in self.removed else document.networks[identity[0]].outer.values()
+                lost = [str(each.ip) for each in present_addresses(settings, self.observed).values() if each not in has]
+                if lost:
+                    back.setdefault(UPLINK_ADDRESSES, {})[identity[0]] = lost
+        return back
 
     def _look_ahead(self) -> None:
         """What is read of the memory before anything is made of it."""
@@ -371,7 +387,8 @@ class _Compiler:
         for name in mine:
             settled[name] = allocate(document.networks[name].settings, taken, document.former_network((name,)), self.observed)
         gone = [known for kind, identity in self.removed if kind == "networks" and (known := document.former_network(identity))]
-        outer = outer_addresses(settled, gone, self.observed, {name: self.readings["networks", (name,)] for name in mine}, self.looks)
+        readings = {name: self.readings["networks", (name,)] for name in mine}
+        outer = outer_addresses(settled, gone, self.observed, readings, self.looks, self.change.uplink_addresses)
         for name, settings in settled.items():
             document.entries["networks"][name,] = settings
             document.networks[name] = Network(settings, outer[name], self._members(settings))

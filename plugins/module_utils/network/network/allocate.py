@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from itertools import product
 
@@ -82,20 +82,24 @@ def present_addresses(settings: Settings, observed: Observed) -> dict[int, Inter
 
 
 def outer_addresses(
-    networks: dict[str, Settings], gone: Iterable[Settings], observed: Observed, readings: dict[str, Reading], looks: Looks
+    networks: dict[str, Settings], gone: Iterable[Settings], observed: Observed, readings: dict[str, Reading], looks: Looks,
+    earlier: Mapping[str, list[Address]],
 ) -> dict[str, dict[int, Interface]]:
-    """The addresses that routers shall have on their uplinks, by network. C(gone) are networks whose routers go.
+    """The addresses that routers shall have on their uplinks, by network. C(gone) are networks whose routers go, C(earlier) addresses that
+    routers get back where they can.
 
     What a router has and what users chose is settled before the rest gets what is left, whatever the names of the networks.
     """
     sides = [(name, version) for name, version in product(sorted(networks), (4, 6)) if gateway_of(networks[name], version)]
-    found = {(name, version): address for name, version in sides if (address := _unasked(networks[name], version, observed))}
+    wished: dict[tuple[str, int], Address] = {
+        (name, each.version): each for name in networks for each in earlier.get(name, ()) if _may_have(networks[name], each)}
+    found = {side: address for side in sides if side not in wished and (address := _unasked(networks[side[0]], side[1], observed))}
     left = [side for side in sides if side not in found]
     if left:
         looks.at_addresses()
     used = _used([*networks.values(), *gone], observed).union(found.values()) if left else set()
     pools: dict[tuple[str, int], Iterator[Address]] = {}
-    for decide in (_chosen, partial(_allocated, pools)):
+    for decide in (_chosen, partial(_wished, wished), partial(_allocated, pools)):
         for name, version in (side for side in left if side not in found):
             address = decide(networks[name], version, used, readings[name])
             if address:
@@ -151,7 +155,20 @@ def _unasked(settings: Settings, version: int, observed: Observed) -> Address | 
     if version == 6 and not side.ranges:
         return eui64(settings.mac, gateway.network) if gateway.network.prefixlen <= 64 else None
     kept = present_addresses(settings, observed).get(version)
-    return kept.ip if kept and any(kept.ip in each for each in side.ranges) and is_host(kept.ip, gateway.network) else None
+    return kept.ip if kept and _may_have(settings, kept.ip) else None
+
+
+def _may_have(settings: Settings, address: Address) -> bool:
+    """Whether the uplink may give an address out to a router that has not chosen its own."""
+    gateway = gateway_of(settings, address.version)
+    if not gateway or address.version in settings.fixed:
+        return False
+    return any(address in each for each in sure(settings.uplink).sides[address.version].ranges) and is_host(address, gateway.network)
+
+
+def _wished(wished: dict[tuple[str, int], Address], settings: Settings, version: int, used: set[Address], _reading: Reading) -> Address | None:
+    address = wished.get((settings.name, version))
+    return None if address in used or address == (gateway_of(settings, version) or never()).ip else address
 
 
 def _chosen(settings: Settings, version: int, used: set[Address], reading: Reading) -> Address | None:

@@ -1,0 +1,18 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the guides show."""
+
+from __future__ import annotations
+
+import re
+import textwrap
+
+from lab import PROJECT
+
+GUIDES = PROJECT / "docs" / "docsite" / "rst"
+
+
+def blocks(text: str, kind: str) -> list[str]:
+    """The code of one language in a part of a guide."""
+    return [textwrap.dedent(each).strip() for each in re.findall(rf"^\.\. code-block:: {kind}\n((?:\n| {{4}}.*\n)+)", text, re.MULTILINE)]
