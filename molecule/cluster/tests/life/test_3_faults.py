@@ -65,9 +65,9 @@ class Writer:
         return outcome
 
     def is_on(self, name: str) -> bool:
-        """Also on a server that is cut off, which ovn-nbctl would not ask."""
-        dump = "ovsdb-client --no-leader-only --format=csv --no-headings dump unix:/run/ovn/ovnnb_db.sock Logical_Switch name"
-        there = Counter(host(name).run(dump).stdout.splitlines())
+        """Also on a server that is cut off, which answers no transaction."""
+        watch = "ovsdb-client --timeout=1 --no-leader-only --format=csv --no-headings monitor unix:/run/ovn/ovnnb_db.sock Logical_Switch name"
+        there = Counter(line.rpartition(",")[2] for line in host(name).run(watch).stdout.splitlines() if ",initial," in line)
         return set(there.values()) == {1} and there.keys() >= set(self.acknowledged)
 
 
