@@ -101,12 +101,16 @@ def _told(value) -> str:
     return text if len(text) <= LONGEST else f"{text[:LONGEST - 3]}..."
 
 
+def _would_change(said: Mapping) -> bool:
+    """By its plan: a task that only compares is told as unchanged."""
+    return any(said.get("plan", {}).get(verb) for verb in ("add", "change", "destroy"))
+
+
 def _uplinks(host: str, said: Mapping) -> Iterator[str]:
     """C(said) is what the module uplink would do there, for each. A host that does not answer is told with its links."""
     for each in said.get("results", ()):
-        plan = each.get("plan", {})
-        if any(plan.get(verb) for verb in ("add", "change", "destroy")):
-            yield f"{host} does not have uplink {each['item']['name']} as it was made. {plan['text']}"
+        if _would_change(each):
+            yield f"{host} does not have uplink {each['item']['name']} as it was made. {each['plan']['text']}"
         elif "msg" in each and not each.get("unreachable"):
             yield f"{host} cannot have uplink {each['item']['name']}: {each['msg']}"
 
@@ -122,7 +126,7 @@ def _links(host: str, said: Mapping | None, info: dict) -> Iterator[str]:
     missing = {each["iface_id"]: f": {each['message']}" for each in said["left_out"]}
     missing.update(dict.fromkeys(set(said["down"]) - missing.keys(), ", which is not attached there, or not up."))
     yield from (f"{host} should have the link of port {lsp}{why}" for lsp, why in sorted(missing.items()) if lsp in ports)
-    if said["changed"]:
+    if _would_change(said):
         yield from _altered(host, said["plan"], bool(missing))
     yield from _orphans(host, said["others"], ports, (PREFIX, "#", *(f"{each['base_name']}-" for each in info["networks"])))
 
