@@ -29,7 +29,7 @@ TASKS = (
 def ansible(folder: Path, tool: str, *arguments) -> str:
     """What a tool of Ansible's says; it succeeds, and warns of nothing that is ours."""
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": COLLECTIONS, "ANSIBLE_NOCOLOR": "1", "HOME": str(folder),
-                   "ANSIBLE_CONNECTION_PLUGINS": str(Path(support.__file__).with_name("connections"))}
+                   "ANSIBLE_CONNECTION_PLUGINS": str(Path(support.__file__).with_name("connections")), "ANSIBLE_ASYNC_DIR": str(folder / "jobs")}
     done = subprocess.run([Path(sys.executable).with_name(tool), *arguments], env=environment, capture_output=True, text=True, check=False)
     said = done.stdout + done.stderr
     assert done.returncode == 0, said
