@@ -62,7 +62,7 @@ cores: setup ## the oldest and the newest ansible-core, and the Pythons that hos
 importer: setup ## the collection as its users get it, before Galaxy's importer
 	@$(T)/run-tests importer
 
-controller: setup ## job templates as AWX runs them, and the rulebooks with ansible-rulebook (not part of make test)
+controller: setup ## the job templates and their surveys, and the rulebooks with ansible-rulebook (not part of make test)
 	@$(T)/run-tests controller
 
 release: setup ## a release up to the last step before the upload: VERSION=1.0.0

@@ -91,6 +91,8 @@
         credentials: "{{ ovn_awx_credentials | default(omit) }}"
         extra_vars: "{{ ovn_awx_variables | default(omit) }}"
         job_type: run
+        # Each slice would have a part of the hosts, and take it for all.
+        job_slice_count: 1
         # A host that is down would be taken for one that answers: facts say who does.
         use_fact_cache: false
         ask_job_type_on_launch: true

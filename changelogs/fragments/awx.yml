@@ -3,4 +3,4 @@
 ---
 minor_changes:
   - awx.yml - the new playbook makes a job template of AWX for each playbook, with all that these need, and a
-    workflow that asks before it changes.
+    workflow that asks before it changes. C(docs/awx.json) has its types of credentials and surveys, to paste.

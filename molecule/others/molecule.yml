@@ -8,3 +8,5 @@ ansible:
       ansible_playbook:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/../inventory/
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory/
+scenario:
+  test_sequence: [prepare, check, converge, idempotence, verify, cleanup]

@@ -20,7 +20,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory import (
     uplinks,
     zones,
 )
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, names, without_key
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, names, texts_for_lists, without_key
 
 
 def host_nics(
@@ -86,6 +86,7 @@ class FilterModule:
             "nics_to_attach": nics.nics_to_attach,
             "northbound_hosts": central.northbound_hosts,
             "system_ids": hosts.system_ids,
+            "texts_for_lists": texts_for_lists,
             "tunnel_underlay": networks.tunnel_underlay,
             "unwired_gateways": uplinks.unwired_gateways,
             "uplink_lessons": uplinks.uplink_lessons,

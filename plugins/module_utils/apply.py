@@ -64,11 +64,16 @@ def table_task(table: Table) -> Task:
 
     def work(params: dict, check_mode: bool) -> dict:
         want = entry_want(table, params)
-        kept: dict = {}
-        landed = (lambda outcome: kept.update(previous=outcome.back())) if params.get("return_previous") and not check_mode else None
-        return {**apply_northbound(TaskOptions.of(params, check_mode), lambda _: want, foresee=True, landed=landed), **kept}
+        return apply_rows(params, TaskOptions.of(params, check_mode), lambda _: want, foresee=True)
 
     return Task({**table_arguments(table), **PREVIOUS}, work, parent_rules(table))
+
+
+def apply_rows(params: dict, options: TaskOptions, program: Callable[[Session], Want], *, foresee: bool = False) -> dict:
+    """As apply_northbound(), for a task that takes C(return_previous): its way back is a topology."""
+    kept: dict = {}
+    landed = (lambda outcome: kept.update(previous=outcome.back())) if params.get("return_previous") and not options.check_mode else None
+    return {**apply_northbound(options, program, foresee=foresee, landed=landed), **kept}
 
 
 @uncollected

@@ -22,6 +22,7 @@ author:
 extends_documentation_fragment:
   - overlay.ovn.attributes
   - overlay.ovn.attributes.northbound_group
+  - overlay.ovn.previous
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
   - overlay.ovn.southbound
@@ -159,6 +160,10 @@ gateways:
       description: The chassis that it is on. Null if on none.
       type: str
       sample: host2
+previous:
+  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module

@@ -21,6 +21,7 @@ extends_documentation_fragment:
   - overlay.ovn.attributes.northbound_group
   - overlay.ovn.state
   - overlay.ovn.replace
+  - overlay.ovn.previous
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
   - overlay.ovn.wait
@@ -125,6 +126,10 @@ plan:
     kinds: {HA_Chassis: {add: 1}}
     names: {add: ["HA_Chassis host1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add HA_Chassis host1)."
+previous:
+  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module

@@ -23,6 +23,7 @@ extends_documentation_fragment:
   - overlay.ovn.attributes.northbound_group
   - overlay.ovn.state
   - overlay.ovn.replace
+  - overlay.ovn.previous
   - overlay.ovn.northbound
   - overlay.ovn.northbound.owner
   - overlay.ovn.wait
@@ -112,6 +113,10 @@ plan:
     kinds: {Connection: {add: 1}}
     names: {add: ["Connection ptcp:6641:[::]"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Connection ptcp:6641:[::])."
+previous:
+  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
+  returned: when something was written with O(return_previous)
+  type: dict
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import run_module

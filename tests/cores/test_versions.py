@@ -71,7 +71,9 @@ def test_the_documentation_is_read(tmp_path):
 
 
 def test_site_comes_to_rest(tmp_path_factory, schema_root):
+    """With a list that is not known before there are facts."""
     cloud = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=3, instances=4, networks=2)
+    cloud.variables["ovn_network_address_sets"] = "{{ [] if ansible_facts.default_ipv4.address else none }}"
     try:
         for change in (True, False):
             run = cloud.play("site.yml")

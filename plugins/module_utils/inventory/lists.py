@@ -7,11 +7,30 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
+from .hosts import FAILURE
+
+LISTS = ("ovn_uplinks", "ovn_networks", "ovn_network_acls", "ovn_network_address_sets", "ovn_network_forwards", "ovn_network_load_balancers",
+         "ovn_network_peers", "ovn_instances", "ovn_expectations")
+
 
 def names(given: str | Iterable) -> list[str]:
     """Those of a list, or of a text with commas or lines."""
     parts = ",".join(given.splitlines()).split(",") if isinstance(given, str) else given
     return [name for part in parts if (name := str(part).strip())]
+
+
+def texts_for_lists(hostvars: Mapping[str, Mapping], host: str) -> list[str]:
+    """The lists of the roles that are texts there. What follows from facts that nobody has yet is none."""
+    variables = hostvars[host]
+
+    def is_text(name: str) -> bool:
+        try:
+            value = variables.get(name)
+        except FAILURE:
+            return False
+        return isinstance(value, str) and bool(value) and "{{" not in value
+
+    return list(filter(is_text, LISTS))
 
 
 def without_key(entries: Iterable[Mapping], key: str) -> list[dict]:

@@ -9,7 +9,8 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 
-from ..apply import TaskOptions, after_writing, apply_northbound
+from ..apply import TaskOptions, after_writing, apply_rows
+from ..arguments import PREVIOUS
 from ..connect import Connection
 from ..model.builder import entry_want
 from ..model.nb.server import target as spelt
@@ -31,7 +32,7 @@ HEARD = "bound_port"
 
 def run_nb_connection(params: dict, check_mode: bool) -> dict:
     want = entry_want(CONNECTION, params)
-    result = apply_northbound(TaskOptions.of(params, check_mode), lambda _: want)
+    result = apply_rows(params, TaskOptions.of(params, check_mode), lambda _: want)
     return _heard(result, Connection.of(params).northbound, params, check_mode)
 
 
@@ -71,5 +72,5 @@ def _status(session: Session, target: str, enough: float) -> dict:
         time.sleep(PAUSE)
 
 
-NB_TASK = Task(table_arguments(CONNECTION), run_nb_connection)
+NB_TASK = Task({**table_arguments(CONNECTION), **PREVIOUS}, run_nb_connection)
 SB_TASK = Task(southbound_arguments(SB_CONNECTION), run_sb_connection)

@@ -1,21 +1,20 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Draw the networks and their hosts
-  overlay.ovn.topology_graph:
-    format: "{{ __common_graph_formats[__common_graph | splitext | last] | default('html') }}"
-    view: "{{ ovn_graph_view | default(omit) }}"
-    expectations: "{{ ovn_expectations | default(omit) }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
-  register: __common_drawn
+- name: Refuse what there is no picture of
+  ansible.builtin.assert:
+    that: __common_graph_source in ['databases', 'inventory']
+    fail_msg: "ovn_graph_source: {{ __common_graph_source }} is neither databases nor inventory. Nothing was changed."
+    quiet: true
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+
+- name: Draw what the databases have
+  ansible.builtin.include_tasks: graph_databases.yml
+  when: __common_graph_source == 'databases'
 
 - name: Keep the picture on the controller
   ansible.builtin.copy:
-    content: "{{ __common_drawn.graph }}"
+    content: "{{ __common_drawn.graph if __common_graph_source == 'databases' else __common_inventory_graph }}"
     dest: "{{ __common_graph }}"
     mode: "0644"
   run_once: true

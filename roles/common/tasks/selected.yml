@@ -49,6 +49,18 @@
     - "{{ ovn_chassis_group | default('ovn_chassis') }}"
   run_once: true
 
+# The roles' own check would answer with the whole text, and speak of JSON.
+- name: Refuse a text where a list belongs
+  ansible.builtin.assert:
+    that: __common_texts | length == 0
+    fail_msg: >-
+      {{ __common_texts | first | default('') }} is a text, and must be a list. Give it with -e @FILE, or as JSON; the guide to AWX shows how
+      the text of a survey becomes one. Nothing was changed.
+    quiet: true
+  run_once: true
+  vars:
+    __common_texts: "{{ hostvars | overlay.ovn.texts_for_lists(inventory_hostname) }}"
+
 # Who runs playbooks for others may always say one: ansible-rulebook does.
 - name: Refuse a limit that leaves out what this playbook is for
   ansible.builtin.assert:

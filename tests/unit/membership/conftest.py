@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import MARKED
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network, topology
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import chassis_membership, chassis_removal
 
 from ...support.servers import Server
@@ -21,6 +21,7 @@ from ...support.steps import four_steps
 UPLINK = {"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.120"]}
 TASKS = {
     "network": (network.run_network, network.ARGUMENTS),
+    "topology": (topology.run_topology, topology.ARGUMENTS),
     "membership": (chassis_membership.run_chassis_membership, chassis_membership.ARGUMENTS),
     "info": (chassis_membership.run_chassis_membership_info, chassis_membership.INFO_ARGUMENTS),
     "removal": (chassis_removal.run_chassis_removal, chassis_removal.ARGUMENTS),

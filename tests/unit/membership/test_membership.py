@@ -31,6 +31,14 @@ def test_there_and_back(cluster):
     assert cluster.notes() == {}
 
 
+@pytest.mark.parametrize("state", ["evacuated", "absent"])
+def test_the_way_back_is_a_topology(cluster, state):
+    before = cluster.members()
+    cluster.run("topology", topology=cluster.run("membership", name="host1", state=state, return_previous=True)["previous"])
+    assert cluster.members() == before and cluster.notes() == {}
+    assert not cluster.network("net1", *ALL)["changed"]
+
+
 def test_an_evacuated_host_does_not_come_back_by_a_rerun(cluster):
     cluster.run("membership", name="host1", state="evacuated")
     left = cluster.members()

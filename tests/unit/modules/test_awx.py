@@ -1,9 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""There is a job template of AWX for each playbook, with questions that AWX takes. More is in tests/controller."""
+"""There is a job template of AWX for each playbook, with questions that AWX takes. More is in test_awx_jobs.py and tests/controller."""
 
 from __future__ import annotations
+
+import json
+import os
 
 import pytest
 
@@ -35,3 +38,14 @@ def test_awx_takes_the_question(question):
         assert all(isinstance(choice, str) for choice in question["choices"])
     else:
         assert question["min"] == 1
+
+
+def test_what_is_to_be_pasted_is_the_same():
+    pasted = {
+        "credential_types": [{**each, "kind": "cloud"} for each in DATA["ovn_awx_credential_types"]],
+        "surveys": {playbook: {"name": "", "description": "", "spec": survey} for playbook, survey in TEMPLATES.items() if survey},
+    }
+    file = PLACE / "docs" / "awx.json"
+    if os.environ.get("OVN_TEST_RECORD"):
+        file.write_text(json.dumps(pasted, indent=2) + "\n")
+    assert json.loads(file.read_text()) == pasted, "Run this test with OVN_TEST_RECORD=1, which writes docs/awx.json anew."

@@ -69,6 +69,9 @@ def test_each_example_works_and_then_has_nothing_left_to_do(site, run, name):
 
 @pytest.mark.parametrize(("module", "options", "back"), [
     ("logical_switch_port", {"name": "c1-eth0", "switch": "sw0", "state": "absent"}, lambda previous: ("topology", {"topology": previous})),
+    ("ha_chassis_group", {"name": "new", "ha_chassis": [{"chassis_name": "host1", "priority": 1}]},
+     lambda previous: ("topology", {"topology": previous})),
+    ("nb_connection", {"target": "tcp:127.0.0.1:9"}, lambda previous: ("topology", {"topology": previous})),
     ("network", {"name": "net1", "network": "none"}, lambda previous: ("networks", previous)),
 ])
 def test_a_task_of_one_row_or_entry_returns_its_way_back(site, run, module, options, back):

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 import importlib.util
 import json
+import re
 
 import pytest
 
-from ...support.cloud import Cloud
+from ...support.cloud import DOWN, Cloud
 
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
+KEY = re.compile(r'data-key="(.*?)"')
 CLOSED = {"ovn_network_acls": [{"name": "web", "ingress": [{"action": "drop"}]}], "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80}]}
 
 
@@ -55,6 +57,23 @@ def test_a_question_is_answered(cloud):
     assert run.status == 0 and "does not reach c1 eth0 (10.10.0.3): c0 eth0 is down: nothing is attached to its port." in run.text, run.text
     assert "h0 has no link of port overlay-net0-instance-c0-eth0. Run the playbook site for h0." in run.text, run.text
     assert cloud.play("explain.yml", "-e", "ovn_from=c0").status != 0
+
+
+@pytest.mark.parametrize("view", ["logical", "physical"])
+def test_an_inventory_is_drawn_as_its_databases_are(cloud, monkeypatch, view):
+    """And while no host answers."""
+
+    def drawn(source: str) -> str:
+        file = cloud.folder / f"{source}.svg"
+        run = cloud.play("graph.yml", "-e", json.dumps({"ovn_graph": str(file), "ovn_graph_source": source, "ovn_graph_view": view}))
+        assert run.status == 0, run.text
+        return file.read_text()
+
+    there = drawn("databases")
+    monkeypatch.setattr(cloud, "centrals", {"central": DOWN})
+    meant = drawn("inventory")
+    assert all(f">{nic}<" in picture for nic in ("c0 eth0", "c1 eth0") for picture in (there, meant))
+    assert KEY.findall(meant) == (KEY.findall(there) if view == "logical" else ["host h0", "host h1"])
 
 
 def test_the_status_tells_what_is_not_as_expected(cloud):

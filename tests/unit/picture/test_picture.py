@@ -12,6 +12,8 @@ from xml.etree import ElementTree
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.picture import inventory
+from ansible_collections.overlay.ovn.plugins.module_utils.picture.mermaid import mermaid
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks, topology_graph
 
 UPLINK = {"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.109"]}
@@ -58,3 +60,13 @@ def test_a_flowchart_joins_what_belongs_together(draw):
     assert lines[0] == "flowchart TB" and f"  {names['overlay-front-lr']} --- {names['front']}" in lines
     assert f"  {names['overlay-back-lr']} -.- {names['overlay-front-lr']}" in lines
     assert not [line for line in lines if "<b>" in line]
+
+
+def test_an_inventory_has_the_routers_peers_and_networks_of_its_database(draw):
+    def shape(chart: str) -> set[tuple[str, ...]]:
+        titles = dict(re.findall(r'^ *(\w+)[\[(]+"(.*?)(?:<br>|")', chart, re.MULTILINE))
+        return {(titles[one], line, titles[other]) for one, line, other in re.findall(r"(\w+) (---|-\.-) (\w+)", chart)}
+
+    gone = {"name": "old", "network": "UPLINK", "state": "absent"}
+    meant = mermaid(inventory.logical({"ovn_networks": [*SITE["networks"], gone], "ovn_network_peers": SITE["network_peers"]}))
+    assert shape(meant) == shape(draw("mermaid")) and len(shape(meant)) == 6

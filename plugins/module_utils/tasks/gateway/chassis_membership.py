@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ...apply import TaskOptions, Waiting, after_writing, apply_northbound
-from ...arguments import CONNECTION, NORTHBOUND, endpoints, merge
+from ...apply import TaskOptions, Waiting, after_writing, apply_rows
+from ...arguments import CONNECTION, NORTHBOUND, PREVIOUS, endpoints, merge
 from ...connect import Connection, read_only
 from ...errors import Fault, InvalidInput
 from ...model.rows import Want
@@ -30,6 +30,7 @@ ARGUMENTS = merge(
         "wait": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 60},
     },
+    PREVIOUS,
     SOUTHBOUND,
     NORTHBOUND,
 )
@@ -57,7 +58,7 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
             raise InvalidInput(faults)
         return want
 
-    result = apply_northbound(replace(TaskOptions.of(params, check_mode), waiting=Waiting()), program)
+    result = apply_rows(params, replace(TaskOptions.of(params, check_mode), waiting=Waiting()), program)
     with after_writing(result["changed"] and not check_mode):
         before, after = seen[-1], _read(connection, registered)
         places = request.places(before, after)

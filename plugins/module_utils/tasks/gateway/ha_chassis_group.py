@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ...apply import TaskOptions, apply_northbound
-from ...arguments import NORTHBOUND, REPLACE, STATE, WAIT, merge, option_argument
+from ...apply import TaskOptions, apply_rows
+from ...arguments import NORTHBOUND, PREVIOUS, REPLACE, STATE, WAIT, merge, option_argument
 from ...model import northbound as nb
 from ...model.builder import entry_want
 from ...model.rows import Link, Ref, Row, Want, row
@@ -24,13 +24,14 @@ ARGUMENTS = merge(
     },
     STATE,
     REPLACE,
+    PREVIOUS,
     NORTHBOUND,
     WAIT,
 )
 
 
 def run_ha_chassis_group(params: dict, check_mode: bool) -> dict:
-    return apply_northbound(TaskOptions.of(params, check_mode), lambda _: _want(params), foresee=True)
+    return apply_rows(params, TaskOptions.of(params, check_mode), lambda _: _want(params), foresee=True)
 
 
 def _want(params: dict) -> Want:

@@ -22,7 +22,12 @@ __common_southbound: "{{ ovn_southbound_connection | default(__common_central.so
 
 # The file that a picture is written to; its ending says what it is.
 __common_graph: "{{ [lookup('ansible.builtin.env', 'PWD'), ovn_graph | default('ovn.html')] | path_join }}"
-__common_graph_formats: {.svg: svg, .md: mermaid, .mmd: mermaid}
+__common_graph_format: "{{ {'.svg': 'svg', '.md': 'mermaid', '.mmd': 'mermaid'}[__common_graph | splitext | last] | default('html') }}"
+__common_graph_source: "{{ ovn_graph_source | default('databases') }}"
+__common_inventory_graph: >-
+  {{ hostvars[inventory_hostname]
+     | overlay.ovn.inventory_graph(__common_chassis_hosts, __common_gateway_hosts,
+                                   __common_graph_format, ovn_graph_view | default('logical')) }}
 
 # The archive of playbooks/support.yml, whose name tells the time, and the hosts that had nothing to say for it.
 __common_support: >-

@@ -7,20 +7,24 @@ comes as text that is no template, and each job is told what those before it hav
 from __future__ import annotations
 
 import json
+import re
 import socket
 import subprocess
+import sys
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-import yaml
-from jinja2.sandbox import ImmutableSandboxedEnvironment
 
-from ..support.cloud import PLACE, Cloud
-from ..support.servers import Server
-from ..unit.modules.test_awx import DATA
-from ..unit.modules.test_status import attend
-from ..unit.ovsdb.test_tls import Authority
+from ...support.cloud import PLACE, Cloud
+from ...support.servers import Server
+from ..ovsdb.test_tls import Authority
+from .test_awx import DATA, yaml
+from .test_status import attend
+
+pytestmark = pytest.mark.once
+pytest.importorskip("ansible_runner")
+sandbox = pytest.importorskip("jinja2.sandbox")
 
 
 class Answer(str):
@@ -70,7 +74,7 @@ def credentials(cloud, tmp_path) -> dict[str, dict]:
 
 
 def filled(templates: dict[str, str], values: dict) -> dict[str, str]:
-    return {name: ImmutableSandboxedEnvironment().from_string(text).render(**values) for name, text in templates.items()}
+    return {name: sandbox.ImmutableSandboxedEnvironment().from_string(text).render(**values) for name, text in templates.items()}
 
 
 def injected(folder: Path, credentials: dict[str, dict]) -> tuple[dict, dict]:
@@ -101,13 +105,15 @@ def job(folder: Path, cloud: Cloud, credentials: dict[str, dict], step: dict, to
     environment, variables = injected(folder / "env", credentials)
     (folder / "env" / "credentials").write_text(yaml.dump({name: Answer(text) for name, text in variables.items()}, Dumper=Dumper))
     (folder / "env" / "extravars").write_text(yaml.dump({"ovn_serial": Answer("50%"), **told}, Dumper=Dumper))
+    # One for all jobs: from the second on it has what was true before.
+    (folder / "env" / "settings").write_text(yaml.safe_dump({"fact_cache": str(folder.parent / "facts")}))
     (folder / "env" / "envvars").write_text(yaml.safe_dump({**cloud.environment(), **environment}))
     arguments = [*(["--check"] if step.get("job_type") == "check" else []), *(["--diff"] if step.get("diff_mode") else [])]
     playbook = step["unified_job_template"].removeprefix("OVN ")
     # The networks alone, as no host is real here, for hosts that leave nobody out.
     part = "-t networks -l central,h0,h1" if playbook == "site" else ""
     (folder / "env" / "cmdline").write_text(" ".join([*arguments, f"-u root --forks=5 {part} -e @{folder}/env/credentials"]))
-    run = subprocess.run(["ansible-runner", "run", folder, "--playbook", f"playbooks/{playbook}.yml", "--ident", "1"],
+    run = subprocess.run([sys.executable, "-m", "ansible_runner", "run", folder, "--playbook", f"playbooks/{playbook}.yml", "--ident", "1"],
                          capture_output=True, text=True, check=False)
     assert run.returncode == 0, run.stdout + run.stderr
     (end,) = (event for path in (folder / "artifacts" / "1" / "job_events").glob("*.json")
@@ -132,7 +138,30 @@ def test_the_workflow_checks_applies_and_verifies(tmp_path, cloud, credentials):
         told |= job(tmp_path / step["identifier"], cloud, credentials, step, told)
         if step["identifier"] == "apply":
             attend(cloud)
-    assert has_networks(cloud)
+    assert has_networks(cloud) and list((tmp_path / "facts").iterdir())
+
+
+@pytest.mark.parametrize(("hosts", "words"), [(["h0"], "no host in the group ovn_central"), (["central", "h1"], "h0, which is no chassis")])
+def test_a_slice_is_refused(cloud, monkeypatch, hosts, words):
+    """AWX gives each a part of the hosts, and does not say so."""
+    monkeypatch.setattr(cloud, "hosts", [each for each in cloud.hosts if each in hosts])
+    monkeypatch.setattr(cloud, "centrals", {name: its for name, its in cloud.centrals.items() if name in hosts})
+    run = cloud.play("site.yml")
+    assert run.status != 0 and words in run.text and "changed: [" not in run.text, run.text
+
+
+def test_yaml_of_a_text_area_is_added_as_the_guide_says(cloud):
+    (way,) = re.findall(r'^ +ovn_networks: "(.*)"$', (PLACE / "docs" / "docsite" / "rst" / "guide_awx.rst").read_text(), re.MULTILINE)
+    cloud.variables |= {"our_networks": cloud.variables["ovn_networks"], "ovn_networks": way}
+    answers = cloud.folder / "answers.yml"
+    answers.write_text(yaml.dump({"more_networks": Answer("- name: guests\n  ipv4_address: 10.99.0.1/24\n")}, Dumper=Dumper))
+    run = cloud.play("site.yml", "--tags", "networks", "-e", f"@{answers}")
+    assert run.status == 0 and has_networks(cloud) and "guests" in run.text, run.text
+
+
+def test_a_text_in_place_of_a_list_is_refused_in_a_line(cloud):
+    run = cloud.play("site.yml", "-e", json.dumps({"ovn_networks": "- name: guests\n"}))
+    assert run.status != 0 and "ovn_networks is a text" in run.text and not run.modules, run.text
 
 
 def has_networks(cloud: Cloud) -> bool:
