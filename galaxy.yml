@@ -49,6 +49,14 @@ build_ignore:
   - requirements-dev.txt
   - mypy.ini
   - ruff.toml
+  # All but tests/sanity, which Galaxy reads.
+  - "tests/*.py"
   - tests/browser
+  - tests/controller
+  - tests/cores
+  - tests/kernel
+  - tests/oracle
   - tests/output
+  - tests/support
   - tests/tools
+  - tests/unit

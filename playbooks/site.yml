@@ -209,7 +209,7 @@
         tasks_from: expect
 
 - name: Summary
-  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: *certified
   gather_facts: false
   tags: [central, chassis, uplinks, networks, nics]
   tasks:

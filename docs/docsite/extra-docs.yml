@@ -4,6 +4,7 @@
 sections:
   - title: Begin
     toctree:
+      - guide_security
       - guide_tutorial
       - guide_hosts
       - guide_instances
@@ -16,7 +17,6 @@ sections:
       - guide_changes
       - guide_questions
       - guide_awx
-      - guide_security
       - guide_sizing
       - guide_troubleshooting
   - title: Reference

@@ -76,6 +76,8 @@ options:
     default: false
 notes:
   - The module runs where the task runs. Run it on a host that reaches the database, such as a central node or the controller.
+  - "On the controller (C(connection: local), or C(delegate_to: localhost)) it runs in Ansible's own process, which is much quicker."
+  - Where an option names another row, that row's UUID will do as well. That is how rows of others are named that have no name.
   - Rows that another system marked as its own (OpenStack, OVN-Kubernetes, Kube-OVN, LXD, Incus), or that bear one of its names,
     are neither changed nor removed, nor is what hangs at them, and nothing is made there.
   - A row that others name by a text, inside of a match as well, is not removed as long as they do.

@@ -8,6 +8,8 @@ Every message is complete: it names the thing, the value, the rule and the remed
 
 from __future__ import annotations
 
+import os
+import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -73,6 +75,12 @@ class MissingLibrary(OvnError):
     """A Python library that this task needs is not installed on the host that runs it."""
 
     left = UNTOUCHED
+
+    @classmethod
+    def of(cls, library: str, purpose: str, cause: object) -> MissingLibrary:
+        """C(library) is its name for pip, and for distributions after python3-."""
+        return cls(f"{purpose} needs the Python library {library}, which {sys.executable} on {os.uname().nodename} lacks ({cause}). "
+                   f"Install python3-{library}, or {library} with the pip of that Python.")
 
 
 class Unforeseen(OvnError):

@@ -110,12 +110,12 @@ options:
     type: bool
   dhcpv4_options:
     description:
-      - The DHCPv4 options to answer with, by the name that M(overlay.ovn.dhcp_options) gave them.
+      - The DHCPv4 options to answer with, by the name that M(overlay.ovn.dhcp_options) gave them, or by their UUID.
       - An empty string unsets it.
     type: str
   dhcpv6_options:
     description:
-      - The DHCPv6 options to answer with, by the name that M(overlay.ovn.dhcp_options) gave them.
+      - The DHCPv6 options to answer with, by the name that M(overlay.ovn.dhcp_options) gave them, or by their UUID.
       - An empty string unsets it.
     type: str
   mirror_rules:

@@ -14,6 +14,7 @@ description:
   - All of it is one transaction. Either everything lands or nothing does.
   - Entries refer to each other by name, whatever their order, also to entries that the database holds already.
   - An entry that says C(state=absent) goes, while the others stay or come. With O(state=absent) all go that are named.
+  - The options of an entry are those of its own module. The role P(overlay.ovn.network#role) shows those of uplinks and networks on one page.
   - The database remembers each entry as it was given, in C(external_ids:overlay_config) of its main row. So a task need not name
     what an earlier one made, and what follows from a change elsewhere (routes to a peer whose subnet moves) is changed with it.
   - An entry is given whole. An option that is left out is back at its default, whatever an earlier task said of it.

@@ -75,8 +75,8 @@ def test_site_comes_to_rest(tmp_path_factory, schema_root):
     cloud = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=3, instances=4, networks=2)
     cloud.variables["ovn_network_address_sets"] = "{{ [] if ansible_facts.default_ipv4.address else none }}"
     try:
-        for change in (True, False):
-            run = cloud.play("site.yml")
+        for check, change in ((["--check", "--diff"], True), ([], True), ([], False)):
+            run = cloud.play("site.yml", *check)
             assert run.status == 0 and ("changed: [" in run.text) == change, run.text
     finally:
         cloud.stop()

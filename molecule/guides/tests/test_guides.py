@@ -85,6 +85,12 @@ def test_the_tutorial_leads_to_packets(reader: Reader) -> None:
     reader.types("host2# rm /var/lib/dhcpcd/eth0.lease && ip netns exec c3 dhcpcd --oneshot --ipv4only --nohook resolv.conf eth0")
 
 
+def test_what_troubleshooting_asks_a_host_is_answered(reader: Reader) -> None:
+    for command in commands((GUIDES / "guide_troubleshooting.rst").read_text()):
+        if command.startswith("# "):
+            assert reader.types(f"host1{command.replace('ADDRESS', '10.10.1.1')}").strip(), command
+
+
 @pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="some thirty runs: make test-long")
 def test_the_playbooks_of_all_other_guides_run(reader: Reader) -> None:
     """On the tutorial's site. What takes a change back or a host away is followed by site, which brings it back."""

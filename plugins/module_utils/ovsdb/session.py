@@ -9,6 +9,7 @@ database is kept, nothing but the standard library is needed, and every wait has
 
 from __future__ import annotations
 
+import os
 import ssl
 import time
 from collections.abc import Callable, Iterable, Iterator
@@ -338,6 +339,9 @@ class Session:
 
     def _unreachable(self, failures: list[Failure]) -> Unreachable:
         advice = "" if all(each.remedy for each in failures) else f" Check that the server listens there, or set {self._option}."
+        if failures and all(isinstance(each.error, FileNotFoundError) for each in failures):
+            advice += (f" This task runs on {os.uname().nodename}: delegate it to the host with that socket, or run it with connection: local "
+                       "and endpoints that the controller reaches.")
         return Unreachable(
             f"{self._option}: cannot reach the {self.database} database: {'; '.join(map(str, failures))}.{advice}"
         )

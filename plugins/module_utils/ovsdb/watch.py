@@ -21,10 +21,7 @@ def require_library() -> None:
     from .replica import IMPORT_ERROR
 
     if IMPORT_ERROR:
-        raise MissingLibrary(
-            f"waiting needs the Python libraries ovsdbapp and ovs on this host ({IMPORT_ERROR}). "
-            "Install python3-ovsdbapp, or do not wait."
-        )
+        raise MissingLibrary.of("ovsdbapp", "this task waits for what comes of its rows. That", IMPORT_ERROR)
 
 
 def watch_until(

@@ -10,6 +10,12 @@
       ansible.builtin.set_fact:
         ovn_drift: "{{ __common_told.differences }}"  # noqa: var-naming[no-role-prefix]
 
+    - name: Hand it to workflows, which decide by it
+      ansible.builtin.set_stats:
+        data:
+          ovn_differences: "{{ ovn_drift }}"
+        aggregate: false
+
     - name: Show what other systems have in these networks
       ansible.builtin.debug:
         msg: "{{ __common_told.others }}"

@@ -13,6 +13,12 @@
       ansible.builtin.debug:
         msg: "{{ __common_told.lines }}"
 
+    - name: Hand what is wrong to workflows, which decide by it
+      ansible.builtin.set_stats:
+        data:
+          ovn_faults: "{{ __common_wrong }}"
+        aggregate: false
+
     - name: Fail where something is wrong
       ansible.builtin.assert:
         that: __common_wrong | length == 0

@@ -20,9 +20,10 @@
     quiet: true
   run_once: true
   vars:
+    __common_tags_known: "{{ ['all'] + (common_tags + ['tagged'] if common_tags is defined else []) }}"
     __common_tags_unknown: >-
       {{ [] if playbook_dir | overlay.ovn.is_imported
-         else ansible_run_tags | difference(common_tags | default([]) + ['all', 'tagged', 'always']) }}
+         else ansible_run_tags | difference(__common_tags_known + (['always'] if ansible_run_tags | length > 1 else [])) }}
 
 # A play that serves several parts would be left out with one of them. Other tags are others' affair: molecule always skips some.
 - name: Refuse to skip a part
@@ -66,11 +67,14 @@
   ansible.builtin.assert:
     that: __common_left | length > 0 if common_limit | default(false) else __common_left_out | length == 0
     fail_msg: >-
-      {{ 'None of the hosts that --limit ' ~ ansible_limit ~ ' leaves is a central host or a chassis' if common_limit | default(false)
+      {{ 'None of the hosts that --limit ' ~ ansible_limit ~ ' leaves is ' ~ __common_wanted if common_limit | default(false)
       else 'This playbook finds the hosts that it is for by itself: leave --limit ' ~ ansible_limit ~ ' out' }}. Nothing was changed.
     quiet: true
   when: ansible_limit is defined
   run_once: true
   vars:
-    __common_left: "{{ ansible_play_hosts_all | intersect(__common_central_hosts + __common_chassis_hosts) }}"
+    __common_for_chassis: "{{ ansible_run_tags | difference(common_tags | default([]) | reject('eq', 'central')) | length == 0 }}"
+    __common_wanted: "{{ 'a chassis, which these tags are for' if __common_for_chassis else 'a central host or a chassis' }}"
+    __common_left: >-
+      {{ ansible_play_hosts_all | intersect(__common_chassis_hosts + ([] if __common_for_chassis else __common_central_hosts)) }}
     __common_left_out: "{{ groups['all'] | difference(ansible_play_hosts_all) }}"

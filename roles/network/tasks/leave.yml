@@ -10,6 +10,15 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
+- name: Refuse a name that nobody knows
+  ansible.builtin.assert:
+    that: item in __common_chassis_hosts or item in __network_known.chassis | map(attribute='name')
+    fail_msg: >-
+      No chassis is called {{ item }}, neither in the inventory nor in the databases. It is gone already, or its name is another.
+      Nothing was changed.
+    quiet: true
+  loop: "{{ __common_asked }}"
+
 - name: Refuse to take a host for a chassis that it is not yet
   ansible.builtin.assert:
     that: __network_called in __network_names or item not in __network_names

@@ -24,7 +24,7 @@
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
     # Judging waits for nothing, and the library that waiting needs may only come with the real run.
-    wait: "{{ 'none' if ansible_check_mode or __network_judging else ovn_wait | default('sb') }}"
+    wait: "{{ 'none' if __network_judging or ansible_check_mode and __network_library_comes else ovn_wait | default('sb') }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     timeout: "{{ __network_patience | default(omit) }}"
   check_mode: "{{ ansible_check_mode or __network_judging }}"

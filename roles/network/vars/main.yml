@@ -15,6 +15,11 @@ __network_unwired: >-
 # Whether the networks are only judged, and not made.
 __network_judging: false
 
+# Whether the host of northbound tasks gets its packages from the roles.
+__network_library_comes: >-
+  {{ __common_northbound_host in __common_central_hosts + __common_chassis_hosts
+     and hostvars[__common_northbound_host].ovn_manage_packages | default(true) | bool }}
+
 # Whether expectations are judged with this task: in a real run before any host is touched, in a check run when the gateways are known.
 __network_rehearsed: >-
   {{ __common_rehearsing and (not __network_judging if ansible_check_mode

@@ -10,9 +10,10 @@ import time
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, NotReached
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, MissingLibrary, NotReached
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.evacuation import mark
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import replica
 
 GATEWAY = "cr-overlay-net1-lr-lrp-ext"
 ALL = ("host1", "host2", "host3")
@@ -37,6 +38,13 @@ def test_the_way_back_is_a_topology(cluster, state):
     cluster.run("topology", topology=cluster.run("membership", name="host1", state=state, return_previous=True)["previous"])
     assert cluster.members() == before and cluster.notes() == {}
     assert not cluster.network("net1", *ALL)["changed"]
+
+
+@pytest.mark.parametrize(("task", "options"), [("membership", {"wait": True}), ("removal", {"force": True})])
+def test_a_check_run_tells_of_the_library_that_the_real_run_lacks(cluster, monkeypatch, task, options):
+    monkeypatch.setattr(replica, "IMPORT_ERROR", ImportError("No module named 'ovs'"))
+    with pytest.raises(MissingLibrary, match="Install python3-ovsdbapp"):
+        cluster.run(task, check=True, name="host1", **options)
 
 
 def test_an_evacuated_host_does_not_come_back_by_a_rerun(cluster):

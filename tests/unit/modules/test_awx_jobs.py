@@ -138,7 +138,7 @@ def test_the_workflow_checks_applies_and_verifies(tmp_path, cloud, credentials):
         told |= job(tmp_path / step["identifier"], cloud, credentials, step, told)
         if step["identifier"] == "apply":
             attend(cloud)
-    assert has_networks(cloud) and list((tmp_path / "facts").iterdir())
+    assert has_networks(cloud) and told["ovn_differences"] == [] and list((tmp_path / "facts").iterdir())
 
 
 @pytest.mark.parametrize(("hosts", "words"), [(["h0"], "no host in the group ovn_central"), (["central", "h1"], "h0, which is no chassis")])

@@ -6,10 +6,12 @@
 from __future__ import annotations
 
 import importlib
+import os
 
 import pytest
 import yaml
 
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import replica
 
 from ..model.test_declarations import MODULES as TABLES
@@ -77,3 +79,16 @@ def test_a_library_that_the_real_run_lacks_is_told(database, run_module, monkeyp
     monkeypatch.setattr(replica, "IMPORT_ERROR", ImportError("No module named 'ovs'"))
     result = run_module("logical_switch", check=True, name="sw0", wait="sb", nb_connection=[database.server.endpoint])
     assert result["failed"] and "Install python3-ovsdbapp" in result["msg"]
+
+
+def test_a_task_on_the_wrong_host_says_where_it_runs(run_module, tmp_path):
+    result = run_module("logical_switch", check=True, name="sw0", nb_connection=[f"unix:{tmp_path}/nb.sock"])
+    assert result["failed"] and f"This task runs on {os.uname().nodename}: delegate it" in result["msg"]
+
+
+def test_options_of_others_are_named_by_their_uuid(database, run_module):
+    uuid, server = "5d1c2f0a-7b7e-4a57-9c55-0d6a2f6f7a10", {"nb_connection": [database.server.endpoint]}
+    database.server.session().commit([op.insert("DHCP_Options", uuid, {"cidr": "10.0.0.0/24"})])
+    run_module("logical_switch", name="sw0", **server)
+    assert run_module("logical_switch_port", name="p1", switch="sw0", dhcpv4_options=uuid, **server)["changed"]
+    assert database.row("Logical_Switch_Port", name="p1")["dhcpv4_options"] == uuid

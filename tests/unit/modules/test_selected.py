@@ -44,6 +44,21 @@ def test_tags_that_select_nothing(cloud, playbook):
     assert "There is no tag nonsense." in refused(cloud, playbook, "--tags", "nonsense", "--limit", "h1")
 
 
+@pytest.mark.parametrize(("playbook", "tag"), [("evacuate.yml", "tagged"), (PARTIAL, "always")])
+def test_tags_that_select_nothing_but_this_check(cloud, playbook, tag):
+    assert f"There is no tag {tag}." in refused(cloud, playbook, "--tags", tag)
+
+
+def test_tags_and_a_limit_that_have_nothing_in_common(cloud):
+    assert "leaves is a chassis, which these tags are for" in refused(cloud, PARTIAL, "--tags", "networks", "--limit", "central")
+
+
+@pytest.mark.parametrize("playbook", ["evacuate.yml", "restore.yml", "decommission.yml"])
+def test_a_host_that_nobody_knows(cloud, playbook):
+    run = cloud.play(playbook, *ASKED[playbook], "-e", "ovn_hosts=hots1")
+    assert run.status != 0 and "No chassis is called hots1" in run.text and "changed: [" not in run.text, run.text
+
+
 def test_tags_that_are_skipped(cloud):
     """The play that finds evacuated hosts would be skipped with any of the parts that it is for."""
     told = refused(cloud, PARTIAL, "--skip-tags", "notest,networks,nics")

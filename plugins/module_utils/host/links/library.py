@@ -14,8 +14,5 @@ def pyroute2():
         import pyroute2.netlink.exceptions
         import pyroute2.netns
     except ImportError as exc:
-        raise MissingLibrary(
-            f"links are managed with the Python library pyroute2, which this host lacks ({exc}). "
-            "Install python3-pyroute2."
-        ) from exc
+        raise MissingLibrary.of("pyroute2", "this task looks at links. That", exc) from exc
     return pyroute2

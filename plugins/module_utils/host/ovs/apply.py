@@ -98,8 +98,8 @@ def apply_host(
     """
     before, after, reopened = list(before), list(after), sorted(reopened)
     outcome = reconcile_host(session, notes.last or program, owner=params["owner"], check_mode=True)
+    _need_watch(outcome)
     if not check_mode:
-        _need_watch(outcome)
         done = _do(session, params, program, before, after, notes, reopened)
         outcome = outcome if notes != Notes() or reopened else done
     rows = outcome.result()

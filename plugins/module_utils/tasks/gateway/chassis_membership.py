@@ -42,8 +42,7 @@ INFO_ARGUMENTS = merge(SOUTHBOUND, CONNECTION)
 def run_chassis_membership(params: dict, check_mode: bool) -> dict:
     """The result of the module: what changed, and where the gateways are that the chassis has to do with."""
     request = _request(params)
-    waits = params["wait"] and not check_mode
-    if waits:
+    if params["wait"]:
         require_library()
     connection = Connection.of(params)
     registered = read_southbound(connection)[0]
@@ -62,7 +61,7 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
     with after_writing(result["changed"] and not check_mode):
         before, after = seen[-1], _read(connection, registered)
         places = request.places(before, after)
-        if waits:
+        if params["wait"] and not check_mode:
             await_gateways(connection, params["wait_timeout"], request, places)
         active = read_southbound(connection)[1]
     gateways = [{"name": str(place), "port": port, "chassis": active.get(port)} for place in places for port in place.ports]

@@ -38,7 +38,7 @@ def run_chassis_removal(params: dict, check_mode: bool) -> dict:
     faults = [] if params["force"] else _faults(name, gateways)
     if faults:
         raise InvalidInput(faults)
-    if params["settle"] and not check_mode:
+    if params["settle"]:
         require_library()
     with connection.southbound() as session:
         outcome = reconcile(session, TABLES, lambda database: _want(database, name), owner=params["owner"], check_mode=check_mode)

@@ -26,3 +26,6 @@ __common_service_user: "{{ ovn_service_user | default(__common_known.service_use
 __common_looked_for: "{{ __common_manages_packages and 'packages' in ansible_facts }}"
 __common_central_lacks: "{{ __common_looked_for and __common_central_packages[0] not in ansible_facts['packages'] }}"
 __common_chassis_lacks: "{{ __common_looked_for and __common_chassis_packages[0] not in ansible_facts['packages'] }}"
+__common_libraries_lack: >-
+  {{ __common_looked_for
+     and __common_chassis_packages | select('match', 'python3-') | reject('in', ansible_facts['packages']) | length > 0 }}

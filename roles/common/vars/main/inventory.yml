@@ -22,7 +22,8 @@ __common_southbound: "{{ ovn_southbound_connection | default(__common_central.so
 
 # The file that a picture is written to; its ending says what it is.
 __common_graph: "{{ [lookup('ansible.builtin.env', 'PWD'), ovn_graph | default('ovn.html')] | path_join }}"
-__common_graph_format: "{{ {'.svg': 'svg', '.md': 'mermaid', '.mmd': 'mermaid'}[__common_graph | splitext | last] | default('html') }}"
+__common_graph_formats: {.svg: svg, .md: mermaid, .mmd: mermaid}
+__common_graph_format: "{{ __common_graph_formats[__common_graph | splitext | last] | default('html') }}"
 __common_graph_source: "{{ ovn_graph_source | default('databases') }}"
 __common_inventory_graph: >-
   {{ hostvars[inventory_hostname]
@@ -70,7 +71,7 @@ __common_client_files: >-
 
 # A check run cannot look into what is not installed yet, and there is nothing to take away where nothing was installed.
 __common_bare: "{{ ansible_check_mode or ovn_state | default('present') == 'absent' }}"
-__common_host_missing: "{{ __common_bare and __common_chassis_lacks }}"
+__common_host_missing: "{{ __common_bare and __common_chassis_lacks or ansible_check_mode and __common_libraries_lack }}"
 __common_northbound_missing: >-
   {{ __common_bare and (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_lost)).missing }}
 
