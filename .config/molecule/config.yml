@@ -11,6 +11,8 @@ ansible:
   cfg:
     defaults:
       gathering: explicit
+      inject_facts_as_vars: false
+      internal_poll_interval: 0.01
       callback_result_format: yaml
       host_key_checking: false
   env:

@@ -25,6 +25,14 @@ REFUSED = {
     "central_restore -e ovn_restore=last": "To do it: -e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "say which change",
     "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is no instance", "instances -e ovn_only=web": "ovn_instances has no web",
 }
+# What check runs say where there is no OVN yet; the others succeed.
+ON_BARE_HOSTS = {
+    **dict.fromkeys(("decommission", "drift", "explain", "graph", "instances", "restore", "status"), "Check that the server listens there"),
+    "backup": "No server of OVN_Northbound runs", "central_recover": "nothing to recover", "central_remove": "host2 is no central host",
+    "central_restore": "no backup is named", "dns": "ovn_dns", "evacuate": "Install python3-ovsdbapp", "rotate": "Run the playbook site first",
+    "undo": "no change is kept",
+}
+LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="some twenty runs: make test-long")
 PLAY = "$ ansible-playbook -i inventory.yml overlay.ovn."
 
 
@@ -75,6 +83,14 @@ def _reader(tmp_path_factory: pytest.TempPathFactory) -> Reader:
     return reader
 
 
+@LONG
+@pytest.mark.parametrize("playbook", sorted(path.stem for path in (PROJECT / "playbooks").glob("*.yml") if path.stem != "awx"))
+def test_a_check_run_on_hosts_that_have_nothing_works_or_says_why_not(reader: Reader, playbook: str) -> None:
+    status, said = reader.runs(f"{PLAY}{playbook} --check -e 'ovn_hosts=host2 ovn_only=c1 ovn_from=c1 ovn_to=c2 ovn_undo=last'")
+    words = ON_BARE_HOSTS.get(playbook, "")
+    assert bool(status) == bool(words) and words in " ".join(said.split()), said[-3000:]
+
+
 def test_the_tutorial_leads_to_packets(reader: Reader) -> None:
     for step in STEPS[2:5]:
         reader.follows(step)
@@ -91,7 +107,7 @@ def test_what_troubleshooting_asks_a_host_is_answered(reader: Reader) -> None:
             assert reader.types(f"host1{command.replace('ADDRESS', '10.10.1.1')}").strip(), command
 
 
-@pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="some thirty runs: make test-long")
+@LONG
 def test_the_playbooks_of_all_other_guides_run(reader: Reader) -> None:
     """On the tutorial's site. What takes a change back or a host away is followed by site, which brings it back."""
     others = [each for guide in sorted(GUIDES.glob("*.rst")) for each in commands(guide.read_text()) if each.startswith(PLAY)]

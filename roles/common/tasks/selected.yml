@@ -55,8 +55,8 @@
   ansible.builtin.assert:
     that: __common_texts | length == 0
     fail_msg: >-
-      {{ __common_texts | first | default('') }} is a text, and must be a list. Give it with -e @FILE, or as JSON; the guide to AWX shows how
-      the text of a survey becomes one. Nothing was changed.
+      {{ __common_texts | first | default('') }} is a text, and must be a list. Give it with -e @FILE, or as JSON; the guide to AWX
+      shows how the text of a survey becomes one. Nothing was changed.
     quiet: true
   run_once: true
   vars:

@@ -6,6 +6,8 @@
 from __future__ import annotations
 
 import _imp
+import atexit
+import gc
 import marshal
 import os
 import zipimport
@@ -32,3 +34,6 @@ def compile_once(pathname, source, *more):
 
 
 zipimport._compile_source = compile_once
+# Nor does it look for cycles in a process that lives for a second.
+gc.disable()
+atexit.register(gc.freeze)
