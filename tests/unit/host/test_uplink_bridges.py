@@ -250,3 +250,9 @@ def test_networks_that_were_just_removed_are_waited_for(host):
     host.later(0.5, "port", name="patch-out", bridge=BRIDGE, state="absent")
     assert host.run("uplink", **{**ABSENT, "wait_timeout": 10})["changed"]
     assert nothing_is_left(host)
+
+
+def test_a_pair_goes_that_a_killed_task_had_no_time_to_mark(host):
+    ip("link", "add", INNER, "type", "veth", "peer", "name", OUTER)
+    host.four_steps("uplink", **ABSENT)
+    assert INNER not in ip("-brief", "link")

@@ -10,7 +10,8 @@ import time
 from ...errors import Fault, InvalidInput
 from ...ovsdb.session import Session
 from ..links.actions import Step
-from ..links.links import Links
+from ..links.links import Link, Links
+from ..links.names import uplink_pair
 from ..links.steps import delete_step
 from ..ovs.bridges import ports_of
 from .record import find_link, restore_steps
@@ -28,7 +29,7 @@ def leaving_steps(
 ) -> list[Step]:
     """Links that were made for the uplink go, those that were given to it become what they were. C(below) is the card under
     a VLAN that stays."""
-    made = [link for link in links.with_alias(uplink.alias) if link.name not in staying]
+    made = [link for link in links.with_alias(uplink.alias) + _unmarked_pair(links, uplink) if link.name not in staying]
     steps = [delete_step(link) for link in made]
     gone = {link.name for link in made}
     for record in wiring.own_records(uplink):
@@ -38,6 +39,14 @@ def leaving_steps(
             busy = link.name == below or any(above.name not in gone for above in links.vlans_over(link)) or bool(links.global_addresses(link))
             steps += restore_steps(link, record, busy)
     return steps
+
+
+def _unmarked_pair(links: Links, uplink: Uplink) -> list[Link]:
+    """The kernel takes no alias for a link that is being made, so a task that was killed may have left the pair with its names alone."""
+    inner, outer = (links.get(name) for name in uplink_pair(uplink.name))
+    if inner and outer and inner.is_pair and inner.peer == outer.index and not (inner.alias or outer.alias):
+        return [inner, outer]
+    return []
 
 
 def require_unused(session: Session, uplink: Uplink, patience: float) -> None:
