@@ -64,7 +64,7 @@ class _Export:
         if not (accepted or nested) or row["_uuid"] in self.shown:
             return None
         self.shown.add(row["_uuid"])
-        entry = {} if self._is_named(table, row, beside) else {"uuid": row["_uuid"]}
+        entry = self._pin(table, row, beside)
         if table.is_named_by_mark and (name := raw_key(table, row)[0]):
             entry["name"] = name
         if own := _id(table, row):
@@ -82,6 +82,10 @@ class _Export:
             if entries:
                 result[column] = sorted(entries, key=_order(child)) if child.key else entries[0]
         return result
+
+    def _pin(self, table: Table, row: dict, beside: Counter | None = None) -> dict:
+        """Its UUID, where nothing else says which row it is."""
+        return {} if self._is_named(table, row, beside) else {"uuid": row["_uuid"]}
 
     def _is_named(self, table: Table, row: dict, beside: Counter | None = None) -> bool:
         """Whether its key says which row it is: whole, in the form that a task would look for, and no other's."""
@@ -114,8 +118,8 @@ class _Export:
         if value is None:
             return None
         if option.inline:
-            row = self.by_uuid.get(value)
-            return self._values(TABLES[option.refers], row) if row else None
+            table, row = TABLES[option.refers], self.by_uuid.get(value)
+            return {**self._pin(table, row), **self._values(table, row)} if row else None
         if option.refers:
             return self._names(TABLES[option.refers], value)
         if isinstance(value, dict):

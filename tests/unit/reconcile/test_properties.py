@@ -227,3 +227,20 @@ def test_a_text_that_no_server_reads_is_refused(board, text):
     for switch in ({"name": text}, {"name": "sw0", "other_config": {text: "x"}}, {"name": "sw0", "external_ids": {"note": text}}):
         with pytest.raises(InvalidInput, match=r"^topology\.switches\[0\]"):
             perform(TASK, {**board.params(TASK.argument_spec, {}), "topology": {"switches": [switch]}}, False)
+
+
+def test_a_row_without_a_name_that_an_option_describes_is_exported_by_its_uuid(board):
+    if "Network_Function_Health_Check" not in board.schema.tables:
+        pytest.skip("OVN has network functions since 26.03")
+    check, function, switch, *ports = (f"00000000-0000-4000-8000-00000000000{number}" for number in range(5))
+    board.wipe()
+    board.write(
+        *(op.insert("Logical_Switch_Port", port, {"name": f"p{number}"}) for number, port in enumerate(ports)),
+        op.insert("Logical_Switch", switch, {"name": "sw0", "ports": ["set", [["uuid", port] for port in ports]]}),
+        op.insert("Network_Function_Health_Check", check, {"name": ""}),
+        op.insert("Network_Function", function, {"name": "f", "id": 1, "inport": ["uuid", ports[0]], "outport": ["uuid", ports[1]],
+                                                 "health_check": ["uuid", check]}),
+    )
+    export = board.export()
+    for state in STATES:
+        assert board.topology(export, state=state) == UNCHANGED, state
