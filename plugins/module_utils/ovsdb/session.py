@@ -339,9 +339,10 @@ class Session:
 
     def _unreachable(self, failures: list[Failure]) -> Unreachable:
         advice = "" if all(each.remedy for each in failures) else f" Check that the server listens there, or set {self._option}."
-        if failures and all(isinstance(each.error, FileNotFoundError) for each in failures):
-            advice += (f" This task runs on {os.uname().nodename}: delegate it to the host with that socket, or run it with connection: local "
-                       "and endpoints that the controller reaches.")
+        # Open vSwitch's database is that of the task's own host.
+        if self.database != "Open_vSwitch" and failures and all(isinstance(each.error, FileNotFoundError) for each in failures):
+            advice += (f" This task runs on {os.uname().nodename}. If the database is elsewhere, delegate it to that host, or run it with "
+                       "connection: local and endpoints that the controller reaches.")
         return Unreachable(
             f"{self._option}: cannot reach the {self.database} database: {'; '.join(map(str, failures))}.{advice}"
         )

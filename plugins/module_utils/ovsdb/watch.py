@@ -21,7 +21,7 @@ def require_library() -> None:
     from .replica import IMPORT_ERROR
 
     if IMPORT_ERROR:
-        raise MissingLibrary.of("ovsdbapp", "this task waits for what comes of its rows. That", IMPORT_ERROR)
+        raise MissingLibrary.of("ovsdbapp", "waiting for a change to take effect", IMPORT_ERROR)
 
 
 def watch_until(

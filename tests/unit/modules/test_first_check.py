@@ -83,7 +83,7 @@ def test_a_library_that_the_real_run_lacks_is_told(database, run_module, monkeyp
 
 def test_a_task_on_the_wrong_host_says_where_it_runs(run_module, tmp_path):
     result = run_module("logical_switch", check=True, name="sw0", nb_connection=[f"unix:{tmp_path}/nb.sock"])
-    assert result["failed"] and f"This task runs on {os.uname().nodename}: delegate it" in result["msg"]
+    assert result["failed"] and f"This task runs on {os.uname().nodename}. If the database is elsewhere" in result["msg"]
 
 
 def test_options_of_others_are_named_by_their_uuid(database, run_module):

@@ -89,6 +89,12 @@ def test_a_limit_of_one_chassis(cloud):
     assert run.status == 0 and run.on("chassis") == ["h1"], run.text
 
 
+def test_a_central_host_that_is_no_chassis_is_in_the_summary(cloud):
+    """Who approves a run by it would not hear of databases that restart."""
+    run = cloud.play(PARTIAL, "--limit", "central", "--tags", "central")
+    assert run.status == 0 and "Networks: not looked at." in run.text, run.text
+
+
 def test_a_limit_while_the_first_central_host_is_down(cloud, monkeypatch):
     """Nobody has asked the central hosts anything when such a run begins."""
     monkeypatch.setattr(cloud, "centrals", {"central1": DOWN, "central2": {}})

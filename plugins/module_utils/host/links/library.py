@@ -14,5 +14,5 @@ def pyroute2():
         import pyroute2.netlink.exceptions
         import pyroute2.netns
     except ImportError as exc:
-        raise MissingLibrary.of("pyroute2", "this task looks at links. That", exc) from exc
+        raise MissingLibrary.of("pyroute2", "managing links", exc) from exc
     return pyroute2
