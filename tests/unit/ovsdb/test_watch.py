@@ -88,7 +88,7 @@ def test_what_makes_waiting_impossible_is_told_before_anything_is_written(databa
     with pytest.raises(InvalidInput, match="sb_connection: 'nonsense' is not an endpoint.*Nothing was changed"):
         database.task(nb.LOGICAL_SWITCH, name="sw0", wait="hv", sb_connection=["nonsense"])
     monkeypatch.setattr("ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.replica.IMPORT_ERROR", ImportError("no ovs"))
-    with pytest.raises(MissingLibrary, match="waiting needs the Python libraries ovsdbapp and ovs"):
+    with pytest.raises(MissingLibrary, match="waiting .* needs the Python library ovsdbapp"):
         database.task(nb.LOGICAL_SWITCH, name="sw0", wait="sb")
     assert database.count("Logical_Switch") == 0
 
