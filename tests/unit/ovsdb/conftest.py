@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
+import select
 import socket
 import threading
-import time
 from collections.abc import Callable
 from pathlib import Path
 
@@ -19,11 +19,10 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import S
 
 
 def until_it_hung_up(session) -> None:
-    """The server closes connections after it has answered ovs-appctl."""
-    with pytest.raises(ConnectionResetError):
-        for dummy in range(500):
-            session._transport._take_in()
-            time.sleep(0.01)
+    """The server closes connections after it has answered ovs-appctl. Nothing is read: the session is to find it out by itself."""
+    hung_up = select.poll()
+    hung_up.register(session._transport._socket, select.POLLRDHUP)
+    assert hung_up.poll(30_000)
 
 
 class Line:
