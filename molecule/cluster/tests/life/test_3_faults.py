@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import os
 import random
+import re
 import signal
 import statistics
 import subprocess
@@ -103,6 +104,11 @@ def server(name: str) -> int:
     return next(int(each) for each in children if b"ovnnb_db.ctl" in Path(f"/proc/{each}/cmdline").read_bytes())
 
 
+def term(leader: str) -> int:
+    """Each ballot has the next number, whether or not it finds a leader."""
+    return int(re.search(r"^Term: (\d+)", status(leader, "nb"), re.MULTILINE)[1])
+
+
 def is_stalled(faulty: dict[str, str]) -> bool:
     return len(faulty) > 1 or any(fault == "disk full" and "Role: leader" in status(name, "nb") for name, fault in faulty.items())
 
@@ -119,13 +125,15 @@ def mend(faulty: dict[str, str], name: str) -> bool:
 
 
 def test_the_leader_is_killed_in_a_hundred_tasks(writer: Writer, record_property) -> None:
-    """At any moment of the time that such a task takes."""
-    usual, seconds = [], []
+    """At any moment of the time that such a task takes. It answers in twice the time of an election, and in one more for each ballot
+    that has found no leader: while there is none, nobody can write."""
+    usual, seconds, terms = [], [], []
     for _number in range(6):
         writer.begin()
         usual.append(writer.end()["seconds"])
     for number in range(100):
         leader = comes_true(lambda: THREE.leader("nb"))
+        terms.append(term(leader))
         host(leader).check_output("systemctl reset-failed 'ovn-*'")
         victim = server(leader)
         writer.begin()
@@ -134,9 +142,11 @@ def test_the_leader_is_killed_in_a_hundred_tasks(writer: Writer, record_property
         outcome = writer.end()
         assert not outcome["error"], outcome
         seconds.append(outcome["seconds"])
+    terms.append(term(comes_true(lambda: THREE.leader("nb"))))
+    tasks = sorted((round(took, 2), after - before) for took, before, after in zip(seconds, terms, terms[1:]))
     record_property("100 leaders killed", f"{sum(each > 1 for each in seconds)} tasks waited for an election; median "
-                                          f"{statistics.median(seconds):.2f} s, longest {max(seconds):.2f} s")
-    assert max(seconds) < 2 * ELECTION, sorted(seconds)[-5:]
+                                          f"{statistics.median(seconds):.2f} s; the longest, as seconds and ballots: {tasks[-3:]}")
+    assert not [(took, ballots) for took, ballots in tasks if took >= (max(ballots, 1) + 1) * ELECTION], tasks[-5:]
 
 
 def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) -> None:
