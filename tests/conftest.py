@@ -17,6 +17,7 @@ import pytest
 CHECKOUT = Path(__file__).parents[1]
 # What the collection has not foreseen is no message here, but a test that fails.
 os.environ["OVN_TEST_RAISE"] = "1"
+os.environ.setdefault("ANSIBLE_CONFIG", str(CHECKOUT / "molecule" / "lab" / "ansible.cfg"))
 
 
 def _make_importable() -> None:

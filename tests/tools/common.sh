@@ -20,6 +20,7 @@ export ANSIBLE_COLLECTIONS_PATH=$COLLECTIONS
 export ANSIBLE_CONNECTION_PLUGINS=$ROOT/molecule/lab/connection
 export ANSIBLE_NOCOWS=1 PYTHONUNBUFFERED=1
 export LC_ALL=C.UTF-8
+unset PYTHONDONTWRITEBYTECODE # tests start Python thousands of times
 case :$PATH: in *":$VENV/bin:"*) ;; *) export PATH=$VENV/bin:$PATH ;; esac
 
 die() {
