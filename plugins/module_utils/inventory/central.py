@@ -12,7 +12,7 @@ from pathlib import PurePosixPath
 
 from ..cluster.places import ADMIN_PORT
 from ..errors import Fault, first_few
-from .distributions import lacks_central
+from .distributions import PACKAGES, lacks_central
 from .hosts import address, facts_of, reached_by, told
 
 PORTS = {"northbound": 6641, "southbound": 6642}
@@ -49,9 +49,9 @@ def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost
     whatever facts are left of them."""
     known = {host: hostvars[host] for host in hosts}
     answering = [host for host, variables in known.items()
-                 if host not in lost and {"default_ipv4", "packages"} & facts_of(variables).keys()]
+                 if host not in lost and {"default_ipv4", PACKAGES} & facts_of(variables).keys()]
     ready = [host for host in answering if not _is_empty(known[host])]
-    found = bool(ready) and "packages" in facts_of(known[ready[0]])
+    found = bool(ready) and PACKAGES in facts_of(known[ready[0]])
     return {"hosts": list(dict.fromkeys([*ready, *answering, *known])), "missing": bool(answering) and not ready, "found": found}
 
 

@@ -11,6 +11,8 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from ..errors import Fault, first_few
 from .hosts import facts_of, told
 
+# The fact that the module package_facts leaves.
+PACKAGES = "ovn_installed_packages"
 # What the distributions call it.
 CENTRAL = re.compile(r"(openvswitch-)?ovn[\d.]*-central")
 
@@ -26,7 +28,7 @@ def _is_on(variables: Mapping, name: str) -> bool:
 
 def lacks_central(variables: Mapping) -> bool:
     """Whether somebody has looked for the central packages on a host, and they are still to be installed."""
-    packages = facts_of(variables).get("packages")
+    packages = facts_of(variables).get(PACKAGES)
     if packages is None or "ovn-central" in packages or not manages(variables, "packages"):
         return False
     named = told(variables, "ovn_central_packages")

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 __chassis_pending: >-
-  {{ ansible_check_mode and __common_looked_for and __common_chassis_packages | difference(ansible_facts['packages']) | length > 0 }}
+  {{ ansible_check_mode and __common_looked_for and __common_chassis_packages | difference(__common_installed) | length > 0 }}
 # That of Open vSwitch goes down with its parts and comes up with them; Debian's ovn-host only starts ovn-controller along.
 __chassis_services:
   - {name: "{{ __common_ovs_service }}", enabled: true}

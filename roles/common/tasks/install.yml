@@ -28,7 +28,7 @@
 - name: Say what a check run leaves out
   ansible.builtin.debug:
     msg: >-
-      {{ common_packages | difference(ansible_facts['packages']) | join(', ') }} would be installed on {{ inventory_hostname }}.
+      {{ common_packages | difference(__common_installed) | join(', ') }} would be installed on {{ inventory_hostname }}.
       What is done with them cannot be foreseen and is left out of this check run.
   changed_when: true
   when: ansible_check_mode

@@ -7,4 +7,4 @@
 
 - name: Install what is not
   ansible.builtin.include_tasks: install.yml
-  when: __common_manages_packages and common_packages | difference(ansible_facts['packages']) | length > 0
+  when: __common_manages_packages and common_packages | difference(__common_installed) | length > 0

@@ -5,6 +5,8 @@
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: look
+  vars:
+    common_packages: "{{ __dns_zone_packages }}"
 
 - name: Serve the zones no longer
   when: not __dns_zone_lacks

@@ -31,13 +31,13 @@ DATABASE = {"model": "standalone", "has_rows": None, "running": True, "cluster_i
 # It listens in plain TCP, as site.yml has it with ovn_tls: false.
 REMOTES = ["ptcp:6642:198.18.0.1"]
 AUTHORITIES = {name: f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE-----\n" for name in ("central", "chassis")}
-PACKAGES = ("openvswitch-switch", "ovn-host", "ovn-central", "python3-ovsdbapp", "python3-pyroute2")
+PACKAGES = ["openvswitch-switch", "ovn-host", "ovn-central", "python3-ovsdbapp", "python3-pyroute2"]
 FACTS = {"os_family": "Debian", "distribution": "Debian", "distribution_version": "13", "default_ipv4": {"address": "198.18.0.1"},
          "all_ipv4_addresses": ["198.18.0.1"]}
 # Those that are the same whatever is asked.
 ANSWERS = {
     "setup": {"ansible_facts": FACTS},
-    "package_facts": {"ansible_facts": {"packages": {package: [{"version": "1"}] for package in PACKAGES}}},
+    "package_facts": {"ansible_facts": {"ovn_installed_packages": PACKAGES}},
     "stat": {"stat": {"exists": True, "isdir": False, "checksum": "0", "path": "", "mode": "0644"}},
     "find": {"files": []},
     "cluster_info": {"databases": [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")],

@@ -18,10 +18,10 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central impo
 
 HOSTS = ["h1", "h2", "h3"]
 DEAD: dict = {"ansible_facts": {}}
-WORKS = {"ansible_facts": {"default_ipv4": {}, "packages": {"ovn-central": []}}}
-NEW = {"ansible_facts": {"default_ipv4": {}, "packages": {}}}
+WORKS = {"ansible_facts": {"default_ipv4": {}, "ovn_installed_packages": ["ovn-central"]}}
+NEW = {"ansible_facts": {"default_ipv4": {}, "ovn_installed_packages": []}}
 # Only the packages of a host are looked at that the run leaves out.
-LEFT_OUT = {"ansible_facts": {"packages": {"ovn-central": []}}}
+LEFT_OUT = {"ansible_facts": {"ovn_installed_packages": ["ovn-central"]}}
 FRESH_FILE = {**WORKS, "__common_database": {"stat": {"exists": False}}}
 
 

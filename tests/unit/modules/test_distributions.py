@@ -34,7 +34,7 @@ def test_names_follow_the_distribution_or_the_inventory(tmp_path, facts, told, p
     (["own"], {"ovn_central_packages": ["own"]}, False),
 ])
 def test_a_central_host_is_known_under_any_name(packages, told, lacks):
-    assert lacks_central({"ansible_facts": {"packages": dict.fromkeys(packages)}, **told}) == lacks
+    assert lacks_central({"ansible_facts": {"ovn_installed_packages": packages}, **told}) == lacks
 
 
 def test_databases_of_others_get_no_certificates_of_ours():

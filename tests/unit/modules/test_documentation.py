@@ -29,7 +29,7 @@ def test_ansible_doc_tells_what_each_module_supports(tmp_path):
     for name in names:
         attributes = said[f"overlay.ovn.{name}"]["doc"]["attributes"]
         groups = [f"overlay.ovn.{group}" for group, members in runtime["action_groups"].items() if name in members]
-        assert attributes["action_group"]["membership"] == groups, f"{name} in meta/runtime.yml"
+        assert attributes.get("action_group", {}).get("membership", []) == groups, f"{name} in meta/runtime.yml"
         assert ("action" in attributes) == (name in runtime["plugin_routing"]["modules"]), f"{name} in meta/runtime.yml"
         assert attributes["check_mode"]["support"] == attributes["idempotent"]["support"] == "full", name
-        assert attributes["diff_mode"]["support"] == ("N/A" if name.endswith("_info") or name in ONLY_READ else "full"), name
+        assert attributes["diff_mode"]["support"] == ("N/A" if name.endswith(("_info", "_facts")) or name in ONLY_READ else "full"), name

@@ -23,9 +23,10 @@ __common_controller_services: >-
 __common_service_user: "{{ ovn_service_user | default(__common_known.service_user) }}"
 
 # What nobody has looked for, and what others install, is taken to be there.
-__common_looked_for: "{{ __common_manages_packages and 'packages' in ansible_facts }}"
-__common_central_lacks: "{{ __common_looked_for and __common_central_packages[0] not in ansible_facts['packages'] }}"
-__common_chassis_lacks: "{{ __common_looked_for and __common_chassis_packages[0] not in ansible_facts['packages'] }}"
+__common_looked_for: "{{ __common_manages_packages and 'ovn_installed_packages' in ansible_facts }}"
+__common_installed: "{{ ansible_facts.ovn_installed_packages }}"
+__common_central_lacks: "{{ __common_looked_for and __common_central_packages[0] not in __common_installed }}"
+__common_chassis_lacks: "{{ __common_looked_for and __common_chassis_packages[0] not in __common_installed }}"
 __common_libraries_lack: >-
   {{ __common_looked_for
-     and __common_chassis_packages | select('match', 'python3-') | reject('in', ansible_facts['packages']) | length > 0 }}
+     and __common_chassis_packages | select('match', 'python3-') | reject('in', __common_installed) | length > 0 }}
