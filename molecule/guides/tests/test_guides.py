@@ -10,6 +10,7 @@ import re
 import shutil
 import subprocess
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -38,6 +39,10 @@ PLAY = "$ ansible-playbook -i inventory.yml overlay.ovn."
 
 def commands(text: str) -> list[str]:
     return [re.sub(r"  +#.*", "", line) for block in blocks(text, "console") for line in block.splitlines()]
+
+
+def commands_of_all() -> list[str]:
+    return [each for guide in sorted(GUIDES.glob("*.rst")) for each in commands(guide.read_text())]
 
 
 class Reader:
@@ -83,7 +88,19 @@ def _reader(tmp_path_factory: pytest.TempPathFactory) -> Reader:
     return reader
 
 
+@pytest.fixture(name="_without_python3_apt")
+def without_python3_apt() -> Iterator[None]:
+    """A small Debian has none, and a check run cannot install it."""
+    library = "/usr/lib/python3/dist-packages/apt"
+    for name in ("host1", "host2"):
+        host(name).check_output(f"mv {library} {library}.away")
+    yield
+    for name in ("host1", "host2"):
+        host(name).check_output(f"mv {library}.away {library}")
+
+
 @LONG
+@pytest.mark.usefixtures("_without_python3_apt")
 @pytest.mark.parametrize("playbook", sorted(path.stem for path in (PROJECT / "playbooks").glob("*.yml") if path.stem != "awx"))
 def test_a_check_run_on_hosts_that_have_nothing_works_or_says_why_not(reader: Reader, playbook: str) -> None:
     status, said = reader.runs(f"{PLAY}{playbook} --check -e 'ovn_hosts=host2 ovn_only=c1 ovn_from=c1 ovn_to=c2 ovn_undo=last'")
@@ -101,16 +118,16 @@ def test_the_tutorial_leads_to_packets(reader: Reader) -> None:
     reader.types("host2# rm /var/lib/dhcpcd/eth0.lease && ip netns exec c3 dhcpcd --oneshot --ipv4only --nohook resolv.conf eth0")
 
 
-def test_what_troubleshooting_asks_a_host_is_answered(reader: Reader) -> None:
-    for command in commands((GUIDES / "guide_troubleshooting.rst").read_text()):
+def test_what_the_guides_ask_a_host_is_answered(reader: Reader) -> None:
+    for command in commands_of_all():
         if command.startswith("# "):
-            assert reader.types(f"host1{command.replace('ADDRESS', '10.10.1.1')}").strip(), command
+            assert reader.types(f"host1{command}".replace("ADDRESS", "10.10.1.1").replace("lxd-net5", "overlay-net1")).strip(), command
 
 
 @LONG
 def test_the_playbooks_of_all_other_guides_run(reader: Reader) -> None:
     """On the tutorial's site. What takes a change back or a host away is followed by site, which brings it back."""
-    others = [each for guide in sorted(GUIDES.glob("*.rst")) for each in commands(guide.read_text()) if each.startswith(PLAY)]
+    others = [each for each in commands_of_all() if each.startswith(PLAY)]
     for command in dict.fromkeys(each for each in others if "NAME" not in each and each not in commands("".join(STEPS))):
         words, (status, said) = REFUSED.get(command.removeprefix(PLAY), ""), reader.runs(command)
         assert bool(status) == bool(words) and words in " ".join(said.split()), f"{command}\n{said[-3000:]}"
