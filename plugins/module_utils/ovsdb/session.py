@@ -271,7 +271,7 @@ class Session:
 
     def _patience(self, failures: list[Failure]) -> float:
         """How many seconds to go on trying: while an election, a restart or a start may be under way."""
-        if self._endpoint or any(isinstance(each.error, Follows) for each in failures):
+        if self._endpoint or _any_follows(failures):
             return self.timeout
         return START_GRACE if any(isinstance(each.error, NotServed) for each in failures) else 0
 
@@ -282,7 +282,9 @@ class Session:
         endpoints = [each for each in self.endpoints if each not in self._read_only]
         for index, endpoint in enumerate(endpoints):
             now = time.monotonic()
-            failure = self._try(endpoint, now + (share or (deadline - now) / (len(endpoints) - index)), followers)
+            # Who follows may lead by the next round: a server that hangs must leave time for that.
+            parts = len(endpoints) - index + _any_follows(failures)
+            failure = self._try(endpoint, now + (share or (deadline - now) / parts), followers)
             if failure is None:
                 break
             failures.append(failure)
@@ -374,6 +376,10 @@ class Session:
             self._read_only.clear()
             raise Refused(f"{text}. Name the server that is active.")
         raise Conflict(text)
+
+
+def _any_follows(failures: list[Failure]) -> bool:
+    return any(isinstance(each.error, Follows) for each in failures)
 
 
 def _any_silent(failures: list[Failure]) -> bool:

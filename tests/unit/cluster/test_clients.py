@@ -6,7 +6,9 @@
 from __future__ import annotations
 
 import signal
+import socket
 import time
+from threading import Timer
 
 import pytest
 
@@ -27,6 +29,19 @@ def test_a_member_that_hangs_does_not_cost_each_task_a_third_of_its_timeout(memb
     started = time.monotonic()
     with session(members[::-1], timeout=90) as each:
         assert each.schema.name == NAME and time.monotonic() - started < 20
+
+
+@pytest.mark.parametrize("may_follow", [False, True])
+def test_a_member_that_hangs_does_not_take_the_time_in_which_the_others_elect(members, short_path, may_follow):
+    """Who reads makes do with the follower; for who writes, the leader is there after a second."""
+    leader, hung = short_path / "leader", short_path / "hung"
+    endpoints = [Endpoint("unix", str(path)) for path in (members[1].socket, leader, hung)]
+    with socket.socket(socket.AF_UNIX) as deaf, Session(NAME, endpoints, option="nb_connection", timeout=5, may_follow=may_follow) as each:
+        deaf.bind(str(hung))
+        deaf.listen()
+        if not may_follow:
+            Timer(1, leader.symlink_to, [members[0].socket]).start()
+        assert each.schema.name == NAME
 
 
 def test_a_wait_outlives_its_server(members):
