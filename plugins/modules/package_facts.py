@@ -11,7 +11,7 @@ short_description: Learn which of some packages a host has
 version_added: 0.1.0
 description:
   - Asks C(dpkg-query) and C(rpm), whichever of them the host has. With neither, no package is installed.
-  - Unlike M(ansible.builtin.package_facts) it needs no library of Python, which a new host lacks and a check run cannot install. And it
+  - Unlike C(ansible.builtin.package_facts) it needs no library of Python, which a new host lacks and a check run cannot install. And it
     tells only what was asked, since Ansible copies the facts of a host for each of its tasks.
 author:
   - overlay.ovn contributors (@overlay-ovn)
