@@ -190,7 +190,13 @@ options:
       - Chassis (their system-ids) that join the network's gateway group. Those in it already stay, unless the network gets another uplink.
       - Each gets a priority that follows from the names of the network and the chassis alone, unless O(chassis_order) names it;
         the chassis that is up and has the highest carries the network's traffic to the uplink.
-      - A chassis that was evacuated does not join. To take one out, see M(overlay.ovn.chassis_membership).
+      - A chassis that was evacuated does not join. To take one out of all networks, see M(overlay.ovn.chassis_membership).
+    type: list
+    elements: str
+  chassis_absent:
+    description:
+      - Chassis that leave the network's gateway group. The way back of a change names those that joined by it.
+      - Where no other would be left they stay, for the network would lose its uplink; unless O(chassis) is an empty list.
     type: list
     elements: str
   chassis_order:

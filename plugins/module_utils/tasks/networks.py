@@ -14,6 +14,7 @@ from ..errors import Fault, InvalidInput
 from ..model.purge import PURGE, read_purge_limits
 from ..network.document.compiler import UPLINK_ADDRESSES, Compiled, DocumentChange, Entry
 from ..network.document.kinds import KINDS
+from ..network.gateway.turnover import turned_back_twice
 from ..picture.formats import FORMATS
 from . import backup, network, nic
 from .backup import is_wanted, recalled, require_folder, way_back
@@ -81,12 +82,11 @@ def _taking_back(params: dict) -> dict:
 
 
 def _earliest(kind: str, kept: list[dict]) -> list[dict]:
-    """Each entry as the last of these ways back has it. Only one that brings a network back to an uplink knows its gateways."""
+    """Each entry as the last of these ways back has it. Of the gateways of a network, each knows a part."""
     found: dict[tuple, dict] = {}
     for entry in (entry for each in kept for entry in each["document"].get(kind, ())):
         identity = KINDS[kind].identity({"name": "eth0", **entry})
-        gateways = found.get(identity, {}).get("chassis")
-        found[identity] = {"chassis": gateways, **entry} if gateways else entry
+        found[identity] = {**entry, **turned_back_twice(found.get(identity, {}), entry)}
     return list(found.values())
 
 

@@ -28,6 +28,9 @@ CHANGES = {
         "uplinks": [{**UPLINK, "name": "OTHER", "ipv4_gateway": "198.18.2.1/24", "ipv4_ovn_ranges": ["198.18.2.100-198.18.2.199"],
                      "ipv6_gateway": "fd42:18:2::1/64", "ipv6_ovn_ranges": ["fd42:18:2::100-fd42:18:2::199"]}],
         "networks": [network("net2", 2, network="OTHER", chassis=["host9"])]},
+    "gateways that join, the first ones too": {
+        "networks": [network("net1", 1, security_acls=["web"], chassis=["host2"]), network("net2", 2, chassis=["host3"])]},
+    "a gateway for another": {"networks": [network("net2", 2, chassis=["host3"], chassis_absent=["host1"])]},
     "all that is not named": {"uplinks": [UPLINK], "networks": [network("net2", 2)], "purge": True},
 }
 CHANGES["another name"]["network_nics"][0].update(ipv4_address="10.10.1.18", ipv6_address="fd42:10:1::18")
@@ -50,12 +53,11 @@ def test_what_was_there_is_there_again(site, tmp_path, change):
 
 @pytest.mark.parametrize("seed", range(rounds(1, 4)))
 def test_random_changes_are_taken_back_by_what_they_return(site, seed):
-    """Every other one is made again, so that the next meets other rows. Gateways that join stay, so none does."""
+    """Every other one is made again, so that the next meets other rows."""
     site.apply(SITE)
     random, undone = Random(seed), 0
     while undone < rounds(50, 100):
         change = {kind: entries for draw in random.choices(ENTRIES, k=random.randint(1, 3)) for kind, entries in draw(random).items()}
-        change["networks"] = [each for each in change.get("networks", ()) if "chassis" not in each]
         before, others, done = site.rows(), str(uuid.uuid4()), {}
         with suppress(InvalidInput):
             done = site.apply(change, return_previous=True)
@@ -78,7 +80,7 @@ def test_an_earlier_state_comes_back_at_once(site, tmp_path):
         while len(files) < 4:
             with suppress(InvalidInput):
                 change = random.choice(ENTRIES)(random)
-                if not any(word in str(change) for word in ("renamed_from", "chassis")):  # what rests on hosts stays
+                if not any(word in str(change) for word in ("renamed_from", "requested_chassis")):  # an instance keeps its host
                     files += filter(None, [site.apply(change, backup=True, backup_dir=str(tmp_path), backup_keep=4).get("backup_file")])
         site.apply({}, restore=files[0], restore_since=True, backup_dir=str(tmp_path))
         assert site.rows() == before and sorted(map(str, tmp_path.glob("*.json"))) == files
@@ -92,6 +94,17 @@ def test_an_instance_that_has_moved_since_keeps_its_host(site, tmp_path):
     assert site.apply({}, restore="last", backup_dir=str(tmp_path))["changed"]
     port = next(row for row in site.rows("Logical_Switch_Port")["Logical_Switch_Port"].values() if row["name"].endswith("-c1-eth0"))
     assert port["options"]["requested-chassis"] == "host2"
+
+
+def test_a_gateway_that_is_the_last_one_by_now_stays(site):
+    """The one before it is gone: without it the network would have no way out."""
+    site.apply({"uplinks": [UPLINK], "networks": [network(chassis=["host1"])]})
+    back = site.apply({"networks": [network(chassis=["host2"])]}, return_previous=True)["previous"]
+    site.apply({"networks": [network(chassis_absent=["host1"])]})
+    assert not site.apply(back)["changed"]
+    assert [row["chassis_name"] for row in site.rows("HA_Chassis")["HA_Chassis"].values()] == ["host2"]
+    with pytest.raises(InvalidInput, match=r"chassis_absent\[0\] \(network net1\): host2 is in chassis, too"):
+        site.apply({"networks": [network(chassis=["host2"], chassis_absent=["host2"])]})
 
 
 def test_a_change_that_is_not_kept_is_refused_with_those_that_are(site, tmp_path):

@@ -26,24 +26,24 @@ def entry_changes(
 
 def way_back(
     present: Mapping[Address, Reading], removed: Mapping[Address, Reading], homes: Mapping[Address, list[Remembered]], renames: dict[str, str],
-    gateways: Callable[[str], list[str]],
+    gateways: Callable[[str], dict],
 ) -> dict[str, list[dict]]:
     """The document that takes a change back: entries as they were, and those that are new as absent. C(renames) are the new names of networks
-    by their old ones, C(gateways) tells the chassis that a network had: with the uplink, these come back too."""
+    by their old ones, C(gateways) gives the options with which a network gets the gateways back that it had."""
     former = {new: old for old, new in renames.items()}
     back: dict[str, list[dict]] = {}
     for address, reading in present.items():
         kind, known = address[0], homes.get(address)
         if known is None:
             back.setdefault(kind, []).append({**under_names(kind, given(reading.options), former), "state": "absent"})
-        elif known[0].text != reading.text:
+            continue
+        with_gateways = gateways(address[1][0]) if kind == "networks" else {}
+        if with_gateways or known[0].text != reading.text:
             renamed_from = {RENAMED_FROM: address[1][0]} if kind == "networks" and address[1][0] in former else {}
-            has_moved = kind == "networks" and known[0].options.get("network") != reading.options.get("network")
-            with_gateways = {"chassis": gateways(address[1][0])} if has_moved else {}
             back.setdefault(kind, []).append({**json.loads(known[0].text), **renamed_from, **with_gateways})
     for address in removed:
         if address in homes:
-            with_gateways = {"chassis": gateways(address[1][0])} if address[0] == "networks" else {}
+            with_gateways = gateways(address[1][0]) if address[0] == "networks" else {}
             back.setdefault(address[0], []).append({**json.loads(homes[address][0].text), **with_gateways})
     return back
 

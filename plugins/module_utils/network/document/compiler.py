@@ -23,6 +23,7 @@ from ..base.memory import Remembered, text
 from ..base.names import PREFIX
 from ..base.reading import Reading
 from ..base.uses import Address, use_mark
+from ..gateway.turnover import turned_back
 from ..listener.rows import holders
 from ..network.allocate import allocate, outer_addresses, present_addresses
 from ..network.options import ISOLATED, read_network
@@ -154,7 +155,7 @@ class _Compiler:
     def _way_back(self, document: Document, former: Document, touched: list[Address]) -> dict:
         """With the addresses that routers lose, which no entry has."""
         back: dict = way_back({address: self.readings[address] for address in self.given}, self.removed, self.homes, self.renames,
-                              lambda name: sorted(former.networks[name].members))
+                              partial(self._gateways_back, document, former))
         for kind, identity in (*touched, *self.removed):
             if kind == "networks" and (settings := document.former_network(identity)):
                 has = () if (kind, identity) in self.removed else document.networks[identity[0]].outer.values()
@@ -162,6 +163,12 @@ class _Compiler:
                 if lost:
                     back.setdefault(UPLINK_ADDRESSES, {})[identity[0]] = lost
         return back
+
+    def _gateways_back(self, document: Document, former: Document, name: str) -> dict:
+        if ("networks", (name,)) in self.removed:
+            return {"chassis": sorted(former.networks[name].members)}
+        before = document.former_network((name,))
+        return turned_back(document.networks[name], before, self.observed.evacuated) if before else {}
 
     def _look_ahead(self) -> None:
         """What is read of the memory before anything is made of it."""

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import replace
 from functools import partial
 from itertools import product
 
@@ -29,9 +30,9 @@ def allocate(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: 
     decided = {**_subnets(settings, taken, former, observed), **_hwaddr(settings, former, observed), **_underlay(settings, former)}
     if not decided:
         return settings
-    options = {**settings.options, **decided, "chassis": list(settings.chassis)}
     uplink = settings.uplink
-    return read_network(Reading(options), {"uplinks": {uplink.identity: uplink} if uplink else {}})
+    whole = read_network(Reading({**settings.options, **decided}), {"uplinks": {uplink.identity: uplink} if uplink else {}})
+    return replace(whole, chassis=settings.chassis, chassis_absent=settings.chassis_absent, may_have_no_chassis=settings.may_have_no_chassis)
 
 
 def _subnets(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, observed: Observed) -> dict:

@@ -36,7 +36,7 @@ DEFAULT_DOMAIN = "ovn"
 UNDERLAY_RANGE = range(MTU_RANGE.start + max(OVERHEAD.values()), 65537)
 TUNNEL_RANGES = {"port": range(65536), "id": range(2**24), "ttl": range(256)}
 # What a task says of hosts and not of the network: it is not remembered.
-PASSING = ("chassis",)
+PASSING = ("chassis", "chassis_absent")
 
 
 def read_network(reading: Reading, entries: dict | None = None) -> Settings:
@@ -75,6 +75,8 @@ class _NetworkReader:
             fixed=self._fixed(),
             flavor=self.get("flavor", LXD),
             chassis=self._chassis("chassis"),
+            chassis_absent=self._chassis("chassis_absent"),
+            may_have_no_chassis=self.get("chassis") == [],
             chassis_order=self._chassis("chassis_order"),
             nameservers=tuple(self._list("dns_nameservers", forms.address)),
             dns_mode=self.get("dns_mode", "managed"),
@@ -157,6 +159,8 @@ class _NetworkReader:
                 self.reading.fault(f"{option}[{index}]", "is empty. Name a chassis, by its system-id.")
             elif name in names[:index] and option == "chassis_order":
                 self.reading.fault(f"{option}[{index}]", f"{name} is in the list already. Give it once.")
+            elif name in self.get("chassis", ()) and option == "chassis_absent":
+                self.reading.fault(f"{option}[{index}]", f"{name} is in chassis, too. Say whether it joins or leaves.")
         return tuple(names)
 
     def _lease(self, side: Side) -> Lease:

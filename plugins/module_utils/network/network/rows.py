@@ -16,6 +16,7 @@ from ..base.addresses import Prefix
 from ..base.names import Names, base_name
 from ..base.refs import NETWORK_TABLES, Refs, network_marks
 from ..gateway.priorities import priorities
+from ..gateway.turnover import turnover
 from ..listener.addresses import reserved
 from ..nic.dhcp import dhcp_rows
 from ..state.document import Document, Network, Observed
@@ -84,23 +85,17 @@ def _behind(settings: Settings, document: Document) -> list[Prefix]:
 
 
 def _chassis_group(network: Network, refs: Refs, former: Settings | None, evacuated: dict[str, Left]) -> list[Row]:
-    """The group and the chassis that join it. Who is in it stays: leaving is said with state absent, by name.
-
-    Who was evacuated does not join before it is said to be back (chassis_membership). Where no gateway can be, all leave. Another uplink is
-    known to those that join: who was a gateway on the one before, and does not join, leads nowhere.
-    """
+    """The group, the chassis that are in it, and by name those that leave."""
     settings = network.settings
     if settings.uplink is None and not settings.is_incus:
         return []
-    joining = [name for name in settings.chassis if name not in evacuated] if settings.has_gateway else []
-    has_moved = bool(former and former.uplink and settings.uplink and former.uplink.name != settings.uplink.name)
-    leaving = network.members.keys() - joining if not settings.has_gateway or has_moved and joining else set()
+    joining, leaving = turnover(network, former, evacuated)
     staying = {name: number for name, number in network.members.items() if name not in leaving}
     numbers = priorities(settings.names.chassis_group, joining, staying, settings.chassis_order)
     return [
         _group(settings, refs),
         *(_member(settings, refs, name, number) for name, number in sorted(numbers.items())),
-        *(row(nb.HA_CHASSIS, (name,), state="absent", parent=refs.chassis_group) for name in sorted(leaving)),
+        *(row(nb.HA_CHASSIS, (name,), state="absent", parent=refs.chassis_group) for name in leaving),
     ]
 
 

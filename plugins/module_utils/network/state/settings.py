@@ -89,7 +89,10 @@ class Settings:
     stateful: bool
     fixed: dict[int, Address]
     flavor: str = LXD
+    # Those that join its gateways, those that leave them, and whether the last ones may.
     chassis: tuple[str, ...] = ()
+    chassis_absent: tuple[str, ...] = ()
+    may_have_no_chassis: bool = False
     # Those that shall be the gateway before all others, the first of them first.
     chassis_order: tuple[str, ...] = ()
     nameservers: tuple[Address, ...] = ()

@@ -31,6 +31,7 @@ OPTIONS = {
     "flavor": {"type": "str", "choices": ["lxd", "incus"], "default": "lxd"},
     "network": {"type": "str", "default": "none"},
     "chassis": TEXTS,
+    "chassis_absent": TEXTS,
     "chassis_order": TEXTS,
     "bridge_hwaddr": TEXT,
     "bridge_mtu": NUMBER,
