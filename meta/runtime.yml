@@ -3,6 +3,10 @@
 ---
 requires_ansible: ">=2.16.0"
 action_groups:
+  # All modules that connect to a database. Ansible hands each of them all options of the group, and timeout is what they all take.
+  ovn:
+    - metadata:
+        extend_group: [northbound, southbound, open_vswitch]
   # Options of the connection to OVN's databases, once for all:
   #   module_defaults:
   #     group/overlay.ovn.northbound: {nb_connection: ["tcp:198.18.0.11:6641"]}
@@ -18,6 +22,7 @@ action_groups:
     - dhcp_options
     - dhcp_relay
     - dns
+    - drift_info
     - forwarding_group
     - gateway_chassis
     - ha_chassis_group
@@ -100,6 +105,7 @@ plugin_routing:
     dhcp_options: {action_plugin: overlay.ovn.northbound}
     dhcp_relay: {action_plugin: overlay.ovn.northbound}
     dns: {action_plugin: overlay.ovn.northbound}
+    drift_info: {action_plugin: overlay.ovn.northbound}
     forwarding_group: {action_plugin: overlay.ovn.northbound}
     gateway_chassis: {action_plugin: overlay.ovn.northbound}
     ha_chassis_group: {action_plugin: overlay.ovn.northbound}

@@ -51,6 +51,7 @@ attributes:
     support: full
     membership:
       - overlay.ovn.northbound
+      - overlay.ovn.ovn
 """
 
     OPEN_VSWITCH_GROUP = r"""
@@ -61,6 +62,7 @@ attributes:
     support: full
     membership:
       - overlay.ovn.open_vswitch
+      - overlay.ovn.ovn
 """
 
     CENTRAL_GROUP = r"""
@@ -81,6 +83,7 @@ attributes:
     support: full
     membership:
       - overlay.ovn.southbound
+      - overlay.ovn.ovn
 """
 
     PKI_GROUP = r"""

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound import TABLES
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks, networks_info
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import drift_info, networks, networks_info
 
 UPLINK = {
     "name": "UPLINK",
@@ -77,6 +77,9 @@ class Site:
 
     def info(self, **options) -> dict:
         return networks_info.run_networks_info(self._params(networks_info.ARGUMENTS, options), False)
+
+    def drift(self, **options) -> dict:
+        return drift_info.run_drift_info(self._params(drift_info.ARGUMENTS, options), False)
 
     def rows(self, *tables: str) -> dict[str, dict[str, dict]]:
         """All rows of these tables (of all that may hold any), by their UUIDs."""

@@ -28,8 +28,11 @@ def test_ansible_doc_tells_what_each_module_supports(tmp_path):
     said = json.loads(subprocess.run(command, env=environment, capture_output=True, check=True).stdout)
     for name in names:
         attributes = said[f"overlay.ovn.{name}"]["doc"]["attributes"]
-        groups = [f"overlay.ovn.{group}" for group, members in runtime["action_groups"].items() if name in members]
-        assert attributes.get("action_group", {}).get("membership", []) == groups, f"{name} in meta/runtime.yml"
+        groups = [group for group, members in runtime["action_groups"].items() if name in members]
+        if set(groups) & set(runtime["action_groups"]["ovn"][0]["metadata"]["extend_group"]):
+            groups.append("ovn")
+            assert "timeout" in said[f"overlay.ovn.{name}"]["doc"]["options"], f"{name} would refuse what its group is given"
+        assert attributes.get("action_group", {}).get("membership", []) == [f"overlay.ovn.{each}" for each in groups], f"{name} in meta/runtime.yml"
         assert ("action" in attributes) == (name in runtime["plugin_routing"]["modules"]), f"{name} in meta/runtime.yml"
         assert attributes["check_mode"]["support"] == attributes["idempotent"]["support"] == "full", name
         assert attributes["diff_mode"]["support"] == ("N/A" if name.endswith(("_info", "_facts")) or name in ONLY_READ else "full"), name

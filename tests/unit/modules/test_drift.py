@@ -12,7 +12,8 @@ import subprocess
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import _altered, _entry
+from ansible_collections.overlay.ovn.plugins.module_utils.drift import _entry
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import _altered
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import missing_chassis
 
 from ...support.cloud import PLACE, UPLINK, Cloud, instance, network
@@ -47,6 +48,13 @@ def held(cloud: Cloud) -> str:
 def test_where_all_agree_it_is_green(cloud):
     run = cloud.play("drift.yml")
     assert run.status == 0 and "Inventory, databases and hosts agree." in run.text, run.text
+
+
+def test_the_module_tells_what_a_document_lacks(cloud):
+    task = {"overlay.ovn.drift_info": {"nb_connection": [cloud.northbound.endpoint], "document": {"networks": []}}, "register": "drift"}
+    run = cloud.play([{"hosts": "localhost", "gather_facts": False, "module_defaults": {"group/overlay.ovn.ovn": {"timeout": 7}}, "tasks": [
+        task, {"ansible.builtin.debug": {"var": "drift.differences"}}]}], "-vvv")
+    assert run.status == 0 and "network net0 is in the database, and not" in run.text and '"timeout": 7' in run.text, run.text
 
 
 def test_each_difference_is_told_and_nothing_is_written(cloud):

@@ -1,0 +1,39 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The drift_info task: what networks_info finds, and what a check run of networks would change, in words."""
+
+from __future__ import annotations
+
+from ..arguments import CONNECTION, OWNER, endpoints, merge
+from ..drift import database_drift
+from ..report import report
+from . import networks
+from .networks_info import run_networks_info
+from .options.entries import ENTRIES
+
+ARGUMENTS = merge(
+    {
+        "document": {"type": "dict", "options": {kind: {"type": "list", "elements": "dict"} for kind in ENTRIES}},
+        "sb_connection": endpoints("OVN_SB_DB", None),
+    },
+    CONNECTION,
+    OWNER,
+)
+# How many entries that differ are told.
+MOST = 1000
+
+
+def run_drift_info(params: dict, check_mode: bool) -> dict:
+    """The result of the module."""
+    info = run_networks_info({**params, "names": None, "instances": None, "strangers": True}, check_mode)
+    compared = None if params["document"] is None else _compared(params)
+    return {"changed": False, **({"warnings": info["warnings"]} if "warnings" in info else {}), **database_drift(info, compared)}
+
+
+def _compared(params: dict) -> dict:
+    """What the document does not name is told as if it went."""
+    defaults = {name: spec.get("default") for name, spec in networks.ARGUMENTS.items()}
+    is_taken_over = any(each.get("base_name") for each in params["document"].get("networks") or ())
+    purging = {"purge": True, "allow_empty": True, "force": True, "adopt": is_taken_over, "report_rows": MOST}
+    return report(networks.run_networks({**defaults, **params, **params["document"], **purging}, check_mode=True), MOST)

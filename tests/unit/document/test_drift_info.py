@@ -1,0 +1,46 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The module drift_info: each difference is a line, nothing else is, and nothing is written."""
+
+from __future__ import annotations
+
+import uuid
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+
+from .conftest import WHOLE, network, nic
+
+
+def test_where_all_agree_nothing_is_told(site):
+    """Neither of what another owner has."""
+    site.apply(WHOLE)
+    site.apply({"networks": [{"name": "theirs", "ipv4_address": "10.77.0.1/24"}]}, owner="lab")
+    assert site.drift() == site.drift(document=WHOLE) == {"changed": False, "differences": [], "others": []}
+
+
+def test_each_difference_is_told_and_nothing_is_written(site):
+    site.apply(WHOLE)
+    probe = str(uuid.uuid4())
+    site.write([
+        op.insert("Logical_Switch_Port", probe, {"name": "probe"}),
+        op.mutate("Logical_Switch", [["name", "==", "overlay-net1-ls-int"]], [["ports", "insert", ["uuid", probe]]]),
+    ])
+    before = site.rows()
+    meant = {**WHOLE, "networks": [WHOLE["networks"][0], network("net2", 2, dns_domain="example")], "network_nics": [*WHOLE["network_nics"], nic("c9", 19)],
+             "network_forwards": []}
+    assert sorted(site.drift(document=meant)["differences"]) == [
+        "Logical_Switch_Port probe hangs at Logical_Switch overlay-net1-ls-int, and bears nobody's mark.",
+        "NIC net1 c9 eth0 is in the inventory, and not in the database.",
+        "forward net1 198.18.2.10 is in the database, and not in the inventory. What is to go is marked there with state: absent.",
+        "network net2: dns_domain is not set in the database, example in the inventory.",
+    ]
+    assert len(site.drift()["differences"]) == 1 and site.rows() == before
+
+
+def test_a_document_that_is_at_fault_is_refused(site):
+    with pytest.raises(InvalidInput, match=r"networks\[0\].ipv4_address"):
+        site.drift(document={"networks": [{"name": "n", "ipv4_address": "10.1.1.300/24"}]})
