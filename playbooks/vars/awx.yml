@@ -66,6 +66,14 @@ ovn_awx_job_templates:
         type: multiplechoice
         choices: &choices ["false", "true"]
         required: false
+      - &extra
+        variable: ovn_extra
+        question_name: Anything beside what the inventory has?
+        question_description: YAML, with entries under ovn_networks, ovn_instances and the other lists
+        type: textarea
+        min: 1
+        max: 65536
+        required: false
   - playbook: instances
     description: The short way for some instances
     survey:
@@ -75,6 +83,7 @@ ovn_awx_job_templates:
         type: textarea
         min: 1
         required: true
+      - *extra
   - playbook: status
     description: Shows chassis, networks and NICs, and fails where something is wrong
     survey:

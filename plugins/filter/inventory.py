@@ -8,7 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+import yaml
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import (
     behind,
     central,
@@ -20,7 +22,13 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory import (
     uplinks,
     zones,
 )
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, names, texts_for_lists, without_key
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import (
+    host_values,
+    names,
+    texts_for_lists,
+    with_extra,
+    without_key,
+)
 
 
 def host_nics(
@@ -55,6 +63,16 @@ def chassis_faults(identities: list[dict], southbound: bool) -> str:
     return told(faults.chassis_faults(identities, southbound))
 
 
+def extra_lists(hostvars: Mapping[str, Mapping], host: str, extra: str | Mapping) -> dict:
+    """C(lists), or C(faults) as the operator reads them."""
+    try:
+        return {"lists": with_extra(hostvars, host, yaml.safe_load(str(extra)) if isinstance(extra, str) else extra), "faults": ""}
+    except yaml.YAMLError as exc:
+        return {"lists": {}, "faults": told([Fault("ovn_extra", f"is no YAML: {' '.join(str(exc).split())}. Correct it there.")])}
+    except InvalidInput as exc:
+        return {"lists": {}, "faults": str(exc)}
+
+
 class FilterModule:
     """The filters of this collection."""
 
@@ -70,6 +88,7 @@ class FilterModule:
             "chassis_identities": hosts.chassis_identities,
             "chassis_left": behind.chassis_left,
             "distribution_faults": distribution_faults,
+            "extra_lists": extra_lists,
             "free_uplinks": uplinks.free_uplinks,
             "gateway_members": uplinks.gateway_members,
             "host_nics": host_nics,

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
+from ..errors import Fault, InvalidInput
 from .hosts import FAILURE
 
 LISTS = ("ovn_uplinks", "ovn_networks", "ovn_network_acls", "ovn_network_address_sets", "ovn_network_forwards", "ovn_network_load_balancers",
@@ -31,6 +32,18 @@ def texts_for_lists(hostvars: Mapping[str, Mapping], host: str) -> list[str]:
         return isinstance(value, str) and bool(value) and "{{" not in value
 
     return list(filter(is_text, LISTS))
+
+
+def with_extra(hostvars: Mapping[str, Mapping], host: str, extra: object) -> dict[str, list]:
+    """The lists that C(extra) names as they are on a host, with its entries after those that are there. Raises InvalidInput."""
+    if not isinstance(extra, Mapping):
+        raise InvalidInput([Fault("ovn_extra", "must name the lists that it adds to. Begin it with a line such as ovn_networks:")])
+    faults = [Fault(f"ovn_extra.{name}", f"is none of the lists {', '.join(LISTS)}. Correct the name.") for name in extra if name not in LISTS]
+    faults += [Fault(f"ovn_extra.{name}", "must be a list. Begin each entry with a dash.") for name, each in extra.items() if not isinstance(each, list)]
+    if faults:
+        raise InvalidInput(faults)
+    there = {name: hostvars[host].get(name) or [] for name in extra}
+    return {name: [*there[name], *(each for each in entries if each not in there[name])] for name, entries in extra.items()}
 
 
 def without_key(entries: Iterable[Mapping], key: str) -> list[dict]:

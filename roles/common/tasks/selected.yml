@@ -55,12 +55,18 @@
   ansible.builtin.assert:
     that: __common_texts | length == 0
     fail_msg: >-
-      {{ __common_texts | first | default('') }} is a text, and must be a list. Give it with -e @FILE, or as JSON; the guide to AWX
-      shows how the text of a survey becomes one. Nothing was changed.
+      {{ __common_texts | first | default('') }} is a text, and must be a list. Give it with -e @FILE, or as JSON; YAML from
+      a survey goes into ovn_extra. Nothing was changed.
     quiet: true
   run_once: true
   vars:
     __common_texts: "{{ hostvars | overlay.ovn.texts_for_lists(inventory_hostname) }}"
+
+- name: Add the entries that this run was given
+  ansible.builtin.include_tasks:
+    file: extra.yml
+    apply: {tags: [always]}
+  when: ovn_extra | default('', true) != ''
 
 # Who runs playbooks for others may always say one: ansible-rulebook does.
 - name: Refuse a limit that leaves out what this playbook is for

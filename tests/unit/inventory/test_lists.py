@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, names, without_key
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, names, with_extra, without_key
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instances_on
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import free_uplinks, gateway_members
 
@@ -15,6 +16,19 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks impo
 @pytest.mark.parametrize("given", ["a,7", " a, 7,", "a\r\n\r\n7\n", ["a ", 7, ""]])
 def test_names_are_read_however_a_survey_gives_them(given):
     assert names(given) == ["a", "7"]
+
+
+def test_extra_entries_are_added_once_however_many_playbooks_run():
+    extra = {"ovn_networks": [{"name": "a"}, {"name": "b"}], "ovn_instances": [{"name": "c"}]}
+    assert with_extra({"h": {"ovn_networks": [{"name": "a"}]}}, "h", extra) == extra
+
+
+@pytest.mark.parametrize(("extra", "words"), [
+    ([{"name": "a"}], "must name the lists"), ({"ovn_state": []}, "is none of the lists"), ({"ovn_networks": {"name": "a"}}, "must be a list"),
+])
+def test_extra_sets_nothing_but_entries(extra, words):
+    with pytest.raises(InvalidInput, match=words):
+        with_extra({"h": {}}, "h", extra)
 
 
 def test_keys_of_peers_stay_out_of_what_is_logged():

@@ -151,12 +151,20 @@ def test_a_slice_is_refused(cloud, monkeypatch, hosts, words):
 
 
 def test_yaml_of_a_text_area_is_added_as_the_guide_says(cloud):
-    (way,) = re.findall(r'^ +ovn_networks: "(.*)"$', (PLACE / "docs" / "docsite" / "rst" / "guide_awx.rst").read_text(), re.MULTILINE)
-    cloud.variables |= {"our_networks": cloud.variables["ovn_networks"], "ovn_networks": way}
+    (typed,) = re.findall(r"^ +ovn_networks:\n(?: +.*\n)+", (PLACE / "docs" / "docsite" / "rst" / "guide_awx.rst").read_text(), re.MULTILINE)
     answers = cloud.folder / "answers.yml"
-    answers.write_text(yaml.dump({"more_networks": Answer("- name: guests\n  ipv4_address: 10.99.0.1/24\n")}, Dumper=Dumper))
+    answers.write_text(yaml.dump({"ovn_extra": Answer(typed)}, Dumper=Dumper))
     run = cloud.play("site.yml", "--tags", "networks", "-e", f"@{answers}")
     assert run.status == 0 and has_networks(cloud) and "guests" in run.text, run.text
+
+
+@pytest.mark.parametrize(("given", "words"), [
+    ({"ovn_extra": "ovn_networks: [a"}, "ovn_extra: is no YAML"),
+    ({"ovn_extra": "ovn_networks: [{name: guests}]", "ovn_networks": []}, "hides what ovn_extra adds"),
+])
+def test_a_text_area_that_cannot_be_added_is_refused(cloud, given, words):
+    run = cloud.play("site.yml", "-e", json.dumps(given))
+    assert run.status != 0 and words in run.text and not run.modules, run.text
 
 
 def test_a_text_in_place_of_a_list_is_refused_in_a_line(cloud):

@@ -1,0 +1,26 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Read ovn_extra
+  ansible.builtin.set_fact:
+    __common_extra: "{{ hostvars | overlay.ovn.extra_lists(inventory_hostname, ovn_extra) }}"
+
+- name: Refuse what is no list of entries
+  ansible.builtin.assert:
+    that: __common_extra.faults == ''
+    fail_msg: "{{ __common_extra.faults }}"
+    quiet: true
+  run_once: true
+
+- name: Add them to the lists of the inventory
+  ansible.builtin.set_fact:
+    "{{ item }}": "{{ __common_extra.lists[item] }}"  # noqa: var-naming[no-jinja]
+  loop: "{{ __common_extra.lists | list }}"
+
+- name: Refuse to add to a list that -e has set
+  ansible.builtin.assert:
+    that: lookup('ansible.builtin.vars', item) == __common_extra.lists[item]
+    fail_msg: "{{ item }} is given with -e, which hides what ovn_extra adds. Give all its entries in one of the two. Nothing was changed."
+    quiet: true
+  loop: "{{ __common_extra.lists | list }}"
+  run_once: true
