@@ -22,7 +22,8 @@ extends_documentation_fragment:
 options:
   document:
     description:
-      - All that O(owner) is meant to have. Without it, the rows are only compared with the entries that the database remembers.
+      - All that O(owner) is meant to have; the lines call it the inventory.
+      - Without it, the rows are only compared with the entries that the database remembers.
     type: dict
     suboptions:
       uplinks:
