@@ -68,6 +68,10 @@ class Server:
     def file(self) -> Path:
         return self.folder / f"{self.database}.db"
 
+    @property
+    def pid(self) -> int:
+        return int(self._pidfile.read_text())
+
     def start(self) -> None:
         command = ["ovsdb-server", "-vconsole:off", f"--remote=punix:{self.socket}", f"--unixctl={self.folder / self.database}.ctl"]
         command += [f"--pidfile={self._pidfile}", f"--log-file={self.folder / self.database}.log", "--detach", "--no-chdir", *self.options]
@@ -83,7 +87,7 @@ class Server:
     def _end(self, number: int) -> None:
         """Wait for it too: the lock on the file goes with the process."""
         if self._pidfile.exists():
-            pid = int(self._pidfile.read_text())
+            pid = self.pid
             with suppress(ProcessLookupError):
                 os.kill(pid, number)
             self._pidfile.unlink(missing_ok=True)

@@ -12,12 +12,14 @@ import time
 from . import bench_kit as kit
 
 SECTIONS = ("topology", "growth", "single", "loop", "leader", "networks", "entries", "shared", "documents", "questions")
+# They measure OVN and not the collection, and run when they are named.
+OF_OVN = ("sizing",)
 
 
 def main(names: list[str]) -> None:
-    unknown = [name for name in names if name not in SECTIONS]
+    unknown = [name for name in names if name not in SECTIONS + OF_OVN]
     if unknown:
-        sys.exit(f"There is no section {', '.join(unknown)}. There are {', '.join(SECTIONS)}.")
+        sys.exit(f"There is no section {', '.join(unknown)}. There are {', '.join(SECTIONS + OF_OVN)}.")
     started = time.monotonic()
     report = kit.Report()
     print(f"Medians of {kit.RUNS}, in seconds unless said otherwise.")

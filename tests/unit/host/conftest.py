@@ -5,12 +5,9 @@
 
 from __future__ import annotations
 
-import os
-import signal
 import subprocess
 import sys
 import threading
-import time
 import uuid
 from contextlib import ExitStack
 from functools import partial
@@ -32,6 +29,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import (
     uplink,
 )
 
+from ...support.chassis import Vswitchd
 from ...support.servers import Server
 from ...support.steps import four_steps
 
@@ -99,29 +97,6 @@ class Namespaces:
     def clear(self) -> None:
         for name in list(self.names):
             self.delete(name)
-
-
-class Vswitchd:
-    """Open vSwitch's daemon, in user space, on a private database."""
-
-    def __init__(self, folder: Path, root: Path, server: Server):
-        binary = next(root.rglob("openvswitch-switch/ovs-vswitchd"))
-        self.pidfile = folder / "vswitchd.pid"
-        loader = next(root.rglob("ld-linux-*.so.*"), None)
-        libraries = ":".join(str(path) for path in (*root.glob("usr/lib/*-linux-gnu"), *root.glob("lib/*-linux-gnu")))
-        starter = [loader, "--library-path", libraries] if loader else []
-        command = [*starter, binary, server.endpoint, "--disable-system", f"--pidfile={self.pidfile}", "--detach", "--no-chdir"]
-        command += [f"--log-file={folder / 'vswitchd.log'}", f"--unixctl={folder / 'vswitchd.ctl'}", "-vconsole:off"]
-        subprocess.run(command, check=True, env={**os.environ, "OVS_RUNDIR": str(folder)})
-
-    def stop(self) -> None:
-        if not self.pidfile.exists():
-            return
-        pid = int(self.pidfile.read_text())
-        os.kill(pid, signal.SIGTERM)
-        deadline = time.monotonic() + DEADLINE
-        while self.pidfile.exists() and time.monotonic() < deadline:
-            time.sleep(0.01)
 
 
 class Host:

@@ -11,8 +11,9 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 
+from ...support.chassis import Vswitchd
 from ...support.servers import Server
-from .conftest import Host, Vswitchd
+from .conftest import Host
 
 NETDEV = {"datapath_type": "netdev"}
 

@@ -17,8 +17,9 @@ from pyroute2 import netns
 import ansible_collections.overlay.ovn as collection
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import HalfDone, InvalidInput, NotReached, Refused, Unreachable
 
+from ...support.chassis import Vswitchd
 from ...support.servers import Server
-from .conftest import Host, Vswitchd, ip
+from .conftest import Host, ip
 
 PLACE = Path(next(iter(collection.__path__))).parents[2]
 NETDEV = {"datapath_type": "netdev"}

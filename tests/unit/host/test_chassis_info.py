@@ -15,10 +15,10 @@ from pyroute2 import netns
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Unreachable
 
-from ...support.chassis import Controller
+from ...support.chassis import Controller, Vswitchd
 from ...support.northd import Northd
 from ...support.servers import Server
-from .conftest import Host, Vswitchd, ip
+from .conftest import Host, ip
 
 NETDEV = {"datapath_type": "netdev"}
 OPTIONS = {"system_id": "host1", "remote": ["unix:/nowhere.sock"], "encap_ip": ["198.18.0.21"], **NETDEV}

@@ -18,8 +18,9 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link, uplink_bridge, uplink_pair
 
+from ...support.chassis import Vswitchd
 from ...support.long import rounds
-from .conftest import Vswitchd, ip
+from .conftest import ip
 from .test_nics import DEFAULTS
 from .uplinks import linux_bridge, operators_bridge, quiet
 
