@@ -128,7 +128,8 @@ class Row:
 
     C(columns) holds values, Refs or Edits; what is not named is left as it is. C(state) is present, absent or EXISTING.
     C(path) says where in the input the row stands, for messages. C(note) is shown in the diff beside the columns, for what
-    OVN will decide and the task writes afterwards: a row with a note counts as changed.
+    OVN will decide and the task writes afterwards: a row with a note counts as changed. C(among) is the set that holds a row
+    which lives by itself, if it is there at all under another UUID than its own.
     """
 
     ref: Ref
@@ -137,6 +138,7 @@ class Row:
     state: str = "present"
     path: str = ""
     note: dict = field(default_factory=dict)
+    among: Link | None = None
 
     @property
     def place(self) -> Link:
@@ -150,10 +152,14 @@ class Row:
 
 @dataclass(frozen=True)
 class Scope:
-    """Rows of a table that carry all of C(marks) in external_ids. Those that the task does not want go."""
+    """Rows of a table that carry all of C(marks) in external_ids. Those that the task does not want go.
+
+    With C(at) they are those that hang at these places, and the rest of the table is not gone through; unless one of them is not there.
+    """
 
     table: Table
     marks: tuple[tuple[str, str], ...]
+    at: tuple[Link, ...] = ()
 
     @property
     def is_owners(self) -> bool:

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
 from ...model.marks import ACL_MARK, ACL_NETWORK_MARK
-from ...model.rows import Ref, Row, Scope, row
+from ...model.rows import Link, Ref, Row, Scope, row
 from ..base.memory import remembered
 from ..base.names import Names
 from ..base.reading import Reading
@@ -57,8 +57,9 @@ def _moved(acl: Acl, document: Document) -> list[Row]:
 def acl_scopes(acl: Acl, document: Document) -> list[Scope]:
     former = document.former_acl(acl.identity)
     groups = dict.fromkeys([acl.group, *([former.group] if former else [])])
-    tables = TABLES if concerns_networks(acl, document) else (nb.ACL,)
-    return [Scope(table, ((ACL_MARK, group),)) for group in groups for table in tables]
+    if concerns_networks(acl, document):
+        return [Scope(table, ((ACL_MARK, group),)) for group in groups for table in TABLES]
+    return [Scope(nb.ACL, ((ACL_MARK, acl.group),), tuple(Link(Ref(nb.PORT_GROUP, (name,)), "acls") for name in acl.groups))]
 
 
 def acl_absent(acl: Acl, document: Document) -> list[Row]:

@@ -10,7 +10,7 @@ from functools import lru_cache
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.marks import NETWORK_MARK, NIC_MARK, NIC_NETWORK_MARK
-from ...model.rows import Ref
+from ...model.rows import Link, Ref
 from .names import Names
 
 # The tables in which a network has rows of its own; a row of it that is no longer wanted goes.
@@ -46,6 +46,8 @@ class Refs:
         self.external_switch = Ref(nb.LOGICAL_SWITCH, (names.external_switch,))
         self.chassis_group = Ref(nb.HA_CHASSIS_GROUP, (names.chassis_group,))
         self.port_group = Ref(nb.PORT_GROUP, (names.port_group,))
+        self.rules = Link(self.port_group, "acls")
+        self.records = Link(self.internal_switch, "dns_records")
         self.dhcp = {version: Ref(nb.DHCP_OPTIONS, (names.dhcp(version),)) for version in (4, 6)}
         self.routes = {version: Ref(nb.ADDRESS_SET, (names.routes(version),)) for version in (4, 6)}
 

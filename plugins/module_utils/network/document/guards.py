@@ -67,9 +67,17 @@ class Guards:
                 if count > MANY and self.looks.known.has_kind(kind)}
         for kind in dict.fromkeys([*self.looks.kinds, *many]):
             yield kind, None
-        for kind, of in self.looks.users:
+        for kind, of in self._users:
             if kind not in many and kind not in self.looks.kinds:
                 yield kind, of
+
+    @cached_property
+    def _users(self) -> list[tuple[str, Address]]:
+        """The kinds whose users of an entry were looked through. The NICs inside a NIC are proven with all of its network, where that
+        spares the pass."""
+        wider = {(kind, of): around for kind, of in self.looks.users
+                 if kind == of[0] == NICS and self._switch(kind, around := (NETWORKS, of[1][:1]))}
+        return list(dict.fromkeys((kind, wider.get((kind, of), of)) for kind, of in self.looks.users))
 
     def _switch(self, kind: str, of: Address | None) -> Switch | None:
         """The switch whose ports prove that the NICs of a network are the same, each of which is proven by itself then. Of many, a
@@ -86,7 +94,7 @@ class Guards:
         """The entries that were looked at, and those that these speak of, without which they could not be read."""
         found: dict[Address, None] = {}
         left = list(self.looks.entries)
-        left += [(kind, each) for kind, of in self.looks.users for side in (self.document, self.former) for each in side.using(kind, of)]
+        left += [(kind, each) for kind, of in self._users for side in (self.document, self.former) for each in side.using(kind, of)]
         while left:
             address = left.pop()
             if address not in found:

@@ -17,7 +17,7 @@ from ..state.settings import Settings
 TO_COME = "the addresses that OVN assigns"
 
 
-def dns_rows(here: Addressing, refs: Refs) -> list[Row]:
+def dns_rows(here: Addressing, refs: Refs, *, is_new: bool) -> list[Row]:
     """The NIC's records, and their place at the switch. While OVN has not assigned the addresses the diff says so."""
     nic, settings = here.nic, here.settings
     name = dns_name(nic, settings)
@@ -28,6 +28,7 @@ def dns_rows(here: Addressing, refs: Refs) -> list[Row]:
     else:
         found = _records(name, here.known if named else [])
         records = row(nb.DNS, (nic.port,), {"records": Replace(found), "external_ids": marks})
+    records.among = refs.records if is_new else None
     return [records, Row(refs.internal_switch, {"dns_records": Members(add=frozenset([records.ref]))})]
 
 

@@ -34,7 +34,7 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
     refs, here, before = refs_of(nic.names), addressing(nic, document), former_addressing(nic, document)
     return [
         _port(nic, here, refs, document),
-        *dns_rows(here, refs),
+        *dns_rows(here, refs, is_new=before is None),
         *_groups(nic, network, refs, document),
         *route_rows(here, refs),
         *source_rows(here.prefixes, _left(before, here.prefixes, document), refs),
@@ -88,8 +88,10 @@ def nic_scopes(nic: Nic, document: Document) -> list[Scope]:
     else:
         moved = before.nic.port != nic.port
         tables = NIC_TABLES if moved else dict.fromkeys([*_tables(before), *_tables(addressing(nic, document))])
-    port = before.nic.port if before else nic.port
-    return [Scope(table, ((NIC_MARK, port),)) for table in tables]
+    was = before.nic if before else nic
+    # Of rules there are twice as many as of NICs.
+    places = {nb.ACL: (refs_of(was.names).rules,)}
+    return [Scope(table, ((NIC_MARK, was.port),), places.get(table, ())) for table in tables]
 
 
 def _tables(here: Addressing) -> list[Table]:

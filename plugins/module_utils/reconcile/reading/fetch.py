@@ -100,9 +100,14 @@ class Rows:
         queries = [op.select(table, where, self.columns(table)) for table, where in passes.items()]
         self._take(queries, (rows for rows, in self.database.read_each([[query] for query in queries])), missing)
         # What is not wanted in numbers, or does not bear the mark.
-        places = [(table, uuid) for table, uuids in missing.items() if passes.get(table) != [] for uuid in uuids]
-        queries = [op.select(table, [op.by_uuid(uuid)], self.columns(table)) for table, uuid in places if uuid not in self.known]
-        self._take(queries, self.database.read_in_pieces(queries), missing)
+        self.ask([(table, uuid) for table, uuids in missing.items() if passes.get(table) != [] for uuid in uuids if uuid not in self.known])
+
+    def ask(self, places: list[tuple[str, str]]) -> None:
+        """Read the rows with these UUIDs by a question for each."""
+        queries = [op.select(table, [op.by_uuid(uuid)], self.columns(table)) for table, uuid in places]
+        for (table, _uuid), rows in zip(places, self.database.read_in_pieces(queries)):
+            for row in rows:
+                self.existing(table, row)
 
     def _pass(self, table: str, wanted: int, sizes: dict[str, Size]) -> list | None:
         """Which rows to go by in one pass, where that costs less than a question for each that is wanted."""

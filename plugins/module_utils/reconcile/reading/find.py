@@ -19,7 +19,7 @@ from ...model.table import Table
 from ...ovsdb import operations as op
 from ...ovsdb.schema import Schema
 from ..state.have import Existing, Have, members
-from ..state.size import PASSES, Lookup, Size, guess, is_many, lookup
+from ..state.size import BESIDE, PASSES, Lookup, Size, guess, is_many, lookup
 from .fetch import Rows
 
 
@@ -45,6 +45,7 @@ class Finder:
         self.hanging: dict[Link, frozenset] = {}
         # Where rows are wanted, and of which table.
         self.links = {row.link: row.ref.table for row in want.rows if row.link}
+        self.among = {row.ref: row.among for row in want.rows if row.among}
         tables = {row.ref.table for row in want.rows}
         guarded = {table for table in tables if self._is_guarded(table)} if optimistic and not want.may_remove else set()
         coming = [row for row in want.rows if row.state == "present"]
@@ -88,7 +89,14 @@ class Finder:
         """Rows of tables of which few are spoken of."""
         self._by_identity(refs)
         lost = [ref for ref in refs if not ref.pinned and (ref.table.ambiguous or not self.found[ref])]
-        self._by_key([ref for ref in lost if ref not in self.guarded])
+        self._by_key([ref for ref in lost if ref not in self.guarded and self._may_be_there(ref)])
+
+    def _may_be_there(self, ref: Ref) -> bool:
+        """Whether a row is worth a pass that is not under its own UUID: not if it would be among a few others, and is not."""
+        link = self.among.get(ref)
+        if link is None or not self.have.get(link.parent) or not self.read_if_few({link: ref.table}):
+            return True
+        return any(has_key(ref.table, each.columns, ref.key) for each in self.rows.read(self.hanging[link]))
 
     def _by_identity(self, refs: list[Ref]) -> None:
         self.rows.fetch((ref.table.name, ref.uuid) for ref in refs)
@@ -221,6 +229,15 @@ class Finder:
                 if table.edited and (own := existing.columns["external_ids"].get(ID_MARK)):
                     keys[link].setdefault((ID_MARK, own), []).append(existing)
         return keys
+
+    def read_if_few(self, links: dict[Link, Table]) -> bool:
+        """Read all that is at these places, of these tables, unless passes over the tables cost less. Returns whether it was read."""
+        self.load(links)
+        unread = [(table.name, uuid) for link, table in links.items() for uuid in self.hanging[link] if uuid not in self.rows.known]
+        if len(unread) > BESIDE:
+            return False
+        self.rows.ask(unread)
+        return True
 
     def beside(self, want: Want, have: Have) -> Have:
         """With the whole of what hangs beside rows that must differ from it, or were looked for by their keys."""

@@ -48,7 +48,7 @@ class Leftovers:
         return Descendants(self.rows, optimistic=self.finder.optimistic).find(doomed, have) if doomed else have
 
     def _scopes(self) -> None:
-        self.scoped += scoped(self.rows, self.want.scopes)
+        self.scoped += scoped(self.finder, self.want.scopes)
         self.pools = {scope: frozenset(each.uuid for table, each in self.scoped if table is scope.table and _bears(each, scope))
                       for scope in self.want.scopes if scope.is_owners and self.schema.column(scope.table.name, "external_ids")}
         exact = {link: table for link, table in self.want.exact if self.schema.column(link.parent.table.name, link.column)}

@@ -3,24 +3,45 @@
 
 """The rows that a task's scopes hold.
 
-A scope is a pass over its table. Where a task has many of one table, the table is gone through once for all of them: the
-server says which rows there are, and of those that were not read yet, which marks they bear.
+A scope is a pass over its table, unless it says where its rows hang. Where a task has many of one table, the table is gone through once
+for all of them: the server says which rows there are, and of those that were not read yet, which marks they bear.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 
-from ...model.rows import Scope
+from ...model.rows import Link, Scope
 from ...model.table import Table
 from ...ovsdb import operations as op
 from ..state.have import Existing
 from ..state.size import PASSES, is_many
 from .fetch import Rows
+from .find import Finder
 
 
-def scoped(rows: Rows, scopes: Iterable[Scope]) -> list[tuple[Table, Existing]]:
+def scoped(finder: Finder, scopes: Iterable[Scope]) -> list[tuple[Table, Existing]]:
     """All rows that the scopes hold, with their tables. One that several hold may come more than once."""
+    placed: list[Scope] = []
+    others: list[Scope] = []
+    for scope in scopes:
+        (placed if scope.at and all(finder.have.get(link.parent) for link in scope.at) else others).append(scope)
+    return [*_at_places(finder, placed), *_anywhere(finder.rows, others)]
+
+
+def _at_places(finder: Finder, scopes: list[Scope]) -> Iterator[tuple[Table, Existing]]:
+    places: dict[Link, list[Scope]] = {}
+    for scope in scopes:
+        for link in scope.at:
+            places.setdefault(link, []).append(scope)
+    if not finder.read_if_few({link: some[0].table for link, some in places.items()}):
+        _anywhere(finder.rows, scopes)
+    for link, some in places.items():
+        is_held = _holding(some)
+        yield from ((some[0].table, each) for each in finder.rows.read(sorted(finder.hanging[link])) if is_held(each.columns["external_ids"]))
+
+
+def _anywhere(rows: Rows, scopes: list[Scope]) -> list[tuple[Table, Existing]]:
     by_table: dict[Table, list[Scope]] = {}
     for scope in scopes:
         if rows.schema.column(scope.table.name, "external_ids"):
@@ -41,13 +62,14 @@ def _by_passes(rows: Rows, scopes: list[Scope]) -> Iterator[tuple[Table, Existin
 
 
 def _in_one_pass(rows: Rows, table: str, scopes: list[Scope]) -> list[Existing]:
-    by_mark: dict[tuple[str, str], list[Scope]] = {}
+    is_held = _holding(scopes)
+    return rows.fetch([(table, uuid) for uuid, notes in rows.notes(table).items() if is_held(notes)])
+
+
+def _holding(scopes: list[Scope]) -> Callable[[dict[str, str]], bool]:
+    """What tells by a row's external_ids whether it bears all the marks of one of these scopes."""
+    by_first: dict[tuple[str, str], list[set]] = {}
     for scope in scopes:
-        by_mark.setdefault(scope.marks[0], []).append(scope)
-    keys = {key for key, _value in by_mark}
-    return rows.fetch([(table, uuid) for uuid, notes in rows.notes(table).items() if _is_held(notes, keys, by_mark)])
-
-
-def _is_held(notes: dict[str, str], keys: set[str], by_mark: dict[tuple[str, str], list[Scope]]) -> bool:
-    """Whether a row with these notes bears all the marks of a scope; C(by_mark) has them by the first, C(keys) are its keys."""
-    return any(notes.items() >= set(scope.marks) for key in keys & notes.keys() for scope in by_mark.get((key, notes[key]), ()))
+        by_first.setdefault(scope.marks[0], []).append(set(scope.marks))
+    keys = {key for key, _value in by_first}
+    return lambda notes: any(notes.items() >= marks for key in keys & notes.keys() for marks in by_first.get((key, notes[key]), ()))

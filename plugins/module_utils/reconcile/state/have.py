@@ -122,6 +122,7 @@ def mentioned(want: Want, schema: Schema) -> list[Ref]:
             if column in row.columns:
                 refs.update(dict.fromkeys(refs_in(row.columns[column])))
     refs.update(dict.fromkeys(row.link.parent for row in want.rows if row.link))
+    refs.update(dict.fromkeys(link.parent for scope in want.scopes for link in scope.at))
     return [ref for ref in refs if ref.table.name in schema.tables]
 
 

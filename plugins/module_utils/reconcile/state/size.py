@@ -20,6 +20,8 @@ MANY = 50
 QUESTION, PASSED = 2, 1 / 30
 # So many passes make a request.
 PASSES = 10
+# So many rows are read for the few among them that are looked for, where that spares a pass: it takes as long as one over 20,000.
+BESIDE = 400
 # So many rows can be gone by for one.
 SMALL = 1000
 # The schema of OVN 24.09.
