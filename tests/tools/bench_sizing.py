@@ -1,7 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a cloud costs OVN itself: ovn-northd, the databases, and one chassis that has NICs in many networks. Each figure is of one run."""
+"""What a cloud costs OVN itself: ovn-northd, the databases, and one chassis that has NICs in many networks. Each figure is of one run.
+
+It takes half an hour, and 20 GB.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +16,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from functools import partial
+from itertools import count
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -26,56 +30,96 @@ from ..support.servers import Server, schema_roots
 from . import bench_cloud as cloud
 from . import bench_kit as kit
 
-NETWORKS = (250, 2500)
+# Clouds grow by so many networks in a task: all at once would take the southbound database several times the memory.
+STEP = 250
+NETWORKS = (250, 1000, 2500)
+# So many networks have the same ACL.
+TENANT = 10
 # The chassis has one NIC in each of so many networks.
-LOCAL = 100
+LOCAL = 50
 PATIENCE = 900
 PAUSE = 0.02
 
 
 def run(report: kit.Report) -> None:
-    for networks in NETWORKS:
-        with cloud.built(cloud.document(networks)) as file:
-            measure(report, file, networks)
+    with _central() as central:
+        for first in range(0, NETWORKS[-1], STEP):
+            seconds = central.write(_networks(first, TENANT), "sb_cfg")
+            if first + STEP in NETWORKS:
+                _head(report, f"{first + STEP:,} networks of {cloud.EACH} NICs, an ACL for every {TENANT}")
+                report.line(f"the last {STEP} networks, until sb_cfg", seconds)
+                _servers(report, central)
+                for monitor_all in (False,) if first else (False, True):
+                    _chassis(report, central, monitor_all)
+    with _central() as central:
+        _head(report, f"{STEP} networks of {cloud.EACH} NICs, one ACL for all")
+        central.write(_networks(0, STEP), "sb_cfg")
+        _chassis(report, central, monitor_all=False)
 
 
-def measure(report: kit.Report, file: Path, networks: int) -> None:
-    report.head(f"OVN with {networks:,} networks of {cloud.EACH} NICs: until all is done, and the most memory (once)", "seconds", "MB")
-    with kit.server(file) as northbound, TemporaryDirectory(prefix="b") as folder:
+def _head(report: kit.Report, what: str) -> None:
+    report.head(f"OVN with {what} (once)", "seconds", "peak MB")
+
+
+def _networks(first: int, tenant: int) -> dict:
+    numbers = range(first, first + STEP)
+    return {
+        "uplinks": [cloud.UPLINK],
+        "network_acls": [{**cloud.WEB, "name": f"web{number // tenant}"} for number in numbers[::tenant]],
+        "networks": [cloud.network(number, (f"web{number // tenant}",)) for number in numbers],
+        "network_nics": [cloud.nic(number, place) for number in numbers for place in range(cloud.EACH)],
+    }
+
+
+class Central:
+    """Both databases and ovn-northd."""
+
+    def __init__(self, northbound: Server, northd: Northd):
+        self.northbound = northbound
+        self.northd = northd
+        self._places = count(cloud.EACH)
+
+    def write(self, entries: dict, column: str) -> float:
+        """Seconds from the end of a task until a column of NB_Global says that it has taken effect."""
+        kit.in_fork(partial(cloud.apply, self.northbound, entries))
+        return _caught_up(self.northbound, column)
+
+    def add_nic(self, column: str) -> float:
+        return self.write({"network_nics": [cloud.nic(0, next(self._places))]}, column)
+
+
+@contextmanager
+def _central() -> Iterator[Central]:
+    with kit.server() as northbound, TemporaryDirectory(prefix="b") as folder:
         northd = Northd(northbound, Path(folder), schema_roots()[0])
         try:
-            report.line("ovn-northd from nothing", _caught_up(northbound, "sb_cfg"), _megabytes(northd.process.pid))
-            report.line("northbound database", "", _megabytes(northbound.pid))
-            report.line("southbound database", "", _megabytes(northd.southbound.pid))
-            _changes(report, northbound, networks, "sb_cfg")
-            for monitor_all in ("false", "true"):
-                _chassis(report, northbound, northd.southbound, monitor_all)
+            yield Central(northbound, northd)
         finally:
             northd.stop()
 
 
-def _changes(report: kit.Report, northbound: Server, networks: int, column: str) -> None:
-    """From the end of the task."""
-    for what, entries in (("one NIC more", {"network_nics": [cloud.nic(0, cloud.EACH + 1)]}), ("one network more", {"networks": [cloud.network(networks)]})):
-        cloud.apply(northbound, entries)
-        report.line(f"{what}, until {column}", _caught_up(northbound, column))
+def _servers(report: kit.Report, central: Central) -> None:
+    report.line("one NIC more, until sb_cfg", central.add_nic("sb_cfg"))
+    for name, pid in (("ovn-northd", central.northd.process.pid), ("northbound database", central.northbound.pid),
+                      ("southbound database", central.northd.southbound.pid)):
+        report.line(name, "", _megabytes(pid))
 
 
-def _chassis(report: kit.Report, northbound: Server, southbound: Server, monitor_all: str) -> None:
-    with _host(southbound, monitor_all) as (server, folder):
+def _chassis(report: kit.Report, central: Central, monitor_all: bool) -> None:
+    with _host(central.northd.southbound, monitor_all) as (server, folder):
         controller = Controller(server.endpoint, folder)
         try:
             seconds = kit.clock(partial(_until, partial(_is_installed, server), "the chassis"))
-            report.line(f"ovn-controller, {LOCAL} NICs, monitor_all {monitor_all}", seconds, _megabytes(controller.process.pid))
+            report.line(f"ovn-controller, {LOCAL} NICs{', monitor_all' if monitor_all else ''}", seconds, _megabytes(controller.process.pid))
             report.line("  its ovs-vswitchd", "", _megabytes(int((folder / "vswitchd.pid").read_text())))
-            cloud.apply(northbound, {"network_nics": [cloud.nic(1, cloud.EACH + 1 + (monitor_all == "true"))]})
-            report.line("  one NIC more, until hv_cfg", _caught_up(northbound, "hv_cfg"))
+            _caught_up(central.northbound, "hv_cfg")
+            report.line("  one NIC more, until hv_cfg", central.add_nic("hv_cfg"))
         finally:
             controller.stop()
 
 
 @contextmanager
-def _host(southbound: Server, monitor_all: str) -> Iterator[tuple[Server, Path]]:
+def _host(southbound: Server, monitor_all: bool) -> Iterator[tuple[Server, Path]]:
     """Open vSwitch in a namespace, with the ports of its NICs and without ovn-controller."""
     root, space = schema_roots()[0], f"b-{os.getpid()}"
     with ExitStack() as stack:
@@ -86,7 +130,7 @@ def _host(southbound: Server, monitor_all: str) -> Iterator[tuple[Server, Path]]
         server = Server(folder, root, "Open_vSwitch")
         stack.callback(server.stop)
         settings = {"system-id": "h1", "ovn-remote": southbound.endpoint, "ovn-encap-type": "geneve", "ovn-encap-ip": "198.18.0.2",
-                    "ovn-bridge-datapath-type": "netdev", "ovn-monitor-all": monitor_all}
+                    "ovn-bridge-datapath-type": "netdev", "ovn-monitor-all": str(monitor_all).lower()}
         words = ["init", "--", "set", "Open_vSwitch", ".", *(f"external_ids:{key}={json.dumps(value)}" for key, value in settings.items())]
         words += ["--", "add-br", "br-int", "--", "set", "Bridge", "br-int", "datapath_type=netdev", "fail_mode=secure"]
         for number in range(LOCAL):
