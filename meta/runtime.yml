@@ -3,7 +3,7 @@
 ---
 requires_ansible: ">=2.16.0"
 action_groups:
-  # All modules that connect to a database. Ansible hands each of them all options of the group, and timeout is what they all take.
+  # The modules of all three databases. Ansible hands each of them all options of the group, and timeout is what they all take.
   ovn:
     - metadata:
         extend_group: [northbound, southbound, open_vswitch]

@@ -50,13 +50,14 @@ class TaskOptions:
     owner: str
     strict: bool
     check_mode: bool
-    shows_rows: bool
+    # How many rows its result tells; None for all.
+    most_rows: int | None
 
     @classmethod
     def of(cls, params: dict, check_mode: bool) -> TaskOptions:
         """What the options of a module say."""
         return cls(Connection.of(params), Waiting(params["wait"], params["wait_timeout"]), params["owner"], bool(params.get("strict")),
-                   check_mode, params.get("report_rows") != 0)
+                   check_mode, params.get("report_rows"))
 
 
 def table_task(table: Table) -> Task:
@@ -99,7 +100,7 @@ def apply_northbound(
         outcome = reconcile(
             session, TABLES, program, owner=options.owner, adopt=adopt, strict=options.strict, check_mode=options.check_mode, foresee=foresee,
             counter=NB_CFG if wait else None, beside=lambda plan: [*recompute(plan), *beside(plan)], hints=hints, keeps=landed is not None,
-            shows_rows=options.shows_rows,
+            most_rows=options.most_rows,
         )
         if landed and outcome.changed:
             landed(outcome)

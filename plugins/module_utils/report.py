@@ -21,21 +21,21 @@ def limit(asked: int | None, diff_mode: bool) -> int:
 def report(result: dict, most: int) -> dict:
     """A task's result as it leaves the task: the user's entries first in its diff, then C(most) rows, and the commands if they are whole."""
     rows, entries, commands = (result.get(key, []) for key in ("diff", "entries", "commands"))
-    told = {key: value for key, value in result.items() if key not in ("diff", "entries", "commands")}
+    number = len(rows) + result.get("untold", 0)
+    told = {key: value for key, value in result.items() if key not in ("diff", "entries", "commands", "untold")}
     if "diff" in result and most:
-        told["diff"] = _some(entries, most, "entries") + _some(rows, most, "rows")
+        told["diff"] = _some(entries, len(entries), most, "entries") + _some(rows, number, most, "rows")
     if "commands" in result and most:
-        told["commands"] = commands if len(rows) <= most else [_instead(len(commands), len(rows))]
+        told["commands"] = commands if number <= most else [_instead(number)]
     return told
 
 
-def _some(parts: list[dict], most: int, what: str) -> list[dict]:
-    more = len(parts) - most
-    if more <= 0:
+def _some(parts: list[dict], number: int, most: int, what: str) -> list[dict]:
+    if number <= most:
         return parts
-    return [*parts[:most], {"prepared": f"... and {more} {what} more (report_rows: {len(parts)} shows all)\n"}]
+    return [*parts[:most], {"prepared": f"... and {number - most} {what} more (report_rows: {number} shows all)\n"}]
 
 
-def _instead(lines: int, rows: int) -> str:
+def _instead(rows: int) -> str:
     """Half a script would do half of it."""
-    return f"# {lines} lines for {rows} rows are left out (report_rows: {rows} shows all)"
+    return f"# The commands for {rows} rows are left out (report_rows: {rows} shows all)"

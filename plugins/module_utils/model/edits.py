@@ -10,9 +10,13 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from ..slotted import SLOTS
+
 
 class Edit:
     """A wish that depends on what the column holds."""
+
+    __slots__ = ()
 
     def apply(self, old):
         """The value the column shall have, when it has C(old) now."""
@@ -23,7 +27,7 @@ class Edit:
         return self
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, **SLOTS)
 class Merge(Edit):
     """Set some keys of a map and leave the rest; a key whose value is None goes.
 
@@ -47,7 +51,7 @@ class Merge(Edit):
         return Merge({key: value if value is None or isinstance(value, Edit) else convert(key, value) for key, value in items})
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, **SLOTS)
 class Replace(Edit):
     """Hold exactly these keys, but for the ones that others keep there (northd's notes, marks)."""
 
@@ -63,7 +67,7 @@ class Replace(Edit):
         return Replace(items, self.spared)
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, **SLOTS)
 class Members(Edit):
     """Put members into a set and take others out; leave the rest. Safe with another writer of the same set."""
 

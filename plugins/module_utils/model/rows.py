@@ -8,6 +8,7 @@ from __future__ import annotations
 import hashlib
 import re
 import uuid
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from json.encoder import encode_basestring_ascii as quoted
 
@@ -86,12 +87,13 @@ class Ref:
 
     def _identity(self) -> str:
         """Its table, key and place as JSON, the same text whoever writes it."""
+        key = ", ".join([_NONE_TEXT if value == "None" else quoted(str(value)) for value in self.who])
+        return f'["{self.table.name}", [{key}], {self.scope._as_place() if self.scope else "null"}]'
+
+    def _as_place(self) -> str:
+        """What stands for it in the identities of the many rows that may hang at it."""
         if self._name is None:
-            scope = "null"
-            if self.scope:
-                scope = quoted(self.scope.pinned) if self.scope.pinned else self.scope._identity()
-            key = ", ".join([_NONE_TEXT if value == "None" else quoted(str(value)) for value in self.who])
-            self._name = f'["{self.table.name}", [{key}], {scope}]'
+            self._name = quoted(self.pinned) if self.pinned else self._identity()
         return self._name
 
     def __str__(self) -> str:
@@ -150,16 +152,16 @@ class Row:
         return Fault(path_to(self.path, option), message)
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, **SLOTS)
 class Scope:
     """Rows of a table that carry all of C(marks) in external_ids. Those that the task does not want go.
 
-    With C(at) they are those that hang at these places, and the rest of the table is not gone through; unless one of them is not there.
+    With C(at) they are those that hang at these places, and the rest of the table is not gone through; unless there are signs of other places.
     """
 
     table: Table
     marks: tuple[tuple[str, str], ...]
-    at: tuple[Link, ...] = ()
+    at: tuple[Link, ...] | None = None
 
     @property
     def is_owners(self) -> bool:
@@ -180,13 +182,13 @@ class Spared:
 class Guard:
     """What the plan was built on and must still hold when it is written: these rows, and no others, match.
 
-    With C(marks), the external_ids of each row as pairs, these are the same too.
+    With C(marks), the external_ids of each row by its UUID, these are the same too.
     """
 
     table: str
     where: tuple
     uuids: frozenset = frozenset()
-    marks: tuple[tuple[str, tuple[tuple[str, str], ...]], ...] = ()
+    marks: Mapping[str, Mapping[str, str]] | None = field(default=None, hash=False)
 
 
 @dataclass

@@ -14,6 +14,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cached_property
 from operator import itemgetter
+from sys import intern
 
 from ..errors import Refused, Unreachable
 
@@ -223,7 +224,7 @@ class Column:
     def parse(self) -> Callable:
         """From JSON as the server sends it."""
         if self.value:
-            return _map_parser(self.key.parse, self.value.parse)
+            return _parse_texts if self.key.type == self.value.type == "string" else _map_parser(self.key.parse, self.value.parse)
         if self.is_set:
             return _set_parser(self.key.parse)
         return _optional_parser(self.key.parse) if self.is_optional else self.key.parse
@@ -270,9 +271,12 @@ def _optional_wire(member: Callable) -> Callable:
     return lambda value: ["set", []] if value is None else member(value)
 
 
+def _parse_texts(wire) -> dict[str, str]:
+    """Rows have most of their keys and values in common: each is kept once."""
+    return {intern(key): intern(item) for key, item in wire[1]}
+
+
 def _map_parser(key: Callable, item: Callable) -> Callable:
-    if key is item is _as_it_is:
-        return lambda wire: dict(wire[1])
     return lambda wire: {key(each): item(other) for each, other in wire[1]}
 
 

@@ -118,6 +118,6 @@ class _Writer:
     def _guard(guard: Guard) -> dict:
         where = [list(each) for each in guard.where]
         if guard.marks:
-            rows = [{"_uuid": ["uuid", uuid], "external_ids": ["map", items]} for uuid, items in guard.marks]
+            rows = [{"_uuid": ["uuid", uuid], "external_ids": ["map", list(items.items())]} for uuid, items in guard.marks.items()]
             return op.expect(guard.table, where, ["_uuid", "external_ids"], rows)
         return op.expect(guard.table, where, ["_uuid"], [{"_uuid": ["uuid", uuid]} for uuid in sorted(guard.uuids)])

@@ -29,7 +29,7 @@ from .planning.plan import make_plan
 from .planning.proof import MOST_PROVEN
 from .reading.prefetch import Prefetch
 from .reading.read import read, with_full_rows
-from .result import commands, diff, summed
+from .result import diff, told
 from .state.change import Plan, RowChange
 from .state.have import Have
 from .summary import with_entries
@@ -60,8 +60,8 @@ class Outcome:
     entries: tuple[EntryChange, ...] | None = None
     # What the server does beside the plan, where the way back is asked for.
     aside: list[RowChange] = field(default_factory=list)
-    # Whether somebody will see the rows: putting them into words takes a sixth of a large task.
-    shows_rows: bool = True
+    # How many rows somebody will see, if not all: putting them into words takes a fifth of a large task, and a third of its memory.
+    most_rows: int | None = None
 
     @property
     def changed(self) -> bool:
@@ -85,14 +85,12 @@ class Outcome:
 
     @cached_property
     def _shown(self) -> dict:
-        shown: dict = {"plan": summed(self.plan), "diff": [], "commands": []}
-        if self.shows_rows:
-            shown |= {"diff": self.diff(), "commands": commands(self.plan, self.have)}
+        shown = told(self.plan, self.have, self.most_rows)
         if self.entries is None:
             return shown
         entries = self.entries if self.changed else ()
         plan = with_entries(shown["plan"], [each.item() for each in entries])
-        return {**shown, "plan": plan, "entries": [each.diff() for each in entries if self.shows_rows]}
+        return {**shown, "plan": plan, "entries": [each.diff() for each in entries if self.most_rows != 0]}
 
 
 def reconcile(
@@ -109,7 +107,7 @@ def reconcile(
     beside: Callable[[Plan], Iterable[dict]] = lambda plan: (),
     hints: dict[Table, Hint] | None = None,
     keeps: bool = False,
-    shows_rows: bool = True,
+    most_rows: int | None = None,
 ) -> Outcome:
     """Make a database with these C(tables) hold what C(program) wants of it.
 
@@ -120,7 +118,7 @@ def reconcile(
     warnings: earlier tasks may make them, which have only been checked. With C(keeps) the outcome will be asked for its way back. Raises
     InvalidInput before anything is written, Conflict when other writers were first in every attempt.
     """
-    run = _Run(database, tables, program, owner, adopt, strict, check_mode, foresee and check_mode, counter, beside, hints, keeps, shows_rows)
+    run = _Run(database, tables, program, owner, adopt, strict, check_mode, foresee and check_mode, counter, beside, hints, keeps, most_rows)
     for attempt in range(ATTEMPTS):
         if isinstance(run.trouble, (Conflict, OutcomeUnknown)):
             time.sleep(random.uniform(0, PAUSE * attempt))
@@ -146,7 +144,7 @@ class _Run:
     beside: Callable[[Plan], Iterable[dict]]
     hints: dict[Table, Hint] | None
     keeps: bool
-    shows_rows: bool
+    most_rows: int | None
     trouble: Exception | None = None
     # A transaction whose answer was lost: what it would have done, and how it was lost.
     uncertain: Outcome | None = None
@@ -184,7 +182,7 @@ class _Run:
         doubts = check_plan(plan, want, left, have, database, owner=self.owner, strict=self.strict)
         mend(plan, want, have, database)
         lost = aside(plan, have, database) if self.keeps else []
-        return Outcome(plan, have, doubts, entries=want.entries, aside=lost, shows_rows=self.shows_rows)
+        return Outcome(plan, have, doubts, entries=want.entries, aside=lost, most_rows=self.most_rows)
 
     def _planned(self) -> Outcome | None:
         try:

@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import shlex
 from dataclasses import replace
+from itertools import chain, islice
 from json.encoder import encode_basestring
 
+from ..model.rows import Ref
 from ..ovsdb.schema import TableSchema
 from .state.change import Hole, Plan, RowChange
 from .state.have import Have, members
@@ -17,12 +19,22 @@ from .summary import VERBS, summary
 TOOLS = {"OVN_Northbound": "ovn-nbctl", "OVN_Southbound": "ovn-sbctl", "Open_vSwitch": "ovs-vsctl"}
 
 
-def diff(plan: Plan, have: Have) -> list[dict]:
-    """One entry for each row, only what changes of it; predicted from the plan, so the same in check mode and after."""
-    if not plan:
+def told(plan: Plan, have: Have, most: int | None) -> dict:
+    """The keys plan, diff and commands of a result. Of more than C(most) rows the diff has the first, C(untold) is the number of the others,
+    and there are no commands: half a script would do half of it."""
+    summed_up = summed(plan)
+    rows = sum(summed_up[verb] for verb in VERBS.values())
+    if most is None or rows <= most:
+        return {"plan": summed_up, "diff": diff(plan, have), "commands": commands(plan, have)}
+    return {"plan": summed_up, "diff": diff(plan, have, most), "commands": [], "untold": rows - most}
+
+
+def diff(plan: Plan, have: Have, most: int | None = None) -> list[dict]:
+    """One entry for each row, or for the C(most) first; only what changes of it; predicted from the plan, so the same in check mode and after."""
+    if not plan or most == 0:
         return []
-    labels = {**plan.labels, **have.labels(), **{change.uuid: change.label for change in plan.changes}}
-    return [_entry(change, labels) for change in plan.changes] + [_emptied(hole) for hole in _unplanned(plan)]
+    labels = {**plan.labels, **have.labels(), **{change.uuid: change.who for change in plan.changes}}
+    return list(islice(chain((_entry(change, labels) for change in plan.changes), map(_emptied, _unplanned(plan))), most))
 
 
 def summed(plan: Plan) -> dict:
@@ -42,7 +54,7 @@ def _emptied(hole: Hole) -> dict:
     return {**headers, "before": {hole.column: sorted(hole.held)}, "after": {hole.column: sorted(hole.held - hole.refs)}}
 
 
-def _entry(change: RowChange, labels: dict[str, str]) -> dict:
+def _entry(change: RowChange, labels: dict[str, Ref | str]) -> dict:
     names = sorted(change.columns)
     after = {} if change.action == "delete" else {name: _plain(change.columns[name].new, labels) for name in names}
     if change.action != "delete":
@@ -57,12 +69,12 @@ def _entry(change: RowChange, labels: dict[str, str]) -> dict:
     }
 
 
-def _plain(value, labels: dict[str, str]):
+def _plain(value, labels: dict[str, Ref | str]):
     if isinstance(value, frozenset):
-        return sorted([labels.get(item, item) for item in value], key=str)
+        return sorted([_plain(item, labels) for item in value], key=str)
     if isinstance(value, dict):
         return dict(sorted(value.items()))
-    return labels.get(value, value) if isinstance(value, str) else value
+    return str(labels[value]) if isinstance(value, str) and value in labels else value
 
 
 def commands(plan: Plan, have: Have) -> list[str]:

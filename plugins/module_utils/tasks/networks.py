@@ -16,6 +16,7 @@ from ..network.document.compiler import UPLINK_ADDRESSES, Compiled, DocumentChan
 from ..network.document.kinds import KINDS
 from ..network.gateway.turnover import turned_back_twice
 from ..picture.formats import FORMATS
+from ..run import uncollected
 from . import backup, network, nic
 from .backup import is_wanted, recalled, require_folder, way_back
 from .document.change import run_change
@@ -44,6 +45,7 @@ ARGUMENTS = merge(
 )
 
 
+@uncollected
 def run_networks(params: dict, check_mode: bool) -> dict:
     """The result of the module."""
     params = _taking_back(params) if params["restore"] else params

@@ -12,6 +12,7 @@
     quiet: true
   run_once: true
 
+# The names are those of the roles' lists: the filter lets no others through.
 - name: Add them to the lists of the inventory
   ansible.builtin.set_fact:
     "{{ item }}": "{{ __common_extra.lists[item] }}"  # noqa: var-naming[no-jinja]

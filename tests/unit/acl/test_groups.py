@@ -85,7 +85,7 @@ def test_what_a_network_makes_of_its_acls_is_what_the_acls_make_of_it():
     assert set(groups(rows)) == {"overlay_acl_web_net1", "overlay_acl_db_net1"}
     assert len([row for row in rows if row.ref.table.name == "ACL"]) == 3
     assert len(both) == len(combine([*acl_rows(world.acls["web"], world), *acl_rows(world.acls["db"], world)]))
-    assert {scope.marks for scope in acl_network_scopes(network.names)} == {(("overlay_acl_network", "overlay-net1"),)}
+    assert {scope.marks for scope in acl_network_scopes(network, world)} == {(("overlay_acl_network", "overlay-net1"),)}
 
 
 def places(rows) -> dict[str, str]:

@@ -90,6 +90,21 @@ def test_what_was_removed_does_not_come_into_use(site, meanwhile, gone, use, who
     assert removed[0]["changed"] and site.info()["drift"] == []
 
 
+def test_a_nic_stays_that_another_came_to_be_nested_in(site, meanwhile):
+    site.apply(SITE)
+    meanwhile(lambda: site.apply({"network_nics": [nic("c1", 12, name="eth1", nested="eth0", vlan=7)]}))
+    with pytest.raises(InvalidInput, match="is in use by NIC c1 eth1"):
+        site.apply({"network_nics": [{"network": "net1", "instance": "c1"}]}, state="absent")
+
+
+def test_one_of_many_new_networks_that_came_meanwhile_by_another_name_is_not_made_twice(site, meanwhile):
+    site.apply(SITE)
+    meanwhile(lambda: site.apply({"networks": [network("net9", 1, renamed_from="net1", ipv4_address="10.10.1.1/24")]}))
+    with pytest.raises(InvalidInput, match="base_name"):
+        site.apply({"networks": [network(f"net{number}", number) for number in range(4, 10)]})
+    assert [each["name"] for each in site.info()["document"]["networks"]] == ["net2", "net3", "net9"]
+
+
 def test_force_takes_what_came_meanwhile_too(site, meanwhile):
     site.apply(SITE)
     meanwhile(lambda: site.apply({"network_nics": [nic("c3", 11, "net3")]}))

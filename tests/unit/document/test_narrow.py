@@ -12,6 +12,8 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import CONFIG_MARK, MARKED, USES_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import session
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state import size
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
 
 from ...support.long import rounds
@@ -36,7 +38,7 @@ def reads(monkeypatch) -> list[str]:
     """How much is read of what the database remembers: all of it, or what is needed."""
     seen: list[str] = []
     whole, load = recollection.read_whole, recollection.Recollection.load
-    monkeypatch.setattr(recollection, "read_whole", lambda *arguments: seen.append("all") or whole(*arguments))
+    monkeypatch.setattr(recollection, "read_whole", lambda *arguments, **how: seen.append("all") or whole(*arguments, **how))
     monkeypatch.setattr(recollection.Recollection, "load", lambda memory, needs: seen.append("some") or load(memory, needs))
     return seen
 
@@ -106,6 +108,14 @@ def test_what_a_task_does_not_touch_is_not_read(marked, reads, monkeypatch):
     assert "all" not in reads and "some" in reads
     texts = [row["external_ids"][CONFIG_MARK] for row in seen]
     assert any('"instance":"i1"' in text for text in texts) and not any('"instance":"i3"' in text for text in texts)
+
+
+def test_the_nics_of_a_large_cloud_are_all_read_in_pieces(marked, monkeypatch):
+    purge = {"purge": True, "force": True}
+    in_one = _answer(marked, {**SITE, "network_nics": []}, purge)
+    monkeypatch.setattr(size, "MOST", 1)
+    monkeypatch.setattr(session, "PIECE", 2)
+    assert in_one[0] is True and _answer(marked, {**SITE, "network_nics": []}, purge) == in_one
 
 
 def test_of_a_group_that_many_are_in_only_who_joins_it_is_told(marked):

@@ -14,7 +14,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import Scop
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import session as sessions
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.reading.fetch import Rows
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.reading.find import Finder
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.reading.scoped import scoped
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state.have import Have
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state.size import PASSES
 
 
@@ -94,10 +96,14 @@ def test_many_scopes_hold_what_each_holds_alone(database, read_before):
     scopes = [Scope(nb.DNS, (each,)) for each in marks[:20]] + [Scope(nb.DNS, pair) for pair in zip(marks[:30], marks[30:] * 10)]
     scopes += [Scope(nb.DNS, (("a", "nobody"), ("b", str(number)))) for number in range(10)]
     session = Counting(database.server.session())
-    rows = Rows(session, nb.TABLES, Want(scopes=scopes), [], "tests", {})
-    rows.fetch([("DNS", each["_uuid"]) for each in database.rows("DNS")[:read_before]])
+
+    def finder() -> Finder:
+        return Finder(Rows(session, nb.TABLES, Want(scopes=scopes), [], "tests", {}), Want(), Have(session.schema, nb.TABLES), optimistic=False)
+
+    together = finder()
+    together.rows.fetch([("DNS", each["_uuid"]) for each in database.rows("DNS")[:read_before]])
     session.requests.clear()
-    held = {existing.uuid for _table, existing in scoped(rows, scopes)}
+    held = {existing.uuid for _table, existing in scoped(together, scopes)}
     assert sum(session.passes) <= 3
-    alone = {existing.uuid for scope in scopes for _table, existing in scoped(Rows(session, nb.TABLES, Want(scopes=scopes), [], "tests", {}), [scope])}
+    alone = {existing.uuid for scope in scopes for _table, existing in scoped(finder(), [scope])}
     assert held == alone and 0 < len(held) < 200

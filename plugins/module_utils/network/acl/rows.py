@@ -21,7 +21,6 @@ from ..state.nic import Nic
 from .acl import concerns_networks, read_acl
 from .rule_rows import acl_row, failsafe_row, rule_row
 
-TABLES = (nb.ACL, nb.PORT_GROUP)
 # What is done with packets of a NIC that no rule of its ACLs says anything about: direction, priority, the side it is on.
 # OVN puts what rejects 10 higher, and packets that leave one NIC for another must meet the sender's default first.
 DEFAULTS = (("egress", 111, "inport"), ("ingress", 100, "outport"))
@@ -57,9 +56,18 @@ def _moved(acl: Acl, document: Document) -> list[Row]:
 def acl_scopes(acl: Acl, document: Document) -> list[Scope]:
     former = document.former_acl(acl.identity)
     groups = dict.fromkeys([acl.group, *([former.group] if former else [])])
-    if concerns_networks(acl, document):
-        return [Scope(table, ((ACL_MARK, group),)) for group in groups for table in TABLES]
-    return [Scope(nb.ACL, ((ACL_MARK, acl.group),), tuple(Link(Ref(nb.PORT_GROUP, (name,)), "acls") for name in acl.groups))]
+    if not concerns_networks(acl, document):
+        return [Scope(nb.ACL, ((ACL_MARK, acl.group),), _rules_of(acl.groups))]
+    places = _rules_of([*acl.groups, *(acl.network_group(network.names) for network in document.users_of(acl.name))])
+    return [scope for group in groups for scope in _scopes((ACL_MARK, group), places)]
+
+
+def _scopes(mark: tuple[str, str], places: tuple[Link, ...]) -> list[Scope]:
+    return [Scope(nb.ACL, (mark,), places), Scope(nb.PORT_GROUP, (mark,))]
+
+
+def _rules_of(groups: Iterable[str]) -> tuple[Link, ...]:
+    return tuple(Link(Ref(nb.PORT_GROUP, (name,)), "acls") for name in groups)
 
 
 def acl_absent(acl: Acl, document: Document) -> list[Row]:
@@ -105,8 +113,9 @@ def network_acl_rows(network: Network, document: Document) -> list[Row]:
     return [each for name in acls_in_force(network, document) for each in acl_network_rows(document.acls[name], network, document)]
 
 
-def acl_network_scopes(names: Names) -> list[Scope]:
-    return [Scope(table, ((ACL_NETWORK_MARK, names.base),)) for table in TABLES]
+def acl_network_scopes(network: Network, document: Document) -> list[Scope]:
+    groups = [document.acls[name].network_group(network.names) for name in known_acls(network, document)]
+    return _scopes((ACL_NETWORK_MARK, network.names.base), _rules_of(groups))
 
 
 def _rule_rows(acl: Acl, document: Document, marks: Merge, network: Names | None) -> list[Row]:

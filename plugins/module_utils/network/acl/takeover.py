@@ -14,6 +14,8 @@ MARKS = ("lxd_port_group", "incus_port_group")
 
 def superseded(rows: list[Row], rules: list[dict]) -> list[Row]:
     """C(rows) are all that a task wants; C(rules) those of the table ACL, each with C(_uuid), its key and C(external_ids)."""
+    if not rules:
+        return []
     groups = {row.ref.key[0] for row in rows if _is_group(row)}
     wanted = {(row.ref.scope.key[0], *row.ref.key[:3]) for row in rows if row.ref.table is nb.ACL and row.ref.scope}
     return [

@@ -11,6 +11,7 @@ from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.marks import NETWORK_MARK, NIC_MARK, NIC_NETWORK_MARK
 from ...model.rows import Link, Ref
+from ...model.table import Table
 from .names import Names
 
 # The tables in which a network has rows of its own; a row of it that is no longer wanted goes.
@@ -46,10 +47,17 @@ class Refs:
         self.external_switch = Ref(nb.LOGICAL_SWITCH, (names.external_switch,))
         self.chassis_group = Ref(nb.HA_CHASSIS_GROUP, (names.chassis_group,))
         self.port_group = Ref(nb.PORT_GROUP, (names.port_group,))
-        self.rules = Link(self.port_group, "acls")
         self.records = Link(self.internal_switch, "dns_records")
         self.dhcp = {version: Ref(nb.DHCP_OPTIONS, (names.dhcp(version),)) for version in (4, 6)}
         self.routes = {version: Ref(nb.ADDRESS_SET, (names.routes(version),)) for version in (4, 6)}
+        self._places: dict[Table, tuple[Link, ...] | None] = {}
+
+    def places(self, table: Table) -> tuple[Link, ...] | None:
+        """Where rows of a table can hang in this network; None for those that live by themselves."""
+        if table not in self._places:
+            holders = (self.router, self.internal_switch, self.external_switch, self.port_group)
+            self._places[table] = tuple(Link(each, table.hung_in[each.table.name]) for each in holders if each.table.name in table.hung_in) or None
+        return self._places[table]
 
 
 def flag(value: bool | None) -> str | None:
@@ -57,9 +65,11 @@ def flag(value: bool | None) -> str | None:
     return None if value is None else str(value).lower()
 
 
+@lru_cache(maxsize=64)
 def network_marks(names: Names) -> Merge:
     return Merge({NETWORK_MARK: names.base})
 
 
+@lru_cache(maxsize=64)
 def nic_marks(names: Names, port: str) -> Merge:
     return Merge({NIC_NETWORK_MARK: names.base, NIC_MARK: port})

@@ -22,6 +22,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from itertools import chain
 
+from ...errors import sure
 from ...model.marks import CONFIG_MARK, KIND_MARK
 from ...model.rows import Guard
 from ..base.memory import Remembered
@@ -34,6 +35,8 @@ from .kinds import KINDS, references_of
 MANY = 50
 # Up to so many NICs are proven one by one: the pass takes as long as some hundred questions, in a cloud of 50,000.
 FEW_PORTS = 200
+# For so many new networks a pass each is borne, so that they are not in the way of others that come at once.
+FEW_NEW = 3
 NETWORKS, NICS = "networks", "network_nics"
 
 
@@ -53,7 +56,11 @@ class Guards:
     def _looked_at(self) -> Iterator[Guard]:
         """Everything of which all was looked through, and the entries that are not in that, with what they were read with."""
         proven: set[str] = set()
+        if self._uncounted:
+            yield _marked_alike(KINDS[NETWORKS].home.name, ((KIND_MARK, NETWORKS),), sure(self.document.observed.census))
         for kind, of in self._sets():
+            if kind == NICS and of in self._uncounted:
+                continue
             switch = self._switch(kind, of)
             guard = switch.unchanged() if switch else self._same(kind, of)
             proven |= guard.uuids if not switch else frozenset()
@@ -78,6 +85,12 @@ class Guards:
         wider = {(kind, of): around for kind, of in self.looks.users
                  if kind == of[0] == NICS and self._switch(kind, around := (NETWORKS, of[1][:1]))}
         return list(dict.fromkeys((kind, wider.get((kind, of), of)) for kind, of in self.looks.users))
+
+    @cached_property
+    def _uncounted(self) -> set[Address]:
+        """The networks that are not there, if they are more than a few: that they have no NICs is proven by all networks being as they were."""
+        new = {of for kind, of in self._users if kind == NICS and of[0] == NETWORKS and of not in self.homes}
+        return new if self.document.observed.census is not None and len(new) > FEW_NEW else set()
 
     def _switch(self, kind: str, of: Address | None) -> Switch | None:
         """The switch whose ports prove that the NICs of a network are the same, each of which is proven by itself then. Of many, a
@@ -112,9 +125,7 @@ class Guards:
         """Of the rows that bear the marks there are no more and no less, and each as it was."""
         marks = ((KIND_MARK, kind), *([(use_mark(of), "")] if of else []))
         table = KINDS[kind].home.name
-        known = tuple(sorted((home.uuid, tuple(sorted(home.marks.items()))) for home in self._marked.get(marks, ()) if home.table == table))
-        where = (("external_ids", "includes", ("map", marks)),)
-        return Guard(table, where, frozenset(uuid for uuid, _marks in known), known)
+        return _marked_alike(table, marks, {home.uuid: home.marks for home in self._marked.get(marks, ()) if home.table == table})
 
     @cached_property
     def _marked(self) -> dict[tuple, list[Remembered]]:
@@ -127,6 +138,11 @@ class Guards:
                 if value == "":
                     found.setdefault((own, (key, value)), []).append(home)
         return found
+
+
+def _marked_alike(table: str, marks: tuple, rows: dict[str, dict[str, str]]) -> Guard:
+    """These rows bear the marks, with these external_ids, and no others do."""
+    return Guard(table, (("external_ids", "includes", ("map", marks)),), frozenset(rows), rows)
 
 
 def _unchanged(home: Remembered) -> Guard:

@@ -14,7 +14,7 @@ from ...model.rows import Guard, Ref, Row, Scope, row
 from ..acl.rows import acl_network_scopes, network_acl_rows
 from ..base.addresses import Prefix
 from ..base.names import Names, base_name
-from ..base.refs import NETWORK_TABLES, Refs, network_marks
+from ..base.refs import NETWORK_TABLES, Refs, network_marks, refs_of
 from ..gateway.priorities import priorities
 from ..gateway.turnover import turnover
 from ..listener.addresses import reserved
@@ -76,8 +76,9 @@ def network_absent(settings: Settings, document: Document) -> list[Row]:
 
 
 def network_scopes(settings: Settings, document: Document) -> list[Scope]:
-    own = [Scope(table, ((NETWORK_MARK, settings.names.base),)) for table in NETWORK_TABLES]
-    return [*own, *acl_network_scopes(settings.names)]
+    refs = refs_of(settings.names)
+    own = [Scope(table, ((NETWORK_MARK, settings.names.base),), refs.places(table)) for table in NETWORK_TABLES]
+    return [*own, *acl_network_scopes(Network(settings), document)]
 
 
 def _behind(settings: Settings, document: Document) -> list[Prefix]:

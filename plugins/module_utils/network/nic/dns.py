@@ -9,6 +9,7 @@ from ...model import northbound as nb
 from ...model.edits import Members, Replace
 from ...model.rows import Row, row
 from ..base.addresses import Address
+from ..base.names import PREFIX
 from ..base.refs import Refs, nic_marks
 from ..state.nic import Nic
 from ..state.nic_addressing import Addressing
@@ -28,7 +29,8 @@ def dns_rows(here: Addressing, refs: Refs, *, is_new: bool) -> list[Row]:
     else:
         found = _records(name, here.known if named else [])
         records = row(nb.DNS, (nic.port,), {"records": Replace(found), "external_ids": marks})
-    records.among = refs.records if is_new else None
+    # What was taken over has other UUIDs, and outlives a switch that is removed by hand.
+    records.among = refs.records if is_new and nic.names.base.startswith(PREFIX) else None
     return [records, Row(refs.internal_switch, {"dns_records": Members(add=frozenset([records.ref]))})]
 
 

@@ -78,6 +78,8 @@ class Observed:
     groups: dict[str, Group] = field(default_factory=dict)
     # The switches of networks whose NICs were read by it, by the networks' names.
     switches: dict[str, Switch] = field(default_factory=dict)
+    # The external_ids of all switches that remember networks, by UUID, as they were when one was first searched for among them.
+    census: dict[str, dict[str, str]] | None = None
     notes: Notes | None = None
     # The chassis that were taken out of their groups, and what of each.
     evacuated: dict[str, Left] = field(default_factory=dict)

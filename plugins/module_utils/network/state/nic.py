@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from functools import cached_property
 
+from ...slotted import SLOTS
 from ..base.addresses import Address, Prefix
 from ..base.names import Names
 
@@ -24,7 +24,7 @@ class Bandwidth:
     priority: int = PRIORITY
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, **SLOTS)
 class Nic:
     """A NIC with every default filled in."""
 
@@ -57,14 +57,12 @@ class Nic:
     # The uplink of its network.
     uplink: str | None = None
     options: dict = field(default_factory=dict, compare=False)
+    identity: tuple = field(init=False, compare=False)
+    port: str = field(init=False, compare=False)
 
-    @cached_property
-    def identity(self) -> tuple:
-        return self.network, self.instance, self.device
-
-    @cached_property
-    def port(self) -> str:
-        return self.names.nic(self.instance_id, self.device)
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "identity", (self.network, self.instance, self.device))
+        object.__setattr__(self, "port", self.names.nic(self.instance_id, self.device))
 
     @property
     def unaddressed(self) -> bool:

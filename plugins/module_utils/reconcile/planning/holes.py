@@ -41,12 +41,16 @@ def weak_columns(schema: Schema, table: str) -> list[Column]:
 
 def referring(schema: Schema, rows: Mapping[str, RowChange], columns: Callable[[str], list[str]]) -> list[dict]:
     """The questions for what may refer to rows, by their UUIDs, in such columns."""
-    tables = {change.table for change in rows.values()}
-    places = [(name, column) for table in sorted(tables) for name, column in schema.referrers(table) if not column.key.strong]
+    places = _weak_places(schema, rows)
     if len(rows) > MOST:
         return [op.select(name, [[column.name, "!=", ["set", []]]], columns(name)) for name, column in places]
     return [op.select(name, [[column.name, "includes", ["set", [["uuid", uuid]]]]], columns(name)) for name, column in places
             for uuid, change in rows.items() if change.table == column.key.ref_table]
+
+
+def _weak_places(schema: Schema, rows: Mapping[str, RowChange]) -> list[tuple[str, Column]]:
+    tables = {change.table for change in rows.values()}
+    return [(name, column) for table in sorted(tables) for name, column in schema.referrers(table) if not column.key.strong]
 
 
 class _Mender:
@@ -62,13 +66,21 @@ class _Mender:
 
     def empty(self) -> None:
         """What refers to rows that the plan makes, before they are made."""
-        for table, column, row in self._read(referring(self.schema, self.made, self._columns)):
+        for table, column, row in self._read(referring(self.schema, self._referred(), self._columns)):
             held = members(row[column.name])
             refs = held & self.made.keys()
             if refs:
                 hole = Hole(table, row["_uuid"], column.name, refs, column.key.ref_table, Existing(table, row["_uuid"], row).label, held)
                 self.plan.holes.append(hole)
                 self._plan_around(hole, row[column.name], column)
+
+    def _referred(self) -> dict[str, RowChange]:
+        """The rows that the plan makes; of many, those that something refers to. Asked for one column alone, a server says each value once."""
+        if len(self.made) <= MOST:
+            return self.made
+        queries = [op.select(name, [[column.name, "!=", ["set", []]]], [column.name]) for name, column in _weak_places(self.schema, self.made)]
+        answers = self.database.read_each([[query] for query in queries])
+        return {uuid: self.made[uuid] for (rows,) in answers for row in rows for value in row.values() for uuid in members(value) if uuid in self.made}
 
     def mend(self) -> None:
         """What refers to nothing in the rows that the plan writes, and what will when its rows are gone."""

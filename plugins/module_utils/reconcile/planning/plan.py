@@ -17,7 +17,7 @@ from ..state.change import ColumnChange, Place, Plan, RowChange
 from ..state.have import Existing, Have
 from ..state.owner import Owner
 from .cross_checks import CrossChecks
-from .proof import proofs
+from .proof import MOST_PROVEN, proofs
 from .removal import Removal, once
 from .resolve import Cache, Resolver, merged
 
@@ -70,6 +70,7 @@ class _Planner:
         self.cross_checks = CrossChecks(want, have, self.faults)
         self.places: dict[Link, tuple[Place, Existing | None]] = Cache(self._place)
         self.resolved: dict[str, dict] = {}
+        self.is_proven = len(want.rows) <= MOST_PROVEN
         self.partial: set[str] = set()
 
     def plan(self) -> Plan:
@@ -101,7 +102,7 @@ class _Planner:
         if row.state == "absent":
             return self.removal.of(existing, row) if existing and not self._is_elsewhere(row, existing) else []
         columns = self.resolver.columns(row, existing)
-        if existing:
+        if existing and self.is_proven:
             self.resolved[existing.uuid] = dict(columns)
         if not self._has_parent(row):
             return []

@@ -4,7 +4,7 @@
 """Finding the rows that a task speaks of: under the UUIDs that follow from their identities first (an index, 0.1 ms each
 in a table of any size), then by their keys, then among what hangs at their parents.
 
-Where a task names many rows of a table, one pass over the table takes the place of a question for each.
+Where a task looks for many keys in a table, one pass over the table takes the place of one for each.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from ...model.table import Table
 from ...ovsdb import operations as op
 from ...ovsdb.schema import Schema
 from ..state.have import Existing, Have, members
-from ..state.size import BESIDE, PASSES, Lookup, Size, guess, is_many, lookup
+from ..state.size import BESIDE, FOUND, PASSES, Lookup, Size, guess, is_many, lookup
 from .fetch import Rows
 
 
@@ -45,7 +45,7 @@ class Finder:
         self.hanging: dict[Link, frozenset] = {}
         # Where rows are wanted, and of which table.
         self.links = {row.link: row.ref.table for row in want.rows if row.link}
-        self.among = {row.ref: row.among for row in want.rows if row.among}
+        self.among = {row.ref: row.among for row in want.rows if row.among and not row.ref.pinned}
         tables = {row.ref.table for row in want.rows}
         guarded = {table for table in tables if self._is_guarded(table)} if optimistic and not want.may_remove else set()
         coming = [row for row in want.rows if row.state == "present"]
@@ -67,6 +67,7 @@ class Finder:
         for table in sorted(many, key=lambda each: bool(each.parents)):
             self._locate_many(table, tables[table])
         self._by_key(self._let_go_of_renamed([ref for refs in tables.values() for ref in refs]))
+        self._locate_among()
         self._by_uuid_for_name(refs)
         self._locate_children([ref for ref in refs if ref.scope is not None])
         return self.have
@@ -83,20 +84,34 @@ class Finder:
     def _locate_many(self, table: Table, refs: list[Ref]) -> None:
         links = {ref: self.guarded.get(ref) for ref in refs}
         self._locate_in_place(table, {ref: link for ref, link in links.items() if link})
-        self._locate_in_one_pass(table, [ref for ref, link in links.items() if not link])
+        others = [ref for ref, link in links.items() if not link]
+        if table.ambiguous:
+            self._locate_in_one_pass(table, others)
+        else:
+            self._by_identity(others)
+            self._search(table, [ref for ref in others if not (self.found[ref] or ref.pinned or ref in self.guarded or ref in self.among)])
 
     def _locate_few(self, refs: list[Ref]) -> None:
         """Rows of tables of which few are spoken of."""
         self._by_identity(refs)
         lost = [ref for ref in refs if not ref.pinned and (ref.table.ambiguous or not self.found[ref])]
-        self._by_key([ref for ref in lost if ref not in self.guarded and self._may_be_there(ref)])
+        self._by_key([ref for ref in lost if ref not in self.guarded and ref not in self.among])
 
-    def _may_be_there(self, ref: Ref) -> bool:
-        """Whether a row is worth a pass that is not under its own UUID: not if it would be among a few others, and is not."""
-        link = self.among.get(ref)
-        if link is None or not self.have.get(link.parent) or not self.read_if_few({link: ref.table}):
-            return True
-        return any(has_key(ref.table, each.columns, ref.key) for each in self.rows.read(self.hanging[link]))
+    def _locate_among(self) -> None:
+        """Rows that are not under their own UUIDs and would be in a certain set: worth a pass where that has their keys, or is large."""
+        lost = [ref for ref in self.among if self.found.get(ref) == [] and self.have.get(self.among[ref].parent)]
+        links = {self.among[ref]: ref.table for ref in lost}
+        if self.read_if_few(links, len(lost)):
+            keys = {(table, key_of(table, each.columns)) for link, table in links.items() for each in self.rows.read(self.hanging[link])}
+            lost = [ref for ref in lost if (ref.table, ref.key) in keys]
+        for table, refs in _by_table(lost).items():
+            self._search(table, refs)
+
+    def _search(self, table: Table, refs: list[Ref]) -> None:
+        if is_many(len(refs)):
+            self._locate_in_one_pass(table, refs)
+        else:
+            self._by_key(refs)
 
     def _by_identity(self, refs: list[Ref]) -> None:
         self.rows.fetch((ref.table.name, ref.uuid) for ref in refs)
@@ -155,7 +170,7 @@ class Finder:
     def _locate_in_one_pass(self, table: Table, refs: list[Ref]) -> None:
         if not refs:
             return
-        nameless = all(ref.pinned or ref in self.guarded for ref in refs)
+        nameless = all(ref.pinned for ref in refs)
         columns = set() if nameless else {spec.partition(":")[0] for spec in table.key}
         columns &= self.schema[table.name].columns.keys()
         rows = self.database.read([op.select(table.name, [], ["_uuid", *sorted(columns)])])[0]
@@ -230,13 +245,16 @@ class Finder:
                     keys[link].setdefault((ID_MARK, own), []).append(existing)
         return keys
 
-    def read_if_few(self, links: dict[Link, Table]) -> bool:
-        """Read all that is at these places, of these tables, unless passes over the tables cost less. Returns whether it was read."""
+    def read_if_few(self, links: dict[Link, Table], searches: int = 1) -> bool:
+        """Read all that is at these places, of these tables, for so many searches, unless passes cost less. Returns whether it was read."""
         self.load(links)
         unread = [(table.name, uuid) for link, table in links.items() for uuid in self.hanging[link] if uuid not in self.rows.known]
-        if len(unread) > BESIDE:
+        if len(unread) > BESIDE + FOUND * searches:
             return False
-        self.rows.ask(unread)
+        if len(unread) > BESIDE:
+            self.rows.fetch(unread)
+        else:
+            self.rows.ask(unread)
         return True
 
     def beside(self, want: Want, have: Have) -> Have:

@@ -9,7 +9,7 @@ for all of them: the server says which rows there are, and of those that were no
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 
 from ...model.rows import Link, Scope
 from ...model.table import Table
@@ -20,21 +20,42 @@ from .fetch import Rows
 from .find import Finder
 
 
-def scoped(finder: Finder, scopes: Iterable[Scope]) -> list[tuple[Table, Existing]]:
+def scoped(finder: Finder, scopes: list[Scope]) -> list[tuple[Table, Existing]]:
     """All rows that the scopes hold, with their tables. One that several hold may come more than once."""
+    found = _anywhere(finder.rows, [scope for scope in scopes if scope.at is None])
+    bearers = _by_mark(found, {parent.table for table in {scope.table for scope in scopes if scope.at is not None} for parent in table.parents})
     placed: list[Scope] = []
-    others: list[Scope] = []
+    scattered: list[Scope] = []
     for scope in scopes:
-        (placed if scope.at and all(finder.have.get(link.parent) for link in scope.at) else others).append(scope)
-    return [*_at_places(finder, placed), *_anywhere(finder.rows, others)]
+        if scope.at is not None:
+            (scattered if _has_other_places(scope, finder, bearers) else placed).append(scope)
+    return [*found, *_at_places(finder, placed), *_anywhere(finder.rows, scattered)]
+
+
+def _by_mark(found: list[tuple[Table, Existing]], tables: set[str]) -> dict[tuple, set[str]]:
+    """The UUIDs of the rows of some tables, by their table's name and each of their marks."""
+    bearers: dict[tuple, set[str]] = {}
+    for table, existing in found:
+        for mark in existing.columns["external_ids"].items() if table.name in tables else ():
+            bearers.setdefault((table.name, mark), set()).add(existing.uuid)
+    return bearers
+
+
+def _has_other_places(scope: Scope, finder: Finder, bearers: dict[tuple, set[str]]) -> bool:
+    """Whether a row that it names as a place has another name by now, or a twin; or one that it does not name bears its mark."""
+    parents = [link.parent for link in scope.at or ()]
+    if any(parent in finder.renamed or finder.have.is_ambiguous(parent) for parent in parents):
+        return True
+    named = set(map(finder.have.uuid_of, parents))
+    return any(bearers.get((parent.table, scope.marks[0]), set()) - named for parent in scope.table.parents)
 
 
 def _at_places(finder: Finder, scopes: list[Scope]) -> Iterator[tuple[Table, Existing]]:
     places: dict[Link, list[Scope]] = {}
     for scope in scopes:
-        for link in scope.at:
+        for link in scope.at or ():
             places.setdefault(link, []).append(scope)
-    if not finder.read_if_few({link: some[0].table for link, some in places.items()}):
+    if not finder.read_if_few({link: some[0].table for link, some in places.items()}, len(scopes)):
         _anywhere(finder.rows, scopes)
     for link, some in places.items():
         is_held = _holding(some)

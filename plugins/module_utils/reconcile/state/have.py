@@ -89,10 +89,9 @@ class Have:
         """The UUIDs of the rows that a task names."""
         return {hit.uuid for row in want.rows for hit in self.found.get(row.ref, ())}
 
-    def labels(self) -> dict[str, str]:
-        """The names of the rows that are there, by UUID."""
-        found = {rows[0].uuid: str(ref) for ref, rows in self.found.items() if len(rows) == 1}
-        return {**{uuid: str(ref) for uuid, ref in self.named.items()}, **found}
+    def labels(self) -> dict[str, Ref]:
+        """What the rows that are there are called, by UUID."""
+        return {**self.named, **{rows[0].uuid: ref for ref, rows in self.found.items() if len(rows) == 1}}
 
 
 def child_columns(schema: Schema, table: TableSchema) -> list[str]:
@@ -122,7 +121,7 @@ def mentioned(want: Want, schema: Schema) -> list[Ref]:
             if column in row.columns:
                 refs.update(dict.fromkeys(refs_in(row.columns[column])))
     refs.update(dict.fromkeys(row.link.parent for row in want.rows if row.link))
-    refs.update(dict.fromkeys(link.parent for scope in want.scopes for link in scope.at))
+    refs.update(dict.fromkeys(link.parent for scope in want.scopes for link in scope.at or ()))
     return [ref for ref in refs if ref.table.name in schema.tables]
 
 

@@ -22,6 +22,8 @@ QUESTION, PASSED = 2, 1 / 30
 PASSES = 10
 # So many rows are read for the few among them that are looked for, where that spares a pass: it takes as long as one over 20,000.
 BESIDE = 400
+# So many rows a search may be expected to find, which have to be read anyway.
+FOUND = 3
 # So many rows can be gone by for one.
 SMALL = 1000
 # The schema of OVN 24.09.
@@ -71,6 +73,11 @@ def is_small(database: Database, table: str) -> bool:
     """Whether a pass over a table costs next to nothing."""
     count = _count(database, table)
     return count is not None and count <= SMALL
+
+
+def is_large(database: Database, table: str) -> bool:
+    """Whether a server would be kept busy too long by putting all rows of a table into words."""
+    return (_count(database, table) or 0) > MOST
 
 
 def sizes_of(database: Database, tables: Iterable[str], marked: list) -> dict[str, Size]:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Questions to a database whose answers raise further ones: those of one moment are one request."""
+"""Questions to a database whose answers raise further ones: those of one moment are one request, up to a thousand."""
 
 from __future__ import annotations
 
@@ -41,5 +41,5 @@ class Questions:
     def run(self) -> None:
         while self._asked:
             asked, self._asked = self._asked, []
-            for (_query, take), rows in zip(asked, self._database.read([query for query, _take in asked])):
+            for (_query, take), rows in zip(asked, self._database.read_in_pieces([query for query, _take in asked])):
                 take(rows)

@@ -11,6 +11,7 @@ UUIDs that follow from names, by references, by marks. Between two steps others 
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Iterable
 from functools import partial
 
@@ -43,6 +44,7 @@ from ...network.state.evacuation import evacuated
 from ...network.state.known import Known, Missing, Needs
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
+from ...reconcile.state.size import is_large
 from ..options.entries import ENTRIES
 from .questions import Questions
 from .surroundings import MANY, Surroundings
@@ -64,21 +66,21 @@ def compiled(database: Database, change: DocumentChange, adopt: bool = False, *,
     """
     memory = Recollection(database, change)
     if whole or adopt or not memory.is_marked or memory.is_most():
-        memory = read_whole(database, adopt)
+        memory = read_whole(database, adopt, in_pieces=True)
     made = Made()
     for dummy in range(ROUNDS):
         try:
             return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)
         except Missing as exc:
             memory.load(exc.needs)
-    memory = read_whole(database)
+    memory = read_whole(database, in_pieces=True)
     return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)
 
 
-def read_whole(database: Database, adopt: bool = False) -> Recollection:
-    """All that a database remembers, in one request."""
+def read_whole(database: Database, adopt: bool = False, *, in_pieces: bool = False) -> Recollection:
+    """All that a database remembers, in one request. With C(in_pieces) not the NICs of a large cloud: for those who prove what they read."""
     memory = Recollection(database, DocumentChange(), whole=True)
-    memory.load_all(adopt)
+    memory.load_all(adopt, in_pieces)
     return memory
 
 
@@ -95,6 +97,7 @@ class Recollection:
         self._homes: dict[str, dict[str, Remembered]] = {kind: {} for kind in KINDS}
         # As they were read first: NICs are read by them, and proven.
         self._switches: dict[str, Switch] = {}
+        self._census: dict[str, dict[str, str]] | None = None
         # Entries that are not where they would be found at once.
         self._unfound: dict[str, set[tuple]] = {}
         self._dynamic: dict[str, str] = {}
@@ -129,6 +132,7 @@ class Recollection:
             evacuated=evacuated(settings["external_ids"]) if settings else {},
             dynamic=self._dynamic,
             switches=self._switches,
+            census=self._census,
             northd=settings["options"].get("northd_internal_version", "") if settings else "",
             unread=tuple(each for each in self._all() if not each.options),
             **self.around.facts(),
@@ -139,6 +143,7 @@ class Recollection:
         """Read what is needed, and what belongs to it."""
         for kind in needs.kinds:
             self._ask_kind(kind)
+        self._find_switches([*(of for kind, of in needs.users if kind == NICS), *(place(each) for each in needs.entries if each[0] == NICS)])
         for kind, of in needs.users:
             self._ask_users(kind, of)
         for address in needs.entries:
@@ -151,7 +156,10 @@ class Recollection:
             self.around.ask_addresses()
         self._run()
 
-    def load_all(self, adopt: bool) -> None:
+    def load_all(self, adopt: bool, in_pieces: bool) -> None:
+        if in_pieces and is_large(self.database, nb.LOGICAL_SWITCH_PORT.name):
+            self.known.kinds.add(NICS)
+            self.questions.ask(nb.LOGICAL_SWITCH_PORT, _with_marks((KIND_MARK, NICS)), ["_uuid"], lambda rows: self._ask_ports(row["_uuid"] for row in rows))
         for kind in KINDS:
             self._ask_kind(kind)
         self.around.ask_all()
@@ -221,13 +229,22 @@ class Recollection:
         else:
             self._ask_homes(kind, KINDS[kind].home, _with_marks((KIND_MARK, kind), (use_mark(of), "")))
 
+    def _find_switches(self, addresses: list[Address | None]) -> None:
+        """Those of the networks among these entries, together: each search for some that are not there is a pass over all."""
+        unknown = [each for each in dict.fromkeys(addresses) if each and each[0] == NETWORKS and each[1][0] not in self._switches]
+        for network in unknown:
+            self._ask_entry(network)
+        if unknown:
+            self._run()
+
     def _ask_nics(self, network: Address) -> None:
         """The NICs of a network are ports of its switch."""
         (name,) = network[1]
-        if name not in self._switches:
-            self._ask_entry(network)
-            self._run()
-        for uuid in self._switches[name].ports if name in self._switches else ():
+        self._find_switches([network])
+        self._ask_ports(self._switches[name].ports if name in self._switches else ())
+
+    def _ask_ports(self, uuids: Iterable[str]) -> None:
+        for uuid in uuids:
             self._ask_homes(NICS, nb.LOGICAL_SWITCH_PORT, [op.by_uuid(uuid)])
 
     def _ask_entry(self, address: Address) -> None:
@@ -258,20 +275,20 @@ class Recollection:
 
     def _ask_by_text(self, kind: str, identities: set[tuple]) -> None:
         """Entries whose rows have other names, or none yet: looked for in all that the rows of their kind remember."""
-        texts = [f'"name":{json.dumps(name)}' for name, in identities]
-
-        def is_likely(row: dict) -> bool:
-            return any(text in row["external_ids"].get(CONFIG_MARK, "") for text in texts)
+        names = re.compile("|".join(re.escape(f'"name":{json.dumps(name)}') for name, in identities))
 
         def is_one(home: Remembered) -> bool:
             return bool(home.options) and KINDS[kind].identity(home.options) in identities
 
         def take(table: Table, rows: list[dict]) -> None:
-            self._take_homes(kind, table, filter(is_likely, rows), is_one)
+            if kind == NETWORKS and self._census is None:
+                self._census = {row["_uuid"]: row["external_ids"] for row in rows}
+            for row in rows:
+                if names.search(row["external_ids"].get(CONFIG_MARK, "")):
+                    self._ask_homes(kind, table, [op.by_uuid(row["_uuid"])], is_one)
 
         for table in (KINDS[kind].home, *KINDS[kind].copies):
-            columns = COLUMNS.get(kind, HOME) if table is KINDS[kind].home else HOME
-            self.questions.ask(table, _with_marks((KIND_MARK, kind)), columns, partial(take, table))
+            self.questions.ask(table, _with_marks((KIND_MARK, kind)), HOME, partial(take, table))
 
     def _ask_name(self, table: str, name: str) -> None:
         """The entry that has a row of this name."""

@@ -27,7 +27,8 @@ class Surroundings:
         self.has_addresses = False
         self._has_groups = False
         self._bases: set[str] = set()
-        self._ports: dict[str, dict] = {}
+        self._ports: dict[str, list[str]] = {}
+        self._macs: dict[str, str] = {}
         self._groups: dict[str, dict] = {}
         self._chassis: dict[str, tuple[str, int]] = {}
         self._translated: frozenset[str] = frozenset()
@@ -65,15 +66,16 @@ class Surroundings:
         """The parts of Observed that come of them."""
         members = {name: [self._chassis[uuid] for uuid in row["ha_chassis"] if uuid in self._chassis] for name, row in self._groups.items()}
         return {
-            "ports": {name: sorted(filter(is_interface, row["networks"])) for name, row in self._ports.items()},
-            "macs": {name: row["mac"] for name, row in self._ports.items() if is_mac(row["mac"])},
+            "ports": dict(self._ports),
+            "macs": dict(self._macs),
             "translated": self._translated,
             "members": {name: dict(each) for name, each in members.items()},
             "groups": {name: Group(row["_uuid"], row["ha_chassis"]) for name, row in self._groups.items()},
         }
 
     def _take_ports(self, rows: list[dict]) -> None:
-        self._ports.update((row["name"], row) for row in rows)
+        self._ports.update((row["name"], sorted(filter(is_interface, row["networks"]))) for row in rows)
+        self._macs.update((row["name"], row["mac"]) for row in rows if is_mac(row["mac"]))
 
     def _take_translations(self, rows: list[dict]) -> None:
         self._translated = frozenset(row["external_ip"] for row in rows)

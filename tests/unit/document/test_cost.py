@@ -1,0 +1,111 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A change in a large cloud takes no longer than in a small one: the tables that grow with its NICs are not gone through. And what is
+left over is found all the same."""
+
+from __future__ import annotations
+
+import uuid
+from collections import Counter
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.transport import Transport
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.reading import find
+
+from .conftest import UPLINK, network, nic
+
+LARGE = ("ACL", "DNS", "Logical_Switch_Port")
+PORT = "overlay-net1-instance-c1-eth0"
+
+
+def web(port: str, source: str | None = None) -> dict:
+    return {"network_acls": [{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": port, "source": source}]}]}
+
+
+def networks(numbers: range) -> dict:
+    return {"networks": [network(f"net{number}", number, security_acls=["web"]) for number in numbers],
+            "network_nics": [nic("c1", 11, f"net{number}") for number in numbers]}
+
+
+@pytest.fixture
+def cloud(site):
+    site.apply({"uplinks": [UPLINK], **web("80"), **networks(range(1, 3))})
+    return site
+
+
+@pytest.fixture
+def passes(cloud, monkeypatch) -> Counter:
+    """How often the server is made to go through each table, by reads and by guards."""
+    counted: Counter = Counter()
+    send = Transport.send
+
+    def counting(self, method, params, deadline):
+        params = list(params)
+        counted.update(each["table"] for each in params[1:] if "where" in each and [list(one[:2]) for one in each["where"][:1]] != [["_uuid", "=="]])
+        return send(self, method, params, deadline)
+
+    monkeypatch.setattr(Transport, "send", counting)
+    return counted
+
+
+@pytest.mark.parametrize("document", [
+    {"network_nics": [nic("c2", 12)]},
+    {"network_nics": [nic("c1", 11)]},
+    {"network_nics": [nic("c1", 13)]},
+    {"network_nics": [{"network": "net1", "instance": "c1", "state": "absent"}]},
+    {"networks": [network(security_acls=["web"], dns_domain="other")]},
+    web("443"),
+], ids=["NIC made", "NIC unchanged", "NIC changed", "NIC removed", "network changed", "rule changed"])
+def test_one_entry_goes_through_no_large_table(cloud, passes, document):
+    cloud.apply(document)
+    assert passes and not passes.keys() & LARGE
+
+
+def test_more_networks_take_no_more_passes(cloud, passes):
+    """Before: two for each network, a minute for 100 of them among 2,500."""
+    cloud.apply(networks(range(3, 63)))
+    assert max(passes[table] for table in (*LARGE, "Logical_Switch")) < 15, passes
+
+
+def _hang(site, group: str, marks: dict) -> str:
+    """A rule that nobody wants."""
+    made = str(uuid.uuid4())
+    rule = {"direction": "to-lport", "priority": 7, "match": "ip4", "action": "allow", "external_ids": ["map", list(marks.items())]}
+    site.write([op.insert("ACL", made, rule), op.mutate("Port_Group", [["name", "==", group]], [["acls", "insert", ["uuid", made]]])])
+    return made
+
+
+@pytest.mark.parametrize("beside", [0, find.BESIDE], ids=["in a large network", "in a small one"])
+def test_a_rule_that_is_left_of_a_nic_goes(cloud, monkeypatch, beside):
+    monkeypatch.setattr(find, "BESIDE", beside)
+    monkeypatch.setattr(find, "FOUND", 0)
+    left, foreign = _hang(cloud, "overlay_net1", {"overlay_nic": PORT}), _hang(cloud, "overlay_net1", {"of": "somebody"})
+    assert cloud.apply({"network_nics": [nic("c1", 11)]})["changed"]
+    assert cloud.rows("ACL")["ACL"].keys() & {left, foreign} == {foreign}
+
+
+def test_rules_go_with_their_nic_from_a_group_that_was_renamed(cloud):
+    cloud.write([op.update("Port_Group", [["name", "==", "overlay_net1"]], {"name": "by_hand"})])
+    cloud.apply({"network_nics": [{"network": "net1", "instance": "c1", "state": "absent"}]})
+    assert not [rule for rule in cloud.rows("ACL")["ACL"].values() if PORT in rule["match"]]
+
+
+def test_a_rule_goes_from_a_group_that_stays_for_another_owner(cloud):
+    group = str(uuid.uuid4())
+    marks = {"overlay_acl": "overlay_acl_web"}
+    cloud.write([op.insert("Port_Group", group, {"name": "theirs", "external_ids": ["map", [*marks.items(), ("overlay_owner", "guest")]]})])
+    left = _hang(cloud, "theirs", marks)
+    cloud.apply(web("80", "@internal"))
+    rows = cloud.rows("ACL", "Port_Group")
+    assert left not in rows["ACL"] and group in rows["Port_Group"]
+
+
+def test_a_new_nic_takes_the_records_that_are_there_under_its_name(cloud):
+    made = str(uuid.uuid4())
+    cloud.write([op.insert("DNS", made, {"external_ids": ["map", [["overlay_name", "overlay-net1-instance-c2-eth0"]]]}),
+                 op.mutate("Logical_Switch", [["name", "==", "overlay-net1-ls-int"]], [["dns_records", "insert", ["uuid", made]]])])
+    cloud.apply({"network_nics": [nic("c2", 12)]})
+    assert [key for key, row in cloud.rows("DNS")["DNS"].items() if any(name.startswith("c2.") for name in row["records"])] == [made]
