@@ -196,7 +196,7 @@ options:
   chassis_absent:
     description:
       - Chassis that leave the network's gateway group. The way back of a change names those that joined by it.
-      - Where no other would be left they stay, for the network would lose its uplink; unless O(chassis) is an empty list.
+      - Where no other would be left they stay, with a warning, for the network would lose its uplink; unless O(chassis) is an empty list.
     type: list
     elements: str
   chassis_order:

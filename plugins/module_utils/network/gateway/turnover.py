@@ -27,6 +27,13 @@ def turnover(network: Network, former: Settings | None, evacuated: Container[str
     return sorted(named - members), sorted(leaving) if is_served else []
 
 
+def kept(network: Network, former: Settings | None, evacuated: Container[str]) -> list[str]:
+    """What is to be said of those that shall leave, and stay."""
+    staying = sorted(network.members.keys() & set(network.settings.chassis_absent) - set(turnover(network, former, evacuated)[1]))
+    return [f"network {network.name}: chassis_absent names {', '.join(staying)}, and no other gateway would be left: nobody leaves. "
+            "Name another in chassis, or say chassis: [] to do without."] if staying else []
+
+
 def turned_back(network: Network, former: Settings, evacuated: Container[str]) -> dict[str, list[str]]:
     """The options with which an entry takes back what this one does to the gateways; none where it does nothing to them."""
     joining, leaving = turnover(network, former, evacuated)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from itertools import count
+from itertools import chain, count
 
 from ...apply import TaskOptions, after_writing, apply_northbound
 from ...errors import InvalidInput, Unreachable
@@ -14,6 +14,7 @@ from ...model import northbound as nb
 from ...model.marks import MARKED
 from ...network.document.compiler import Compiled, DocumentChange, Entry
 from ...network.document.damage import damage
+from ...network.gateway.turnover import kept
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...run import uncollected
@@ -41,8 +42,8 @@ def run_change(
     except Unreachable:
         judge_alone(change)
         raise
-    if last.document.observed.unread:
-        result["warnings"] = [*result.get("warnings", ()), *map(damage, last.document.observed.unread)]
+    if doubts := _doubts(last):
+        result["warnings"] = [*result.get("warnings", ()), *doubts]
     if options.check_mode:
         return result, last
     if result["changed"]:
@@ -55,6 +56,14 @@ def run_change(
     arrival.require()
     warnings = [*result.get("warnings", ()), *arrival.warnings(), *forget_stale(options.connection, last)]
     return {**result, **({"warnings": warnings} if warnings else {})}, last
+
+
+def _doubts(last: Compiled) -> list[str]:
+    """What cannot be read of the memory, and what was asked for and is not done."""
+    document = last.document
+    networks = sorted(identity for kind, identity in last.given if kind == "networks")
+    gateways = (kept(document.networks[name], document.former_network((name,)), document.observed.evacuated) for name, in networks)
+    return [*map(damage, document.observed.unread), *chain.from_iterable(gateways)]
 
 
 def _apply(options: TaskOptions, change: DocumentChange, adopt: bool) -> tuple[dict, Compiled]:
@@ -85,15 +94,15 @@ def run_entry(kind: str, options: dict, params: dict, check_mode: bool) -> tuple
 
 def run_one(entry: Entry, params: dict, check_mode: bool, change: DocumentChange) -> tuple[dict, Compiled]:
     """Apply a change that is about one entry. A check run may come before the others that it speaks of are made."""
-    kept: dict = {}
+    previous: dict = {}
 
     def landed(last: Compiled) -> None:
         if params.get("return_previous"):
-            kept["previous"] = last.back()
+            previous["previous"] = last.back()
 
     try:
         result, last = run_change(TaskOptions.of(params, check_mode), change, adopt=bool(params.get("base_name")), landed=landed)
-        return {**result, **kept}, last
+        return {**result, **previous}, last
     except InvalidInput as exc:
         if check_mode and entry in change.present and is_foreseeable(exc):
             return foreseen(*entry[:2], exc.faults)
