@@ -62,6 +62,7 @@ class _Mender:
         self.schema: Schema = have.schema
         self.made = {change.uuid: change for change in plan.changes if change.action == "create"}
         self.going = {change.uuid for change in plan.changes if change.action == "delete"}
+        self.losing = {change.table for change in plan.changes if change.action == "delete"}
         self.updated = {change.uuid: change for change in plan.changes if change.action == "update"}
 
     def empty(self) -> None:
@@ -108,7 +109,9 @@ class _Mender:
         return [op.select(table, [op.by_uuid(uuid)], self._columns(table, self._read_whole(table))) for table, uuid in there[:MOST]]
 
     def _read_whole(self, table: str) -> list[Column]:
-        return [column for column in weak_columns(self.schema, table) if column.name not in self.have.joined.get(table, ())]
+        """A compiled change looks only where it may itself leave a hole: a group may hold all ports of a cloud."""
+        return [column for column in weak_columns(self.schema, table)
+                if column.name not in self.have.joined.get(table, ()) and (not self.want.closed or column.key.ref_table in self.losing)]
 
     def _columns(self, table: str, weak: list[Column] | None = None) -> list[str]:
         labels = [name for name in LABEL_COLUMNS if name in self.schema[table].columns]

@@ -262,7 +262,8 @@ class Finder:
         self.have = have
         links = {row.link: row.ref.table for row in want.rows if row.link and row.ref.table.conflicts}
         self.load(links)
-        conflicts = {link: self.rows.fetch((table.name, uuid) for uuid in sorted(self.hanging[link])) for link, table in links.items()}
+        self.rows.fetch((table.name, uuid) for link, table in links.items() for uuid in self.hanging[link])
+        conflicts = {link: self.rows.read(sorted(self.hanging[link])) for link in links}
         return replace(have, beside={**self.siblings, **conflicts})
 
     def load(self, links: Iterable[Link]) -> None:

@@ -98,6 +98,8 @@ class Recollection:
         # As they were read first: NICs are read by them, and proven.
         self._switches: dict[str, Switch] = {}
         self._census: dict[str, dict[str, str]] | None = None
+        # The entries that were read, of the kinds that are asked for one by one, each with the table of its row.
+        self._found: set[tuple[str, Address | None]] = set()
         # Entries that are not where they would be found at once.
         self._unfound: dict[str, set[tuple]] = {}
         self._dynamic: dict[str, str] = {}
@@ -203,6 +205,8 @@ class Recollection:
             home = _remembered(kind, table.name, row) if row["external_ids"].get(KIND_MARK) == kind else None
             if home and chosen(home):
                 self._homes[kind][home.uuid] = home
+                if KINDS[kind].found_at:
+                    self._found.add((table.name, _address(home)))
                 self._take_beside(home, row)
 
     def _take_beside(self, home: Remembered, row: dict) -> None:
@@ -268,7 +272,7 @@ class Recollection:
 
         def take(rows: list[dict]) -> None:
             self._take_homes(kind, ref.table, rows, lambda home: _address(home) in (address, None))
-            if not any(_address(home) == address for home in self._homes[kind].values() if home.table == ref.table.name):
+            if (ref.table.name, address) not in self._found:
                 self._unfound.setdefault(kind, set()).add(identity)
 
         self.questions.ask(ref.table, [op.by_uuid(ref.uuid)], COLUMNS.get(kind, HOME), take)
