@@ -3,7 +3,7 @@
 
 """What a cloud costs OVN itself: ovn-northd, the databases, and one chassis that has NICs in many networks. Each figure is of one run.
 
-It takes half an hour, and 20 GB.
+It takes 50 minutes on one core, and 13 GB.
 """
 
 from __future__ import annotations
