@@ -48,6 +48,7 @@ options:
         is to allow, what a rule allows explicitly goes before what one rejects or drops.
       - With both, OVN knows senders on other chassis by the addresses of their NICs. LXD's own rules know them by their ports only,
         which holds between instances on one chassis.
+      - So an ACL that thousands of NICs have costs each chassis much. Make one for each tenant.
       - OVN tests the rules of a packet's sender and of its receiver together, where it arrives. So what an egress rule of the sender
         allows needs no ingress rule of the receiver, if that is in the same network or has the same ACL.
     type: str

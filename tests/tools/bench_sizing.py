@@ -54,7 +54,7 @@ def run(report: kit.Report) -> None:
     with _central() as central:
         _head(report, f"{STEP} networks of {cloud.EACH} NICs, one ACL for all")
         central.write(_networks(0, STEP), "sb_cfg")
-        _chassis(report, central, monitor_all=False)
+        _chassis(report, central, monitor_all=False, changed=False)
 
 
 def _head(report: kit.Report, what: str) -> None:
@@ -105,15 +105,17 @@ def _servers(report: kit.Report, central: Central) -> None:
         report.line(name, "", _megabytes(pid))
 
 
-def _chassis(report: kit.Report, central: Central, monitor_all: bool) -> None:
+def _chassis(report: kit.Report, central: Central, monitor_all: bool, changed: bool = True) -> None:
+    """With C(changed) it is given a change then: one with an ACL of all networks may not catch up in a quarter of an hour."""
     with _host(central.northd.southbound, monitor_all) as (server, folder):
         controller = Controller(server.endpoint, folder)
         try:
             seconds = kit.clock(partial(_until, partial(_is_installed, server), "the chassis"))
             report.line(f"ovn-controller, {LOCAL} NICs{', monitor_all' if monitor_all else ''}", seconds, _megabytes(controller.process.pid))
             report.line("  its ovs-vswitchd", "", _megabytes(int((folder / "vswitchd.pid").read_text())))
-            _caught_up(central.northbound, "hv_cfg")
-            report.line("  one NIC more, until hv_cfg", central.add_nic("hv_cfg"))
+            if changed:
+                _caught_up(central.northbound, "hv_cfg")
+                report.line("  one NIC more, until hv_cfg", central.add_nic("hv_cfg"))
         finally:
             controller.stop()
 

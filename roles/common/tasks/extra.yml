@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# To be run by one host for all: to skip it would take each of them a turn, in every run.
 - name: Read ovn_extra
   ansible.builtin.set_fact:
     __common_extra: "{{ hostvars | overlay.ovn.extra_lists(inventory_hostname, ovn_extra) }}"
@@ -10,18 +11,18 @@
     that: __common_extra.faults == ''
     fail_msg: "{{ __common_extra.faults }}"
     quiet: true
-  run_once: true
 
 # The names are those of the roles' lists: the filter lets no others through.
 - name: Add them to the lists of the inventory
   ansible.builtin.set_fact:
-    "{{ item }}": "{{ __common_extra.lists[item] }}"  # noqa: var-naming[no-jinja]
-  loop: "{{ __common_extra.lists | list }}"
+    "{{ item[1] }}": "{{ (hostvars | overlay.ovn.extra_lists(item[0], ovn_extra)).lists[item[1]] }}"  # noqa: var-naming[no-jinja]
+  loop: "{{ ansible_play_hosts_all | product(__common_extra.lists | default([])) | list }}"
+  delegate_to: "{{ item[0] }}"
+  delegate_facts: true
 
 - name: Refuse to add to a list that -e has set
   ansible.builtin.assert:
     that: lookup('ansible.builtin.vars', item) == __common_extra.lists[item]
     fail_msg: "{{ item }} is given with -e, which hides what ovn_extra adds. Give all its entries in one of the two. Nothing was changed."
     quiet: true
-  loop: "{{ __common_extra.lists | list }}"
-  run_once: true
+  loop: "{{ __common_extra.lists | default([]) | list }}"

@@ -63,10 +63,9 @@
     __common_texts: "{{ hostvars | overlay.ovn.texts_for_lists(inventory_hostname) }}"
 
 - name: Add the entries that this run was given
-  ansible.builtin.include_tasks:
-    file: extra.yml
-    apply: {tags: [always]}
+  ansible.builtin.import_tasks: extra.yml
   when: ovn_extra | default('', true) != ''
+  run_once: true
 
 # Who runs playbooks for others may always say one: ansible-rulebook does.
 - name: Refuse a limit that leaves out what this playbook is for

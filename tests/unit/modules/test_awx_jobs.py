@@ -158,6 +158,16 @@ def test_yaml_of_a_text_area_is_added_as_the_guide_says(cloud):
     assert run.status == 0 and has_networks(cloud) and "guests" in run.text, run.text
 
 
+def test_a_text_area_reaches_every_host_and_leaves_it_its_own_lists(cloud, monkeypatch):
+    monkeypatch.setitem(cloud.centrals, "central", {"ovn_networks": [{"name": "own"}]})
+    select = {"ansible.builtin.import_role": {"name": "overlay.ovn.common", "tasks_from": "selected"}}
+    say = {"ansible.builtin.debug": {"msg": "{{ inventory_hostname }} has {{ ovn_networks | map(attribute='name') | join(' ') }}."}}
+    plays = [{"hosts": "all", "gather_facts": False, "tasks": tasks} for tasks in ([select], [select, say])]
+    run = cloud.play(plays, "-e", json.dumps({"ovn_extra": "ovn_networks: [{name: guests}]"}))
+    usual = " ".join(each["name"] for each in cloud.variables["ovn_networks"])
+    assert all(f"{host} has {usual} guests." in run.text for host in cloud.hosts) and "central has own guests." in run.text, run.text
+
+
 @pytest.mark.parametrize(("given", "words"), [
     ({"ovn_extra": "ovn_networks: [a"}, "ovn_extra: is no YAML"),
     ({"ovn_extra": "ovn_networks: [{name: guests}]", "ovn_networks": []}, "hides what ovn_extra adds"),
