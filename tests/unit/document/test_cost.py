@@ -93,6 +93,17 @@ def test_rules_go_with_their_nic_from_a_group_that_was_renamed(cloud):
     assert not [rule for rule in cloud.rows("ACL")["ACL"].values() if PORT in rule["match"]]
 
 
+def test_routes_go_with_their_nic_from_a_router_of_another_maker_that_was_renamed(cloud):
+    """Nothing says that it is the network's: neither its UUID nor its name."""
+    cloud.apply({"network_nics": [nic("c1", 11, ipv4_routes=["10.20.0.0/24"])]})
+    router = cloud.row("Logical_Router", "overlay-net1-lr")
+    held = {column: ["set", [["uuid", each] for each in router[column]]] for column in ("ports", "static_routes", "nat", "policies")}
+    cloud.write([op.delete("Logical_Router", [op.by_uuid(router["_uuid"])]), op.insert("Logical_Router", str(uuid.uuid4()), {"name": "by-hand", **held})])
+    assert "10.20.0.0/24" in str(cloud.rows("Logical_Router_Static_Route"))
+    cloud.apply({"network_nics": [{"network": "net1", "instance": "c1", "state": "absent"}]})
+    assert "10.20.0.0/24" not in str(cloud.rows("Logical_Router_Static_Route"))
+
+
 def test_a_rule_goes_from_a_group_that_stays_for_another_owner(cloud):
     group = str(uuid.uuid4())
     marks = {"overlay_acl": "overlay_acl_web"}

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
+from functools import cached_property, lru_cache
 
 from ...model import northbound as nb
 from ...model.edits import Merge
@@ -50,14 +50,22 @@ class Refs:
         self.records = Link(self.internal_switch, "dns_records")
         self.dhcp = {version: Ref(nb.DHCP_OPTIONS, (names.dhcp(version),)) for version in (4, 6)}
         self.routes = {version: Ref(nb.ADDRESS_SET, (names.routes(version),)) for version in (4, 6)}
-        self._places: dict[Table, tuple[Link, ...] | None] = {}
 
-    def places(self, table: Table) -> tuple[Link, ...] | None:
-        """Where rows of a table can hang in this network; None for those that live by themselves."""
-        if table not in self._places:
-            holders = (self.router, self.internal_switch, self.external_switch, self.port_group)
-            self._places[table] = tuple(Link(each, table.hung_in[each.table.name]) for each in holders if each.table.name in table.hung_in) or None
-        return self._places[table]
+    @cached_property
+    def places(self) -> dict[Table, tuple[Link, ...]]:
+        """Where its rows can hang, by their tables."""
+        return _places(NETWORK_TABLES, self.router, self.internal_switch, self.port_group, self.external_switch)
+
+    @cached_property
+    def nic_places(self) -> dict[Table, tuple[Link, ...]]:
+        """Where those of its NICs can."""
+        return _places(NIC_TABLES, self.router, self.internal_switch, self.port_group)
+
+
+def _places(tables: tuple[Table, ...], *holders: Ref) -> dict[Table, tuple[Link, ...]]:
+    """Rows that live by themselves have none."""
+    return {table: tuple(Link(each, table.hung_in[each.table.name]) for each in holders if each.table.name in table.hung_in)
+            for table in tables if table.parents}
 
 
 def flag(value: bool | None) -> str | None:

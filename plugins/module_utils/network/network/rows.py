@@ -77,7 +77,7 @@ def network_absent(settings: Settings, document: Document) -> list[Row]:
 
 def network_scopes(settings: Settings, document: Document) -> list[Scope]:
     refs = refs_of(settings.names)
-    own = [Scope(table, ((NETWORK_MARK, settings.names.base),), refs.places(table)) for table in NETWORK_TABLES]
+    own = [Scope(table, ((NETWORK_MARK, settings.names.base),), refs.places.get(table)) for table in NETWORK_TABLES]
     return [*own, *acl_network_scopes(Network(settings), document)]
 
 

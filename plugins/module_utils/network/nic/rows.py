@@ -89,7 +89,7 @@ def nic_scopes(nic: Nic, document: Document) -> list[Scope]:
         moved = before.nic.port != nic.port
         tables = NIC_TABLES if moved else dict.fromkeys([*_tables(before), *_tables(addressing(nic, document))])
     was = before.nic if before else nic
-    return [Scope(table, ((NIC_MARK, was.port),), refs_of(was.names).places(table)) for table in tables]
+    return [Scope(table, ((NIC_MARK, was.port),), refs_of(was.names).nic_places.get(table)) for table in tables]
 
 
 def _tables(here: Addressing) -> list[Table]:

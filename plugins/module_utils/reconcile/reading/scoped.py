@@ -19,11 +19,15 @@ from ..state.size import PASSES, is_many
 from .fetch import Rows
 from .find import Finder
 
+# The UUIDs of all rows of a table that bear a mark.
+Bearers = dict[tuple[str, tuple[str, str]], set[str]]
+
 
 def scoped(finder: Finder, scopes: list[Scope]) -> list[tuple[Table, Existing]]:
     """All rows that the scopes hold, with their tables. One that several hold may come more than once."""
-    found = _anywhere(finder.rows, [scope for scope in scopes if scope.at is None])
-    bearers = _by_mark(found, {parent.table for table in {scope.table for scope in scopes if scope.at is not None} for parent in table.parents})
+    unplaced = [scope for scope in scopes if scope.at is None]
+    found = _anywhere(finder.rows, unplaced)
+    bearers = _bearers(unplaced, found)
     placed: list[Scope] = []
     scattered: list[Scope] = []
     for scope in scopes:
@@ -32,22 +36,25 @@ def scoped(finder: Finder, scopes: list[Scope]) -> list[tuple[Table, Existing]]:
     return [*found, *_at_places(finder, placed), *_anywhere(finder.rows, scattered)]
 
 
-def _by_mark(found: list[tuple[Table, Existing]], tables: set[str]) -> dict[tuple, set[str]]:
-    """The UUIDs of the rows of some tables, by their table's name and each of their marks."""
-    bearers: dict[tuple, set[str]] = {}
+def _bearers(scopes: list[Scope], found: list[tuple[Table, Existing]]) -> Bearers:
+    """Of the scopes that have one mark."""
+    bearers: Bearers = {(scope.table.name, scope.marks[0]): set() for scope in scopes if len(scope.marks) == 1}
     for table, existing in found:
-        for mark in existing.columns["external_ids"].items() if table.name in tables else ():
-            bearers.setdefault((table.name, mark), set()).add(existing.uuid)
+        for mark in existing.columns["external_ids"].items():
+            if (table.name, mark) in bearers:
+                bearers[table.name, mark].add(existing.uuid)
     return bearers
 
 
-def _has_other_places(scope: Scope, finder: Finder, bearers: dict[tuple, set[str]]) -> bool:
-    """Whether a row that it names as a place has another name by now, or a twin; or one that it does not name bears its mark."""
+def _has_other_places(scope: Scope, finder: Finder, bearers: Bearers) -> bool:
+    """Whether a row that it does not name as a place bears its mark. Or one that it names has a twin; or is missing, and may have another
+    name by now without being found by that mark."""
+    have, mark = finder.have, scope.marks[0]
     parents = [link.parent for link in scope.at or ()]
-    if any(parent in finder.renamed or finder.have.is_ambiguous(parent) for parent in parents):
+    if any(have.is_ambiguous(each) or not have.get(each) and (each.table.name, mark) not in bearers for each in parents):
         return True
-    named = set(map(finder.have.uuid_of, parents))
-    return any(bearers.get((parent.table, scope.marks[0]), set()) - named for parent in scope.table.parents)
+    named = {existing.uuid for existing in map(have.get, parents) if existing}
+    return any(bearers.get((parent.table, mark), set()) - named for parent in scope.table.parents)
 
 
 def _at_places(finder: Finder, scopes: list[Scope]) -> Iterator[tuple[Table, Existing]]:
