@@ -97,8 +97,8 @@ databases:
     has_rows:
       description: Whether a standalone database holds more than the daemons put there by themselves. Null without O(rows).
       type: bool
-    has_gap:
-      description: Whether the server cannot start, as the log in its file lacks entries.
+    spoilt:
+      description: Whether the server cannot start, as the log in its file lacks entries, or takes back what was committed.
       type: bool
     running:
       description: Whether its server runs.

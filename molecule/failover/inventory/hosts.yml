@@ -6,3 +6,7 @@ all:
     ovn_gateways:
       hosts:
         host3:
+    gateways_before:
+      hosts:
+        host1:
+        host3:

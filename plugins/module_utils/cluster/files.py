@@ -66,8 +66,11 @@ def read_log(path: Path) -> list[dict]:
     return _replay(path)[0]
 
 
-def has_gap(path: Path) -> bool:
-    """Whether a member's file speaks of entries that it lacks. A full disk leaves such files, and no server starts with one."""
+def is_spoilt(path: Path) -> bool:
+    """Whether a member's file contradicts itself, so that no server starts with it (ovsdb/raft.c of Open vSwitch).
+
+    After a full disk it speaks of entries that it lacks; after a leader that was elected wrongly it takes back what was committed.
+    """
     return _replay(path)[1]
 
 
@@ -75,12 +78,15 @@ def _replay(path: Path) -> tuple[list[dict], bool]:
     log = [next(records(path))[1]]
     # Who has joined, and got the log from its beginning, has no snapshot.
     start = log[0].get("prev_index", 1)
+    committed, taken_back = start, False
     for record in _transactions(path):
         if max(record.get("index", 0) - 1, record.get("commit_index", 0)) >= start + len(log):
             return log, True
+        taken_back |= record.get("index", record.get("commit_index", committed)) < committed
+        committed = record.get("commit_index", committed)
         if "index" in record:
             log[record["index"] - start:] = [record]
-    return log, False
+    return log, taken_back
 
 
 def log_end(path: Path) -> dict[str, int] | None:

@@ -19,7 +19,7 @@ from ..model.marks import OWNER_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
 from .control import ask
-from .files import CLUSTERED, DAMAGED, STANDALONE, File, has_gap, has_rows, log_end, read_file
+from .files import CLUSTERED, DAMAGED, STANDALONE, File, has_rows, is_spoilt, log_end, read_file
 from .places import ARGUMENTS as PLACES
 from .places import DATABASES, Places, places
 from .schema import installed_version, served_version, version_findings
@@ -40,6 +40,8 @@ ARGUMENTS = {
 NORTHD = "ovn-northd"
 FIREWALL = Path("/etc/overlay-ovn/central-firewall.nft")
 UNGUARDED = f"the rules of {FIREWALL} are not loaded, so each chassis can change all of the southbound database: the playbook site loads them"
+SPOILT = ("the log in its file contradicts itself, and no server starts with it: while the others have a leader, the playbook site lets the host "
+          "join anew; else run the playbook central_recover")
 OF_STATUS = ("status", "role", "term", "leader", "election_timer", "index", "log_length", "unapplied")
 UNSERVED: dict = {"schema_version": "", "remotes": [], "connections": [], "clients": None, "storage": None}
 # Less room than this, beside as much as a new snapshot takes, is a disk that is full: bytes.
@@ -110,15 +112,15 @@ def _database(place: Places, params: dict, deadline: float) -> dict:
         running, status, served, hangs = True, None, UNSERVED, True
     file, installed = read_file(place.file), installed_version(place)
     findings = [*(["its server runs, and does not answer"] if hangs else _findings(file, running, status)), *_of_disk(place, served["storage"])]
-    gap = not running and file.model == CLUSTERED and has_gap(place.file)
-    findings += ["its file lacks entries, as after a full disk: the playbook site lets the host join anew"] if gap else []
+    spoilt = not running and file.model == CLUSTERED and is_spoilt(place.file)
+    findings += [SPOILT] if spoilt else []
     return {
         "name": place.database,
         "model": file.model,
         "file_size": place.file.stat().st_size if place.file.exists() else None,
         "has_rows": has_rows(place.file, place.database) if params["rows"] and file.model == STANDALONE else None,
         "log_end": log_end(place.file) if params["logs"] and file.model == CLUSTERED else None,
-        "has_gap": gap,
+        "spoilt": spoilt,
         "running": running,
         **{key: getattr(status or file, key) for key in ("cluster_id", "server_id", "address")},
         **{key: getattr(status, key, None) for key in OF_STATUS},

@@ -51,7 +51,7 @@ class Site:
     def removed(self, look: dict) -> bool:
         """Whether the cluster no longer counts the server of a file, or has all that the file lacks. It is not that of another cluster."""
         ours = self.counted and look["cluster_id"] == self.cluster_id
-        return bool(ours) and (bool(look.get("has_gap")) or not any(look["server_id"].startswith(each["id"]) for each in self.counted))
+        return bool(ours) and (bool(look.get("spoilt")) or not any(look["server_id"].startswith(each["id"]) for each in self.counted))
 
     @property
     def filled(self) -> list[str]:

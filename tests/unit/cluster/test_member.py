@@ -114,15 +114,46 @@ def test_what_a_later_leader_has_taken_back_is_not_recovered(members):
     assert leader.run(ROW) == row
 
 
-def test_a_file_that_a_full_disk_has_spoilt_is_told(members):
-    """There was no room for an entry, and enough for the note that it is committed."""
+# What follows the last entry of a log, by its index and term.
+ENDS = {
+    "a full disk had no room for an entry, and enough for the note that it is committed": lambda at, _term: [{"commit_index": at + 1}],
+    "or for the next entry": lambda at, term: [{"index": at + 2, "term": term}],
+    "a leader that lacked what was committed has put its own there": lambda at, term: [{"commit_index": at}, {"index": at - 1, "term": term + 1}],
+    "less is committed than was": lambda at, _term: [{"commit_index": at}, {"commit_index": at - 1}],
+    "a leader has taken back what was not committed": lambda at, term: [{"commit_index": at - 1}, {"index": at, "term": term + 1}],
+    "all is committed": lambda at, _term: [{"commit_index": at}],
+}
+
+
+def test_a_file_is_called_spoilt_where_no_server_starts_with_it(members):
+    """Else site.yml tries to start that server for ever, or puts a good file aside."""
     for host in members:
         host.stop()
-        assert not host.look(wait_timeout=0)[0]["has_gap"]
-    host = members[0]
+        assert not host.look(wait_timeout=0)[0]["spoilt"]
+    host, told, refused = members[0], {}, {}
     log = read_log(host.file)
-    write_log(host.file, [*log, {"commit_index": log[-1]["index"] + 1}])
-    assert host.look(wait_timeout=0)[0]["has_gap"] and read_log(host.file) == log
+    for what, end in ENDS.items():
+        write_log(host.file, [*log, *end(log[-1]["index"], log[-1]["term"])])
+        told[what] = host.look(wait_timeout=0)[0]["spoilt"]
+        started = subprocess.run(["ovsdb-server", f"--unixctl={host.folder}/tried", "--run=true", host.file], capture_output=True, check=False)
+        refused[what] = b"error reading record" in started.stderr
+    assert told == refused and sum(told.values()) == 4
+
+
+@pytest.mark.parametrize("end", list(ENDS.values())[:3:2], ids=["full disk", "wrong leader"])
+def test_the_rows_of_a_spoilt_file_are_recovered(members, end):
+    """Where most members have such a file, there is no leader to get them from."""
+    host = members[0]
+    row = host.run(ROW)
+    for each in members:
+        each.stop()
+    log = read_log(host.file)
+    log += [{"index": log[-1]["index"] + more, "term": log[-1]["term"]} for more in (1, 2)]
+    write_log(host.file, [*log, *end(log[-1]["index"], log[-1]["term"])])
+    assert "central_recover" in " ".join(host.look(wait_timeout=0)[1])
+    host.member(state="standalone", force=True)
+    host.start()
+    assert host.run(ROW) == row
 
 
 def test_all_members_leave_but_the_last(members):

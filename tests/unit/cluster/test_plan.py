@@ -96,10 +96,15 @@ def test_a_file_of_a_server_that_was_removed_is_discarded():
     assert not faults and (steps["host3"]["action"], steps["host3"]["discard"]) == ("join", server_id("host3"))
 
 
-def test_a_file_that_a_full_disk_has_spoilt_is_discarded_only_while_others_lead():
-    step = plan(member("host1"), member("host2"), stopped("host3", has_gap=True))[1]["host3"]
+def test_a_file_that_is_spoilt_is_discarded_only_while_others_lead():
+    step = plan(member("host1"), member("host2"), stopped("host3", spoilt=True))[1]["host3"]
     assert (step["action"], step["discard"], step["ghosts"]) == ("join", server_id("host3"), ["aaa3"])
-    assert actions(stopped("host1"), stopped("host2"), stopped("host3", has_gap=True)) == ["", "", ""]
+    assert actions(stopped("host1"), stopped("host2"), stopped("host3", spoilt=True)) == ["", "", ""]
+
+
+def test_where_most_files_are_spoilt_nobody_waits_for_a_leader():
+    (fault,) = plan(stopped("host1"), stopped("host2", spoilt=True), stopped("host3", spoilt=True))[0]
+    assert "the files on host2 and host3" in str(fault) and "central_recover" in str(fault)
 
 
 def test_who_was_never_let_in_is_no_member():

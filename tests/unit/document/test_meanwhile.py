@@ -99,10 +99,12 @@ def test_a_nic_stays_that_another_came_to_be_nested_in(site, meanwhile):
 
 def test_one_of_many_new_networks_that_came_meanwhile_by_another_name_is_not_made_twice(site, meanwhile):
     site.apply(SITE)
-    meanwhile(lambda: site.apply({"networks": [network("net9", 1, renamed_from="net1", ipv4_address="10.10.1.1/24")]}))
+    meanwhile(lambda: site.apply({"networks": [network("net9", 3, renamed_from="net3")]}))
+    # Without an uplink or a peer, whose guards would tell of it too.
+    new = [{"name": f"net{number}", "ipv4_address": f"10.77.{number}.1/24", "ipv6_address": "none"} for number in range(4, 10)]
     with pytest.raises(InvalidInput, match="base_name"):
-        site.apply({"networks": [network(f"net{number}", number) for number in range(4, 10)]})
-    assert [each["name"] for each in site.info()["document"]["networks"]] == ["net2", "net3", "net9"]
+        site.apply({"networks": new})
+    assert [each["name"] for each in site.info()["document"]["networks"]] == ["net1", "net2", "net9"]
 
 
 def test_force_takes_what_came_meanwhile_too(site, meanwhile):

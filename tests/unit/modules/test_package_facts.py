@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import subprocess
+
 import pytest
 
 pytestmark = pytest.mark.once
@@ -22,6 +24,18 @@ def test_only_what_was_asked_for_and_can_be_used_is_named(run_module, status):
     status.write_text("".join(f"Package: {name}\nStatus: install ok {state}\nVersion: 1\nArchitecture: all\n\n" for name, state in STATES.items()))
     result = run_module("package_facts", names=["ovn*", "nsd"], check=True)
     assert (result["changed"], result["ansible_facts"]) == (False, {"ovn_installed_packages": ["ovn-central", "ovn-common"]})
+
+
+def test_rpm_is_asked_too(run_module, status, tmp_path, monkeypatch):
+    """With a database of its own, that has one package."""
+    monkeypatch.setenv("HOME", str(tmp_path))
+    (tmp_path / ".rpmmacros").write_text(f"%_dbpath {tmp_path}/rpmdb\n")
+    spec = tmp_path / "ovn.spec"
+    spec.write_text("Name: ovn25.03-host\nVersion: 1\nRelease: 1\nSummary: s\nLicense: l\nBuildArch: noarch\n%description\n%files\n")
+    subprocess.run(["rpmbuild", "--quiet", "-bb", spec], check=True)
+    subprocess.run(["rpm", "--install", "--justdb", *tmp_path.glob("rpmbuild/RPMS/*/*.rpm")], check=True)
+    status.touch()
+    assert run_module("package_facts", names=["ovn*-host", "nsd"])["ansible_facts"] == {"ovn_installed_packages": ["ovn25.03-host"]}
 
 
 def test_a_list_that_cannot_be_read_is_not_an_empty_one(run_module, status):

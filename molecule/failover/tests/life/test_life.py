@@ -15,6 +15,7 @@ from lab import comes_true, host, rows
 
 ORDER = ["host2", "host3", "host1"]
 LATE = ("-e", "late=true")
+LAST = ("-e", "ovn_undo=last")
 NETWORKS = "../molecule/failover/networks.yml"
 CONTROLLER, VSWITCHD = "ovn/ovn-controller", "openvswitch/ovs-vswitchd"
 # Seconds without an answer. BFD takes a gateway for dead after three silent intervals of a second; the rest is for a busy machine.
@@ -136,6 +137,21 @@ def test_gateways_swap_by_playbook() -> None:
             succeeds(NETWORKS, "-e", f'{{"order": {order}}}'.replace("'", '"'))
             assert is_on(order[0])
             assert ranked() == order
+    assert loss.worst < GRACEFUL, loss
+
+
+def test_a_gateway_that_has_joined_leaves_by_undo_and_comes_back_by_another() -> None:
+    succeeds("site.yml", "--tags", "uplinks,networks", "-e", "ovn_gateways_group=gateways_before", "-e", '{"order": ["host3", "host1"]}')
+    before = group()
+    succeeds(NETWORKS)
+    joined = group()
+    assert "host2" not in before and is_on("host2") and comes_true(reaches)
+    with pinging("undo.yml for a gateway that has joined, and again") as loss:
+        shown = succeeds("undo.yml", *LAST)
+        assert "host2" in shown.text and "Nothing was changed" in shown.text and group() == joined
+        for members, first in ((before, "host3"), (joined, "host2")):
+            succeeds("undo.yml", *LAST, "-e", "ovn_undo_confirm=true")
+            assert group() == members and is_on(first) and comes_true(reaches)
     assert loss.worst < GRACEFUL, loss
 
 

@@ -56,10 +56,10 @@ class Guards:
     def _looked_at(self) -> Iterator[Guard]:
         """Everything of which all was looked through, and the entries that are not in that, with what they were read with."""
         proven: set[str] = set()
-        if self._uncounted:
+        if self._many_new:
             yield _marked_alike(KINDS[NETWORKS].home.name, ((KIND_MARK, NETWORKS),), sure(self.document.observed.census))
         for kind, of in self._sets():
-            if kind == NICS and of in self._uncounted:
+            if kind == NICS and of in self._many_new:
                 continue
             switch = self._switch(kind, of)
             guard = switch.unchanged() if switch else self._same(kind, of)
@@ -87,7 +87,7 @@ class Guards:
         return list(dict.fromkeys((kind, wider.get((kind, of), of)) for kind, of in self.looks.users))
 
     @cached_property
-    def _uncounted(self) -> set[Address]:
+    def _many_new(self) -> set[Address]:
         """The networks that are not there, if they are more than a few: that they have no NICs is proven by all networks being as they were."""
         new = {of for kind, of in self._users if kind == NICS and of[0] == NETWORKS and of not in self.homes}
         return new if self.document.observed.census is not None and len(new) > FEW_NEW else set()

@@ -17,7 +17,7 @@ from ..state.change import ColumnChange, Place, Plan, RowChange
 from ..state.have import Existing, Have
 from ..state.owner import Owner
 from .cross_checks import CrossChecks
-from .proof import MOST_PROVEN, proofs
+from .proof import is_proven, proofs
 from .removal import Removal, once
 from .resolve import Cache, Resolver, merged
 
@@ -70,7 +70,7 @@ class _Planner:
         self.cross_checks = CrossChecks(want, have, self.faults)
         self.places: dict[Link, tuple[Place, Existing | None]] = Cache(self._place)
         self.resolved: dict[str, dict] = {}
-        self.is_proven = len(want.rows) <= MOST_PROVEN
+        self.is_proven = is_proven(want)
         self.partial: set[str] = set()
 
     def plan(self) -> Plan:

@@ -21,10 +21,15 @@ from ..state.size import MANY
 MOST_PROVEN = 10 * MANY
 
 
+def is_proven(want: Want) -> bool:
+    """Whether all rows of a task are, and not only those that change."""
+    return len(want.rows) <= MOST_PROVEN
+
+
 def proofs(want: Want, have: Have, resolved: dict[str, dict], relied: dict[str, str]) -> list[Guard]:
     """C(resolved) are values of rows as the server's columns hold them, by UUID, where these are not plainly what was given;
     C(relied) are the rows that are referred to, with their tables."""
-    found = [guard for row in want.rows for guard in _of_row(row, have, resolved)] if len(want.rows) <= MOST_PROVEN else []
+    found = [guard for row in want.rows for guard in _of_row(row, have, resolved)] if is_proven(want) else []
     proven = {uuid for guard in found for uuid in guard.uuids}
     others = [] if len(relied) > MOST_PROVEN else sorted(relied.items())
     return [*found, *_pools(have), *(_row(table, uuid) for uuid, table in others if uuid not in proven)]

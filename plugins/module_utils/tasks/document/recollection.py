@@ -78,7 +78,8 @@ def compiled(database: Database, change: DocumentChange, adopt: bool = False, *,
 
 
 def read_whole(database: Database, adopt: bool = False, *, in_pieces: bool = False) -> Recollection:
-    """All that a database remembers, in one request. With C(in_pieces) not the NICs of a large cloud: for those who prove what they read."""
+    """All that a database remembers, in one request. With C(in_pieces) the NICs of a large cloud come in several, each of its own
+    moment: for a task, which proves them when it writes."""
     memory = Recollection(database, DocumentChange(), whole=True)
     memory.load_all(adopt, in_pieces)
     return memory
