@@ -10,7 +10,7 @@ module: package_facts
 short_description: Learn which of some packages a host has
 version_added: 0.1.0
 description:
-  - Asks C(dpkg-query) and C(rpm), whichever of them the host has. With neither, no package is installed.
+  - Asks C(dpkg-query), and C(rpm) where that is missing or knows no package. With neither, no package is installed.
   - Unlike C(ansible.builtin.package_facts) it needs no library of Python, which a new host lacks and a check run cannot install. And it
     tells only what was asked, since Ansible copies the facts of a host for each of its tasks.
 author:

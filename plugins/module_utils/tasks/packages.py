@@ -22,8 +22,9 @@ INSTALLED = ("installed", "triggers-awaited", "triggers-pending")
 
 
 def run_package_facts(params: dict, _check_mode: bool) -> dict:
-    installed = {name for query in QUERIES if shutil.which(query[0]) for name in _installed(query)}
-    asked = sorted(name for name in installed if any(fnmatchcase(name, pattern) for pattern in params["names"]))
+    # The first that knows any: where rpm is only a tool, it makes a database for who asks, or fails where it cannot.
+    installed = next(filter(None, (_installed(query) for query in QUERIES if shutil.which(query[0]))), [])
+    asked = sorted(name for name in set(installed) if any(fnmatchcase(name, pattern) for pattern in params["names"]))
     return {"changed": False, "ansible_facts": {"ovn_installed_packages": asked}}
 
 

@@ -15,7 +15,9 @@ STATES = {"ovn-central": "installed", "ovn-common": "installed", "ovn-host": "co
 
 @pytest.fixture(name="status")
 def _status(tmp_path, monkeypatch):
-    """The file in which dpkg keeps its packages."""
+    """The file in which dpkg keeps its packages. Those of rpm are beside it."""
+    monkeypatch.setenv("HOME", str(tmp_path))
+    (tmp_path / ".rpmmacros").write_text(f"%_dbpath {tmp_path}/rpmdb\n")
     monkeypatch.setenv("DPKG_ADMINDIR", str(tmp_path))
     return tmp_path / "status"
 
@@ -24,12 +26,10 @@ def test_only_what_was_asked_for_and_can_be_used_is_named(run_module, status):
     status.write_text("".join(f"Package: {name}\nStatus: install ok {state}\nVersion: 1\nArchitecture: all\n\n" for name, state in STATES.items()))
     result = run_module("package_facts", names=["ovn*", "nsd"], check=True)
     assert (result["changed"], result["ansible_facts"]) == (False, {"ovn_installed_packages": ["ovn-central", "ovn-common"]})
+    assert not status.with_name("rpmdb").exists(), "rpm is there too, and would make one"
 
 
-def test_rpm_is_asked_too(run_module, status, tmp_path, monkeypatch):
-    """With a database of its own, that has one package."""
-    monkeypatch.setenv("HOME", str(tmp_path))
-    (tmp_path / ".rpmmacros").write_text(f"%_dbpath {tmp_path}/rpmdb\n")
+def test_rpm_is_asked_where_dpkg_knows_no_package(run_module, status, tmp_path):
     spec = tmp_path / "ovn.spec"
     spec.write_text("Name: ovn25.03-host\nVersion: 1\nRelease: 1\nSummary: s\nLicense: l\nBuildArch: noarch\n%description\n%files\n")
     subprocess.run(["rpmbuild", "--quiet", "-bb", spec], check=True)
