@@ -103,8 +103,8 @@ def test_a_file_that_is_spoilt_is_discarded_only_while_others_lead():
 
 
 def test_where_most_files_are_spoilt_nobody_waits_for_a_leader():
-    fault = plan(stopped("host1"), stopped("host2", spoilt=True), stopped("host3", spoilt=True))[0][0]
-    assert "the files on host2 and host3" in str(fault) and "central_recover" in str(fault)
+    faults, _steps = plan(stopped("host1"), stopped("host2", spoilt=True), stopped("host3", spoilt=True))
+    assert "the files on host2 and host3" in faults and "central_recover" in faults
 
 
 def test_who_was_never_let_in_is_no_member():
