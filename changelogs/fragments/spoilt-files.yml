@@ -4,3 +4,5 @@
 bugfixes:
   - central role, cluster_info - a member whose log takes back committed entries joins anew; no server starts with such a file.
     The result ``has_gap`` is ``spoilt`` now.
+  - central role, cluster_info - a member that came up while it was looked at was not waited for, which ended rolling restarts.
+  - package_facts - ``rpm`` is not asked on hosts whose packages are those of ``dpkg``.

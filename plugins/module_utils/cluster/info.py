@@ -46,6 +46,8 @@ OF_STATUS = ("status", "role", "term", "leader", "election_timer", "index", "log
 UNSERVED: dict = {"schema_version": "", "remotes": [], "connections": [], "clients": None, "storage": None}
 # Less room than this, beside as much as a new snapshot takes, is a disk that is full: bytes.
 ROOM = 1 << 20
+# Seconds between two looks.
+PAUSE = 0.1
 
 
 def run_cluster_info(params: dict, _check_mode: bool) -> dict:
@@ -66,7 +68,7 @@ def run_cluster_info(params: dict, _check_mode: bool) -> dict:
 
 def _wait(check: Callable[[], object], deadline: float) -> None:
     while time.monotonic() < deadline and not check():
-        time.sleep(0.1)
+        time.sleep(PAUSE)
 
 
 def _behind(params: dict) -> Iterator[str]:
@@ -106,8 +108,7 @@ def _northd(folder: Path) -> str | None:
 
 def _database(place: Places, params: dict, deadline: float) -> dict:
     try:
-        _wait(lambda: _is_ready(place, params["wait_for"]), deadline)
-        (running, status), served, hangs = ask_status(place), _served(place), False
+        (running, status), served, hangs = _awaited(place, params["wait_for"], deadline), _served(place), False
     except TIMEOUTS:
         running, status, served, hangs = True, None, UNSERVED, True
     file, installed = read_file(place.file), installed_version(place)
@@ -131,12 +132,20 @@ def _database(place: Places, params: dict, deadline: float) -> dict:
     }
 
 
-def _is_ready(place: Places, wanted: str) -> bool:
-    running, status = ask_status(place)
+def _awaited(place: Places, wanted: str, deadline: float) -> tuple[bool, Status | None]:
+    """The answer that was good enough, or the last one. Asked once more, a server that has just started may have another."""
+    while True:
+        running, status = ask_status(place)
+        if time.monotonic() >= deadline or _is_ready(place, wanted, running, status):
+            return running, status
+        time.sleep(PAUSE)
+
+
+def _is_ready(place: Places, wanted: str, running: bool, status: Status | None) -> bool:
     if status:
         return status.settled and not status.unapplied and bool(served_version(place))
     if wanted == "all":
-        return bool(served_version(place))
+        return running and bool(served_version(place))
     return running or wanted == "leader" or read_file(place.file).model != CLUSTERED
 
 

@@ -10,11 +10,13 @@ import os
 import re
 import signal
 import subprocess
+import threading
 import time
 from pathlib import Path
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster import info
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import read_log, write_log
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
 
@@ -154,6 +156,26 @@ def test_the_rows_of_a_spoilt_file_are_recovered(members, end):
     host.member(state="standalone", force=True)
     host.start()
     assert host.run(ROW) == row
+
+
+def test_a_member_that_comes_up_while_it_is_looked_at_is_waited_for_until_it_has_a_leader(members, monkeypatch):
+    """Else a restart of one after the other ends at a host that "does not come back"."""
+    for host in members:
+        host.stop()
+    late, other = members[:2]
+    ask_status, second = info.ask_status, threading.Timer(1, other.start)
+
+    def asked_too_early(place):
+        answer = ask_status(place)
+        if late.process.poll() is not None:
+            late.start()
+            second.start()
+        return answer
+
+    monkeypatch.setattr(info, "ask_status", asked_too_early)
+    leader = late.look(wait_for="all", wait_timeout=8)[0]["leader"]
+    second.join()
+    assert leader
 
 
 def test_all_members_leave_but_the_last(members):

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import hashlib
+
 from conftest import CENTRAL, CONTROL, FILES, THREE, Site, changed, unnoticed
 from lab import CHASSIS, comes_true, host, rows
 
@@ -18,6 +20,13 @@ def dump() -> list[str]:
     """All that users have written, with UUIDs."""
     text = host("host2").check_output("ovsdb-client --no-leader-only --format=json dump unix:/run/ovn/ovnnb_db.sock")
     return [table for table in text.splitlines() if "NB_Global" not in table]
+
+
+def spoil(name: str) -> None:
+    """The log of a member says that less is committed than was."""
+    record = '{"commit_index":1}\n'
+    head = f"OVSDB CLUSTER {len(record)} {hashlib.sha1(record.encode(), usedforsecurity=False).hexdigest()}\n"
+    host(name).check_output(f"systemctl stop ovn-ovsdb-server-nb && printf %s >> {NORTHBOUND}", head + record)
 
 
 def test_a_member_is_down_and_comes_back_without_its_disk() -> None:
@@ -40,6 +49,20 @@ def test_a_member_is_down_and_comes_back_without_its_disk() -> None:
         Site(dead="host2").refuses("host3 cannot join: the cluster of host1 has no leader", "site.yml", *CENTRAL)
         host("host2").check_output("systemctl start ovn-central")
         THREE.converges(*CENTRAL, "--limit", "host3")
+
+
+def test_files_of_the_northbound_database_are_spoilt_on_one_host_and_on_most() -> None:
+    """The southbound one works all the time."""
+    before = dump()
+    with unnoticed("spoilt files"):
+        spoil("host3")
+        THREE.succeeds("site.yml", *CENTRAL)
+        assert comes_true(THREE.is_whole)
+        for name in ("host2", "host3"):
+            spoil(name)
+        THREE.refuses("no server starts with the files on host2 and host3", "site.yml", *CENTRAL)
+        THREE.succeeds("central_recover.yml", *CONFIRM)
+    assert dump() == before
 
 
 def test_members_restart_only_while_all_are_there_and_leaders_last() -> None:
