@@ -173,7 +173,7 @@ def test_a_member_that_comes_up_while_it_is_looked_at_is_waited_for_until_it_has
         return answer
 
     monkeypatch.setattr(info, "ask_status", asked_too_early)
-    leader = late.look(wait_for="all", wait_timeout=8)[0]["leader"]
+    leader = late.look(wait_for="all")[0]["leader"]
     second.join()
     assert leader
 
