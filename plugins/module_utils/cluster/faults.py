@@ -38,7 +38,7 @@ def _of_files(site: Site) -> Iterator[str]:
     spoilt = [host for host, look in site.members.items() if look.get("spoilt")]
     if 2 * len(spoilt) >= len(site.looks):
         yield (f"no server starts with the files on {_and(spoilt)}, whose logs contradict themselves, and the others are too few to elect a "
-               "leader. The playbook central_recover begins anew with the rows that are there.")
+               "leader. The playbook central_recover begins anew with the rows that are there; changes that were committed last may be lost.")
     for host, look in site.seen.items():
         if look["model"] == DAMAGED:
             yield f"the file on {host} is no database that can be read. Move it away, and the host joins anew."

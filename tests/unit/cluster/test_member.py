@@ -117,10 +117,12 @@ def test_what_a_later_leader_has_taken_back_is_not_recovered(members):
 
 
 # What follows the last entry of a log, by its index and term.
+FULL_DISK = "a full disk had no room for an entry, and enough for the note that it is committed"
+WRONG_LEADER = "a leader that lacked what was committed has put its own there"
 ENDS = {
-    "a full disk had no room for an entry, and enough for the note that it is committed": lambda at, _term: [{"commit_index": at + 1}],
+    FULL_DISK: lambda at, _term: [{"commit_index": at + 1}],
     "or for the next entry": lambda at, term: [{"index": at + 2, "term": term}],
-    "a leader that lacked what was committed has put its own there": lambda at, term: [{"commit_index": at}, {"index": at - 1, "term": term + 1}],
+    WRONG_LEADER: lambda at, term: [{"commit_index": at}, {"index": at - 1, "term": term + 1}],
     "less is committed than was": lambda at, _term: [{"commit_index": at}, {"commit_index": at - 1}],
     "a leader has taken back what was not committed": lambda at, term: [{"commit_index": at - 1}, {"index": at, "term": term + 1}],
     "all is committed": lambda at, _term: [{"commit_index": at}],
@@ -142,7 +144,7 @@ def test_a_file_is_called_spoilt_where_no_server_starts_with_it(members):
     assert told == refused and sum(told.values()) == 4
 
 
-@pytest.mark.parametrize("end", list(ENDS.values())[:3:2], ids=["full disk", "wrong leader"])
+@pytest.mark.parametrize("end", [ENDS[FULL_DISK], ENDS[WRONG_LEADER]], ids=["full disk", "wrong leader"])
 def test_the_rows_of_a_spoilt_file_are_recovered(members, end):
     """Where most members have such a file, there is no leader to get them from."""
     host = members[0]
