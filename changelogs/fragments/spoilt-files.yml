@@ -6,3 +6,5 @@ bugfixes:
     The result ``has_gap`` is ``spoilt`` now.
   - central role, cluster_info - a member that came up while it was looked at was not waited for, which ended rolling restarts.
   - package_facts - ``rpm`` is not asked on hosts whose packages are those of ``dpkg``.
+  - central_recover - a server that was left alone a moment ago, and still names a leader, is recovered too.
+  - cluster_info - a member that has not restarted since it joined tells that it has lost the server through which it joined.

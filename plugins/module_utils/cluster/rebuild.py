@@ -43,7 +43,7 @@ def restoration(files: dict[str, list[dict]], asked: str) -> tuple[list[Fault], 
 
 def recovery(found: list[Site]) -> tuple[list[Fault], list[dict]]:
     """What is against it, and for each database without a leader the C(host) whose log is the longest, as an election has it (ovsdb(7))."""
-    lost = [site for site in found if site.members and not site.leader]
+    lost = [site for site in found if site.members and not site.has_quorum]
     faults = [Fault(site.name, text) for site in lost for text in _of_logs(site)]
     if not lost:
         faults = [Fault("", "No cluster is without a leader, so there is nothing to recover. The playbook site lets hosts join, and goes on "

@@ -78,6 +78,12 @@ class Site:
         counted = {self.host_of(each) for each in self.counted} or set(self.members)
         return [host for host in self.looks if host in counted and not (host in self.members and is_working(self.members[host]))]
 
+    @property
+    def has_quorum(self) -> bool:
+        """Whether there is a leader, and most servers are with it. Who is left alone names the last one for up to two election timers."""
+        working = {look["server_id"][:4] for look in self.members.values() if is_working(look)}
+        return 2 * sum(each["connected"] or each["id"] in working for each in self.counted) > len(self.counted)
+
     def host_of(self, server: dict) -> str | None:
         """Where a server is, whatever it speaks."""
         return next((host for host, address in self.addresses.items() if address[3:] == server["address"][3:]), None)

@@ -18,6 +18,8 @@ SERVER = re.compile(r"^ {4}([0-9a-f]{4}) \([0-9a-f]{4} at ([^)]+)\)(?:.*match_in
 SESSIONS = re.compile(r"\bsessions:([0-9]+)")
 # A connection that is down stands in parentheses.
 DOWN = re.compile(r"\(->([0-9a-f]{4})\)")
+# What a server calls those through which it has joined, until it restarts.
+NAMELESS = "0000"
 MEMBER, UNKNOWN = "cluster member", "unknown"
 
 
@@ -69,7 +71,10 @@ def read_status(text: str) -> Status:
     timer = int(fields["Election timer"].split()[0])
     start, end = map(int, fields["Log"].strip("[]").split(","))
     servers = SERVER.findall(text)
-    down = set(DOWN.findall(fields.get("Connections", "")))
+    connections = fields.get("Connections", "")
+    down = set(DOWN.findall(connections))
+    if NAMELESS in down:
+        down |= {name for name, *_rest in servers if name != own[:4] and name not in connections}
     # The connection to a server that hangs, or is cut off, stays. A leader hears of all others several times for each election timer.
     down |= {name for name, _address, matched, heard in servers if matched and name != own[:4] and int(heard or 0) > 2 * timer}
     return Status(

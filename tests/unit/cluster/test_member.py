@@ -18,6 +18,8 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster import info
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import read_log, write_log
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.rebuild import recovery
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.site import Site
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
 
 from ...support.servers import SCHEMAS
@@ -100,6 +102,31 @@ def test_of_a_cluster_that_lost_most_of_its_servers_the_rows_begin_another_one(m
     found = leader.look()[0]
     assert found["cluster_id"] != before["cluster_id"] and found["index"] > before["index"] and leader.run(ROW) == row
     subprocess.run(["ovsdb-tool", "check-cluster", leader.file], check=True, timeout=20)
+
+
+@pytest.mark.parametrize("place", [0, 1], ids=["leader", "follower"])
+def test_a_server_that_is_left_alone_is_recovered_though_it_still_names_a_leader(members, place):
+    """Else one database begins anew, and the other one stays without a quorum."""
+    def sources(look: dict) -> list[str]:
+        return [each["host"] for each in recovery([Site(NAME, {"left": look}, {}, [])])[1]]
+
+    def until(connected: int) -> dict:
+        deadline = time.monotonic() + 20
+        while True:
+            look = left.look(logs=True, wait_timeout=0)[0]
+            if sum(each["connected"] for each in look["servers"]) == connected:
+                return look
+            assert time.monotonic() < deadline
+            time.sleep(0.05)
+
+    left = members.pop(place)
+    until(3)
+    whole = left.look(logs=True)[0]
+    assert not sources(whole)
+    for host in members:
+        host.stop()
+    # It says so for a second or two, which a busy machine may let pass.
+    assert sources({**until(1), "status": whole["status"], "leader": whole["leader"]}) == ["left"]
 
 
 def test_what_a_later_leader_has_taken_back_is_not_recovered(members):
