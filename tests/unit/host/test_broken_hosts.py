@@ -9,6 +9,7 @@ import os
 import subprocess
 import sys
 from contextlib import ExitStack
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -16,6 +17,7 @@ from pyroute2 import netns
 
 import ansible_collections.overlay.ovn as collection
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import HalfDone, InvalidInput, NotReached, Refused, Unreachable
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links.executor import UNDONE
 
 from ...support.chassis import Vswitchd
 from ...support.servers import Server
@@ -169,10 +171,19 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import {module}
 defaults = {{name: spec.get("default") for name, spec in {module}.{arguments}.items()}}
 try:
-    {module}.{work}({{**defaults, "ovs_connection": [{endpoint!r}], "timeout": 5, **{options!r}}}, False)
+    {module}.{work}({{**defaults, "ovs_connection": [{endpoint!r}], "timeout": 5, **{options!r}}}, {check})
 except OvnError as exc:
     print(exc)
 """
+
+
+def lacking(host, module: str, arguments: str, work: str, options: dict, *, names=(), prefix=(), check: bool = False) -> str:
+    """The error of a task in a process of its own, which lacks the libraries C(names) and what the command C(prefix) takes away."""
+    script = LACKING.format(names=names, module=module, arguments=arguments, work=work, endpoint=host.server.endpoint, options=options, check=check)
+    path = os.pathsep.join([str(PLACE), os.environ.get("PYTHONPATH", "")])
+    done = subprocess.run([*prefix, sys.executable, "-c", script], capture_output=True, text=True, check=False, env={**os.environ, "PYTHONPATH": path})
+    assert done.returncode == 0, done.stderr
+    return done.stdout
 
 
 @pytest.mark.parametrize("names, module, arguments, work, options, message", [
@@ -180,11 +191,24 @@ except OvnError as exc:
     (["pyroute2"], "bonds", "ARGUMENTS", "run_bond", {"name": "b", "bridge": "br-a", "interfaces": ["x", "y"]}, "Install python3-pyroute2"),
 ])
 def test_a_python_library_is_missing(host, names, module, arguments, work, options, message):
-    script = LACKING.format(names=names, module=module, arguments=arguments, work=work, endpoint=host.server.endpoint, options=options)
-    path = os.pathsep.join([str(PLACE), os.environ.get("PYTHONPATH", "")])
-    done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=False, env={**os.environ, "PYTHONPATH": path})
-    assert message in done.stdout, done.stderr
+    assert message in lacking(host, module, arguments, work, options, names=names)
     assert host.names("Bridge") == set(), "it is missed before the first write"
+
+
+@pytest.mark.parametrize("task", ["nic", "uplink"])
+def test_check_mode_misses_the_privilege_for_links_too(host, namespaces, task):
+    host.card("eth1", up=False)
+    host.run("bridge", name="br-int", **NETDEV)
+    *where, options = {
+        "nic": ("nics", "NIC_ARGUMENTS", "run_nic", {"iface_id": "a", "netns": namespaces.add(), "owner": "ansible"}),
+        "uplink": ("uplink", "ARGUMENTS", "run_uplink", {**TASKS["uplink"], **NETDEV, "owner": "ansible"}),
+    }[task]
+    without = partial(lacking, host, *where, options, prefix=["setpriv", "--bounding-set=-net_admin", "--inh-caps=-net_admin"])
+    foreseen, real = without(check=True), without()
+    assert "the kernel refused 'ip link " in real and "Operation not permitted. Run the task with become: true." in real
+    assert foreseen == real.replace(UNDONE, ""), "but that check mode has nothing to take back"
+    host.run(task, **options)
+    assert without(check=True) == "", "who has no link to change needs no privilege"
 
 
 def test_the_integration_bridge_is_missing(host, namespaces):

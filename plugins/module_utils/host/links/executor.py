@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import errno
+import os
 from collections.abc import Callable, Iterable
 
 from .actions import (
@@ -26,7 +28,7 @@ from .actions import (
     WriteFile,
 )
 from .files import add_symlink, delete_file, write_file
-from .links import Gone, HostError, Links, add_netns, delete_netns, write_sysctl
+from .links import Gone, HostError, Links, add_netns, delete_netns, may_change_links, refusal, write_sysctl
 
 VERBS: dict[type, Callable] = {
     AddPair: Links.add_pair,
@@ -81,7 +83,9 @@ class Executor:
 class TakenBack(HostError):
     """The kernel refused C(step), and what was done before it is as it was."""
 
-    step: Step | None = None
+    def __init__(self, reason: str, step: Step):
+        super().__init__(reason)
+        self.step = step
 
 
 def carry_out(steps: Iterable[Step]) -> None:
@@ -98,9 +102,15 @@ def carry_out(steps: Iterable[Step]) -> None:
             left = _take_back(executor, done)
             if left:
                 raise HostError(f"{exc} Done before that, and left: {'; '.join(left)}.") from exc
-            taken_back = TakenBack(f"{exc}{UNDONE if done else ''}")
-            taken_back.step = step
-            raise taken_back from exc
+            raise TakenBack(f"{exc}{UNDONE if done else ''}", step) from exc
+
+
+def require_privilege(steps: Iterable[Step]) -> None:
+    """For check mode: raises what carry_out would at the first change of a link, when this process may change none."""
+    step, action = next(((step, action) for step in steps for action in step.actions if type(action) in VERBS), (None, None))
+    if step and not may_change_links():
+        refused = refusal(action, OSError(errno.EPERM, os.strerror(errno.EPERM)))
+        raise TakenBack(str(refused), step) from refused
 
 
 def _take_back(executor: Executor, steps: list[Step]) -> list[str]:

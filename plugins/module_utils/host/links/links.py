@@ -29,6 +29,7 @@ from .actions import (
 )
 from .library import pyroute2
 
+CAP_NET_ADMIN = 12
 IFF_UP = 1
 IFF_TAP = 2
 VLAN_FLAG_GVRP = 2
@@ -265,8 +266,22 @@ class Links:
         try:
             call()
         except (pyroute2().NetlinkError, OSError) as exc:
-            remedy = (remedies or {}).get(exc.args[0])
-            raise HostError(f"the kernel refused {action.command()!r}: {exc.args[-1]}.{f' {remedy}' if remedy else ''}") from exc
+            raise refusal(action, exc, remedies) from exc
+
+
+def refusal(action, error: Exception, remedies: dict[int, str] | None = None) -> HostError:
+    """C(error) has a number and its words, as OSError does; C(remedies) are by that number."""
+    remedy = {errno.EPERM: "Run the task with become: true.", **(remedies or {})}.get(error.args[0])
+    return HostError(f"the kernel refused {action.command()!r}: {error.args[-1]}.{f' {remedy}' if remedy else ''}")
+
+
+def may_change_links() -> bool:
+    """Whether this process has the capability for it. Where that cannot be read, it is taken to."""
+    try:
+        with open("/proc/self/status", "rb") as file:
+            return all(int(line.split()[1], 16) >> CAP_NET_ADMIN & 1 for line in file if line.startswith(b"CapEff:"))
+    except OSError:
+        return True
 
 
 def read_listing(read) -> list:

@@ -21,7 +21,7 @@ from ...ovsdb.watch import require_library, wait_for_vswitchd
 from ...reconcile.engine import Counter, Outcome, reconcile
 from ...reconcile.summary import summary, together
 from ..links.actions import Step
-from ..links.executor import TakenBack, carry_out
+from ..links.executor import TakenBack, carry_out, require_privilege
 from .reopen import closed_want
 
 NEXT_CFG = Counter("Open_vSwitch", "next_cfg")
@@ -99,7 +99,10 @@ def apply_host(
     before, after, reopened = list(before), list(after), sorted(reopened)
     outcome = reconcile_host(session, notes.last or program, owner=params["owner"], check_mode=True)
     _need_watch(outcome)
-    if not check_mode:
+    if check_mode:
+        with _telling(before, "are not written"):
+            require_privilege(before + after)
+    else:
         done = _do(session, params, program, before, after, notes, reopened)
         outcome = outcome if notes != Notes() or reopened else done
     rows = outcome.result()
