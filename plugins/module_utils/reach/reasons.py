@@ -18,13 +18,14 @@ from .wiring import LOCALNET, Wiring
 # ovn-northd puts ACLs this much higher than their rows say (OVN_ACL_PRI_OFFSET).
 OFFSET = 1000
 REFUSED = {"drop": "drops", "reject": "rejects"}
+NOBODY = ("nobody in the network has its Ethernet address", "See that a NIC has this address.")
 # What the stages of the pipelines are for, by the ends of their names (ovn-northd(8), Logical Flow Table Structure).
 STAGES = {
     ("port_sec",): ("port security: its sender, or its receiver, may not use these addresses", "Give the NIC the address that it uses."),
     ("ip_routing", "ip_routing_ecmp"): ("the router has no route to it", "Give the network an uplink, a peer or a route."),
     ("policy", "policy_ecmp"): ("a routing policy of the router stops it", "See which: ovn-nbctl lr-policy-list ROUTER."),
     ("arp_resolve",): ("the router knows no Ethernet address for it", "See that a NIC has this address."),
-    ("l2_lkup", "l2_unknown"): ("nobody in the network has its Ethernet address", "See that a NIC has this address."),
+    ("l2_lkup", "l2_unknown"): NOBODY,
     ("admission", "ip_input"): ("the router does not take the packet", "See that a forward or a load balancer has this address and port."),
 }
 NO_WAY = "Make the networks peers, or publish the address by a forward or a load balancer."
@@ -58,6 +59,8 @@ class Reasons:
             return self._astray(trace.outputs, target)
         if trace.last is None:
             return Obstacle("no flow takes the packet", "See that ovn-northd runs: the playbook status tells.")
+        if trace.question:  # the last flows are those that the router's question met, which goes to all, and not the packet's
+            return Obstacle(*NOBODY)
         if "_acl" in trace.last.stage and trace.acl:
             return self._refused(trace.acl)
         said, remedy = next((words for ends, words in STAGES.items() if trace.last.stage.endswith(ends)), ("it is dropped", UNFORESEEN))

@@ -55,13 +55,17 @@ REASONS = {
     "no way": ({"from": "c1", "to": "lonely"}, "the packet leaves by uplink UPLINK: there is no way to lonely eth0"),
     "translation": ({"from": "outside", "to": "c1"}, "no router has 10.10.1.10 on an uplink"),
     "nobody": ({"from": "c1", "to": "empty"}, "there is no NIC in empty"),
+    "unused in its network": ({"from": "c1", "to": "10.10.1.99"}, "nobody in the network has its Ethernet address"),
+    "unused behind a router": ({"from": "c1", "to": "10.10.2.99"}, "nobody in the network has its Ethernet address"),
+    "unused beside an ACL": ({"from": "c1", "to": "fd42:1::99", "port": 9}, "nobody in the network has its Ethernet address"),
+    "a router's own": ({"from": "c1", "to": "198.18.1.100", "port": 9}, "the router knows no Ethernet address for it"),
     "whoever else can": ({"from": "c1", "to": "db1", "port": 5432, "only": True}, "www eth0 (10.10.1.20) reaches db1 eth0"),
 }
 
 
 def test_what_is_not_met_is_told_with_its_reason(site):
     result = site.expect(*(entry for entry, _reason in REASONS.values()))
-    assert result["failed"] and result["msg"].startswith("6 of 6 expectations are not met:")
+    assert result["failed"] and result["msg"].startswith("10 of 10 expectations are not met:")
     for (_entry, reason), told in zip(REASONS.values(), result["expectations"]):
         assert reason in " ".join(told["broken"]), told
 
