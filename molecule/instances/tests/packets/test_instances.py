@@ -59,7 +59,7 @@ def test_podman() -> None:
 
 def test_lxc() -> None:
     put("/var/lib/lxc/c1/config", "\n".join(["lxc.rootfs.path = /srv/guest", "lxc.apparmor.profile = unconfined", *blocks(GUIDE, "text")]))
-    lives("10.10.1.13", f"systemd-run --scope --property=Delegate=yes lxc-start c1 && {NOTICE}", "lxc-stop --kill c1")
+    lives("10.10.1.13", f"systemd-run --scope --property=Delegate=yes lxc-start c1 && {NOTICE} && ip link set c1-host up", "lxc-stop --kill c1")
 
 
 def test_systemd_nspawn() -> None:
