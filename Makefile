@@ -29,7 +29,7 @@ demo: ## build an OVN cluster on three containers and pass packets
 demo-down: ## remove all of the demo, and nothing else
 	@$(T)/demo down
 
-test: ## run every check; one summary at the end
+test: ## run every check but the long ones; one summary at the end
 	@$(T)/run-tests
 
 test-long: setup ## random unit tests at length, all operations of day two, failures of gateways, a cluster's life, a virtual machine: hours
