@@ -3,10 +3,11 @@
 ---
 requires_ansible: ">=2.16.0"
 action_groups:
-  # The modules of all three databases. Ansible hands each of them all options of the group, and timeout is what they all take.
+  # All modules. Ansible hands each of them all options of the group, and timeout is what they all take.
   ovn:
     - metadata:
-        extend_group: [northbound, southbound, open_vswitch]
+        extend_group: [northbound, southbound, open_vswitch, central, pki]
+    - package_facts
   # Options of the connection to OVN's databases, once for all:
   #   module_defaults:
   #     group/overlay.ovn.northbound: {nb_connection: ["tcp:198.18.0.11:6641"]}

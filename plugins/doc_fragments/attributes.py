@@ -73,6 +73,7 @@ attributes:
     support: full
     membership:
       - overlay.ovn.central
+      - overlay.ovn.ovn
 """
 
     SOUTHBOUND_GROUP = r"""
@@ -94,6 +95,7 @@ attributes:
     support: full
     membership:
       - overlay.ovn.pki
+      - overlay.ovn.ovn
 """
 
     # In place of the first: these modules only read.

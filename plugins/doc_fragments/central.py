@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Where a central host keeps its files."""
+"""Where a central host keeps its files, and how long its daemons may take."""
 
 from __future__ import annotations
 
@@ -24,4 +24,9 @@ options:
       - Where the schemas of OVN's databases are.
     type: path
     default: /usr/share/ovn
+  timeout:
+    description:
+      - Seconds that a daemon of this host has to answer each request.
+    type: int
+    default: 10
 """

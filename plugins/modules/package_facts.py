@@ -21,6 +21,11 @@ attributes:
   facts:
     description: Returns facts, which Ansible keeps for the host.
     support: full
+  action_group:
+    description: Use C(group/overlay.ovn.ovn) in C(module_defaults) to set O(timeout) once.
+    support: full
+    membership:
+      - overlay.ovn.ovn
 options:
   names:
     description:
@@ -28,6 +33,11 @@ options:
     type: list
     elements: str
     required: true
+  timeout:
+    description:
+      - Seconds that C(dpkg-query) or C(rpm) may take.
+    type: int
+    default: 60
 seealso:
   - module: overlay.ovn.chassis_info
 """

@@ -22,6 +22,7 @@ author:
 extends_documentation_fragment:
   - overlay.ovn.attributes
   - overlay.ovn.attributes.pki_group
+  - overlay.ovn.pki
 options:
   folder:
     description:

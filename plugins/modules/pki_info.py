@@ -17,6 +17,7 @@ author:
 extends_documentation_fragment:
   - overlay.ovn.attributes.info
   - overlay.ovn.attributes.pki_group
+  - overlay.ovn.pki
 options:
   folder:
     description:

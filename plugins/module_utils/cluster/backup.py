@@ -14,7 +14,6 @@ from pathlib import Path
 
 from ..errors import UNTOUCHED, Fault, InvalidInput, Refused
 from ..ovsdb.transport import RpcError
-from .control import ask, stop
 from .exchange import aside, draft, exchange, flush, locked, result, tool
 from .files import CLUSTERED, STANDALONE, read_file, records
 from .places import ARGUMENTS as PLACES
@@ -58,21 +57,21 @@ def run_database_backup(params: dict, check_mode: bool) -> dict:
             _require_current(place)
         old = _outdated(backup, params["keep"])
         if not check_mode:
-            _back_up(both, backup, params["timeout"])
+            _back_up(both, backup)
     if not check_mode:
         with locked(both[0].file.parent, f"The backup {backup} is made."):
             for each in old:
                 shutil.rmtree(each)
             for place in both if params["compact"] else ():
-                _compact(place, params["timeout"], f"The backup {backup} is made.")
+                _compact(place, f"The backup {backup} is made.")
     told = "".join([f"+ {backup}\n", *(f"- {each}\n" for each in old)])
     return {"changed": True, "diff": [{"prepared": told}], "path": str(backup), "removed": [each.name for each in old]}
 
 
-def _compact(place: Places, patience: float, left: str) -> None:
+def _compact(place: Places, left: str) -> None:
     """A member whose log is empty has nothing to compact, and calls that an error (ovsdb/raft.c of Open vSwitch)."""
     try:
-        ask(place.control, "ovsdb-server/compact", place.database, patience=patience)
+        place.ask("ovsdb-server/compact", place.database)
     except RpcError as exc:
         if "duplicate snapshot" not in str(exc):
             raise Refused(f"{place.database} is not compacted: {str(exc).strip()}.", left) from exc
@@ -96,21 +95,21 @@ def _outdated(backup: Path, keep: int) -> list[Path]:
     return others[keep - 1:] if STAMPED.fullmatch(backup.name) else []
 
 
-def _back_up(both: list[Places], backup: Path, timeout: int) -> None:
+def _back_up(both: list[Places], backup: Path) -> None:
     """The folder gets its name when all in it has been read back."""
     new = backup.with_name(".new")
     shutil.rmtree(new, ignore_errors=True)
     new.mkdir(mode=0o700, parents=True)
     try:
         for place in both:
-            _fetch(place, new / place.file.name, timeout)
+            _fetch(place, new / place.file.name)
         new.rename(backup)
     finally:
         shutil.rmtree(new, ignore_errors=True)
 
 
-def _fetch(place: Places, path: Path, timeout: int) -> None:
-    command = ["ovsdb-client", f"--timeout={timeout}", "--no-leader-only", "backup", f"unix:{place.socket}", place.database]
+def _fetch(place: Places, path: Path) -> None:
+    command = ["ovsdb-client", f"--timeout={place.timeout}", "--no-leader-only", "backup", f"unix:{place.socket}", place.database]
     with path.open("wb") as file:
         done = subprocess.run(command, stdout=file, stderr=subprocess.PIPE, text=True, check=False)
     if done.returncode:
@@ -150,7 +149,7 @@ def run_database_restore(params: dict, check_mode: bool) -> dict:
                               "their rows. The playbook central_restore does it for all hosts. For this one alone, set force: true.")
             backup = aside(place)
             if not check_mode:
-                stop(place.control)
+                place.stop()
                 exchange(place, new, backup)
     return result(f"{place.database} gets the rows of {source}, and stands alone.", backup)
 

@@ -10,14 +10,19 @@ from pathlib import Path
 from typing import Any
 
 from ..ovsdb.endpoint import Endpoint, Tls
-from ..ovsdb.transport import NotSent, Transport
-
-PATIENCE = 10
+from ..ovsdb.transport import TIMEOUTS, NotSent, Transport
 
 
-def ask(socket: Path, command: str, *words: str | dict, patience: float = PATIENCE) -> Any:
-    """What a daemon answers to a command. None where none listens, or it ends; raises RpcError for what it refuses."""
-    deadline = time.monotonic() + patience
+def ask(socket: Path, timeout: float, command: str, *words: str | dict) -> Any:
+    """What a daemon answers to a command within so many seconds. None where none listens, or it ends. Raises RpcError for what it refuses,
+    and TimeoutError."""
+    try:
+        return _call(socket, command, words, time.monotonic() + timeout)
+    except TIMEOUTS:
+        raise TimeoutError(f"the daemon behind {socket} hangs, or needs more than the timeout of {timeout} s") from None
+
+
+def _call(socket: Path, command: str, words: tuple, deadline: float) -> Any:
     try:
         transport = Transport(Endpoint("unix", str(socket)), Tls(), deadline)
     except (FileNotFoundError, ConnectionRefusedError):
@@ -30,11 +35,11 @@ def ask(socket: Path, command: str, *words: str | dict, patience: float = PATIEN
         transport.close()
 
 
-def stop(socket: Path) -> None:
+def stop(socket: Path, timeout: float) -> None:
     """Let a daemon end in good order, and wait until it has."""
-    ask(socket, "exit")
-    deadline = time.monotonic() + PATIENCE
-    while ask(socket, "version") is not None:
+    ask(socket, timeout, "exit")
+    deadline = time.monotonic() + timeout
+    while ask(socket, timeout, "version") is not None:
         if time.monotonic() > deadline:
             raise TimeoutError(f"the daemon behind {socket} does not end")
         time.sleep(0.1)

@@ -52,11 +52,11 @@ PAUSE = 0.1
 
 def run_cluster_info(params: dict, _check_mode: bool) -> dict:
     """The result of the module."""
-    deadline, folder = time.monotonic() + params["wait_timeout"], Path(params["run_folder"])
+    deadline = time.monotonic() + params["wait_timeout"]
     found = [_database(places(params, name), params, deadline) for name in DATABASES]
     if params["wait_for"] == "all":
-        _wait(lambda: _northd(folder), deadline)
-    northd, guarded = _northd(folder), _is_guarded()
+        _wait(lambda: _northd(params), deadline)
+    northd, guarded = _northd(params), _is_guarded()
     ready = bool(northd) and all(each["schema_version"] and (each["model"] == STANDALONE or is_working(each)) for each in found)
     return {
         "changed": False, "databases": found, "northd": northd, "ready": ready, "guarded": guarded, "behind": list(_behind(params)),
@@ -94,11 +94,12 @@ def _sources(peers: list[str]) -> Iterator[str]:
             yield probe.getsockname()[0]
 
 
-def _northd(folder: Path) -> str | None:
+def _northd(params: dict) -> str | None:
     """Its socket has the number of its process in its name."""
+    folder = Path(params["run_folder"])
     try:
         pid = (folder / f"{NORTHD}.pid").read_text(encoding="ascii").strip()
-        text = ask(folder / f"{NORTHD}.{pid}.ctl", "status")
+        text = ask(folder / f"{NORTHD}.{pid}.ctl", params["timeout"], "status")
     except (FileNotFoundError, RpcError):
         return None
     except TIMEOUTS:
@@ -156,17 +157,17 @@ def _served(place: Places) -> dict:
         return UNSERVED
     return {
         "schema_version": version,
-        "remotes": (ask(place.control, "ovsdb-server/list-remotes") or "").split(),
+        "remotes": (place.ask("ovsdb-server/list-remotes") or "").split(),
         "connections": sorted(_connections(place), key=lambda each: each["target"]),
-        "clients": read_sessions(ask(place.control, "memory/show") or ""),
-        "storage": read_storage(ask(place.control, "ovsdb-server/get-db-storage-status", place.database) or ""),
+        "clients": read_sessions(place.ask("memory/show") or ""),
+        "storage": read_storage(place.ask("ovsdb-server/get-db-storage-status", place.database) or ""),
     }
 
 
 def _connections(place: Places) -> Iterator[dict]:
     """Where rows say that the server listens, or connects to."""
     columns = ["target", "inactivity_probe", "external_ids", *(["role"] if place.database == "OVN_Southbound" else [])]
-    answers = ask(place.socket, "transact", place.database, op.select("Connection", [], columns))
+    answers = place.call("transact", op.select("Connection", [], columns))
     for row in answers[0].get("rows", ()) if answers else ():
         probe, marks = row["inactivity_probe"], dict(row["external_ids"][1])
         yield {"target": row["target"], "role": row.get("role", ""), "inactivity_probe": probe if isinstance(probe, int) else None,

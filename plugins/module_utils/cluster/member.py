@@ -12,7 +12,6 @@ from pathlib import Path
 
 from ..errors import Fault, InvalidInput, NotReached, Refused
 from ..ovsdb.transport import RpcError
-from .control import ask, stop
 from .exchange import STOPPED, aside, draft, exchange, locked, result, tool
 from .files import CLUSTERED, STANDALONE, has_rows, log_end, read_file, read_log, write_log
 from .places import ARGUMENTS as PLACES
@@ -60,7 +59,7 @@ def _present(place: Places, params: dict, check_mode: bool) -> dict:
                       "move the file away.")
     backup = aside(place)
     if not check_mode:
-        stop(place.control)
+        place.stop()
         with draft(place) as new:
             (_join if remotes else _found)(place, new, params)
             exchange(place, new, backup)
@@ -115,7 +114,7 @@ def _leave(place: Places, params: dict, check_mode: bool) -> dict:
     if not check_mode:
         if not params["force"]:
             _let_go(place, bool, "cluster/leave")
-        stop(place.control)
+        place.stop()
         place.file.rename(backup)
     return result(f"{place.database} leaves this host, and its file is put aside.", backup)
 
@@ -139,7 +138,7 @@ def _standalone(place: Places, params: dict, check_mode: bool) -> dict:
         raise Refused(f"{place.file} is damaged, or has never had the rows of its cluster. Take the file of another server, or a backup.")
     backup = aside(place)
     if not check_mode:
-        stop(place.control)
+        place.stop()
     with draft(place) as new:
         write_log(new.with_name("log"), read_log(place.file))
         tool("cluster-to-standalone", new, new.with_name("log"), left=STOPPED)
@@ -151,7 +150,7 @@ def _standalone(place: Places, params: dict, check_mode: bool) -> dict:
 
 def _let_go(place: Places, is_counted: Callable[[Status | None], bool], command: str, *words: str) -> None:
     try:
-        ask(place.control, command, place.database, *words)
+        place.ask(command, place.database, *words)
     except RpcError as exc:
         raise Refused(f"The cluster of {place.database} does not let the server go: {exc}.") from exc
     deadline = time.monotonic() + PATIENCE

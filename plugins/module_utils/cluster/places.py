@@ -7,6 +7,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
+
+from . import control
 
 DATABASES = {"OVN_Northbound": "nb", "OVN_Southbound": "sb"}
 # Where clients connect, and where the servers of a cluster speak to each other.
@@ -18,24 +21,37 @@ ARGUMENTS = {
     "database_folder": {"type": "path", "default": "/var/lib/ovn"},
     "run_folder": {"type": "path", "default": "/var/run/ovn"},
     "schema_folder": {"type": "path", "default": "/usr/share/ovn"},
+    "timeout": {"type": "int", "default": 10},
 }
 
 
 @dataclass(frozen=True)
 class Places:
-    """The files of one database."""
+    """The files of one database, and its server, which has C(timeout) seconds for an answer."""
 
     database: str
     file: Path
     control: Path
     socket: Path
     schema: Path
+    timeout: int
+
+    def ask(self, command: str, *words: str) -> Any:
+        """A command of ovs-appctl(8)."""
+        return control.ask(self.control, self.timeout, command, *words)
+
+    def call(self, method: str, *words: dict) -> Any:
+        """A method of ovsdb-server(7), for this database."""
+        return control.ask(self.socket, self.timeout, method, self.database, *words)
+
+    def stop(self) -> None:
+        control.stop(self.control, self.timeout)
 
 
 def places(params: dict, database: str) -> Places:
     short = DATABASES[database]
-    control = Path(params["run_folder"], f"ovn{short}_db.ctl")
+    socket = Path(params["run_folder"], f"ovn{short}_db.ctl")
     return Places(
-        database, Path(params["database_folder"], f"ovn{short}_db.db"), control, control.with_suffix(".sock"),
-        Path(params["schema_folder"], f"ovn-{short}.ovsschema"),
+        database, Path(params["database_folder"], f"ovn{short}_db.db"), socket, socket.with_suffix(".sock"),
+        Path(params["schema_folder"], f"ovn-{short}.ovsschema"), params["timeout"],
     )

@@ -9,14 +9,13 @@ import json
 from collections.abc import Iterator
 
 from ..ovsdb.transport import RpcError
-from .control import ask
 from .places import Places
 
 
 def served_version(place: Places) -> str:
     """The version of the schema that the server has. Empty where none runs, or it has not joined its cluster yet."""
     try:
-        return (ask(place.socket, "get_schema", place.database) or {}).get("version", "")
+        return (place.call("get_schema") or {}).get("version", "")
     except RpcError:
         return ""
 

@@ -9,7 +9,6 @@ import re
 from dataclasses import dataclass
 
 from ..ovsdb.transport import RpcError
-from .control import ask
 from .places import Places
 
 FIELD = re.compile(r"^([A-Z][A-Za-z ]*): (.*)$", re.MULTILINE)
@@ -59,7 +58,7 @@ class Status:
 def ask_status(place: Places) -> tuple[bool, Status | None]:
     """Whether the server runs, and what it is in its cluster."""
     try:
-        text = ask(place.control, "cluster/status", place.database)
+        text = place.ask("cluster/status", place.database)
     except RpcError:  # the database is in no cluster
         return True, None
     return text is not None, read_status(text) if text else None

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ..errors import InvalidInput, Refused
 from .generations import CERTIFICATE, CURRENT, KEY, put
-from .openssl import alternative, name_faults, openssl, own_files
+from .openssl import TIMEOUT, alternative, name_faults, openssl, own_files
 
 REQUEST = {
     "common_name": {"type": "str", "required": True},
@@ -20,6 +20,7 @@ REQUEST = {
     "pem": {"type": "str", "required": True},
 }
 ARGUMENTS = {
+    **TIMEOUT,
     "name": {"type": "str", "required": True},
     "folder": {"type": "path", "default": "/etc/overlay-ovn/authorities"},
     "valid_days": {"type": "int", "default": 3650},
@@ -58,7 +59,7 @@ def run_pki_authority(params: dict, check_mode: bool) -> dict:
     faults += name_faults("", params["name"], [])
     if faults:
         raise InvalidInput(faults)
-    with own_files():
+    with own_files(params["timeout"]):
         return _run(Path(params["folder"]) / params["name"], params, check_mode)
 
 

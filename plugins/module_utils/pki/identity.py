@@ -11,9 +11,10 @@ from pathlib import Path
 
 from ..errors import InvalidInput, Refused
 from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, put, read_files
-from .openssl import Certificate, certificates, name_faults, objection, openssl, own_files, read_certificate, spelt
+from .openssl import TIMEOUT, Certificate, certificates, name_faults, objection, openssl, own_files, read_certificate, spelt
 
 ARGUMENTS = {
+    **TIMEOUT,
     "folder": {"type": "path", "required": True},
     "common_name": {"type": "str", "required": True},
     "names": {"type": "list", "elements": "str", "default": []},
@@ -39,7 +40,7 @@ def run_pki_certificate(params: dict, check_mode: bool) -> dict:
     faults = name_faults("", params["common_name"], params["names"])
     if faults:
         raise InvalidInput(faults)
-    with own_files():
+    with own_files(params["timeout"]):
         return _run(Path(params["folder"]), params, check_mode)
 
 

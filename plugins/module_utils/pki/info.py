@@ -16,9 +16,10 @@ from ..ovsdb.transport import open_socket
 from .authority import in_use
 from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, read_files
 from .identity import DAY, retired
-from .openssl import PEM, certificates, own_files, read_certificate
+from .openssl import PEM, TIMEOUT, certificates, own_files, read_certificate
 
 ARGUMENTS = {
+    **TIMEOUT,
     "folder": {"type": "path", "default": "/etc/ovn/pki"},
     "authorities_folder": {"type": "path", "default": "/etc/overlay-ovn/authorities"},
     "endpoints": {"type": "list", "elements": "str", "default": []},
@@ -31,14 +32,14 @@ WARNING, FINDING = 60, 30
 
 def run_pki_info(params: dict, _check_mode: bool) -> dict:
     """The result of the module."""
-    with own_files():
+    with own_files(params["timeout"]):
         own = {name: read_files(Path(params["folder"], name, CURRENT)) for name in NAMES}
         kept = {name: found for name in NAMES if (found := _authority(Path(params["authorities_folder"], name)))}
+        central = certificates(own["central"][AUTHORITY])
+        trusted = {"central": central, "chassis": [each for each in certificates(own["central"][TRUSTED]) if each not in central]}
+        ends = [*_ends("certificate", {name: [files[CERTIFICATE]] for name, files in own.items()}), *_ends("authority", trusted)]
     for endpoint in params["endpoints"]:
         _await_shown(endpoint, Path(params["folder"], "central", CURRENT), params["wait_timeout"])
-    central = certificates(own["central"][AUTHORITY])
-    trusted = {"central": central, "chassis": [each for each in certificates(own["central"][TRUSTED]) if each not in central]}
-    ends = [*_ends("certificate", {name: [files[CERTIFICATE]] for name, files in own.items()}), *_ends("authority", trusted)]
     return {
         "changed": False, "authorities": kept, "trusted": trusted, "retired": retired(Path(params["folder"], "central")), "ends": ends,
         "warnings": [_told(each) for each in ends if each["days"] < WARNING],

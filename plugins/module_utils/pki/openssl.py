@@ -12,6 +12,7 @@ import subprocess
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import dataclass
 
 from ..errors import Fault, Refused
@@ -22,6 +23,9 @@ SUBJECT = re.compile(r"^subject=.*?CN ?= ?([^\s,]+)", re.MULTILINE)
 PEM = re.compile(r"-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", re.DOTALL)
 ENDS = re.compile(r"^notAfter=(.+)$", re.MULTILINE)
 NAME = re.compile(r"\b(?:IP Address|DNS):([^,\s]+)")
+TIMEOUT = {"timeout": {"type": "int", "default": 30}}
+# That of the task which is at work: seconds.
+_timeout: ContextVar[int | None] = ContextVar("timeout", default=None)
 
 
 @dataclass(frozen=True)
@@ -36,22 +40,28 @@ class Certificate:
 def openssl(*arguments: str, given: str = "") -> str:
     """What the command prints. Raises Refused with what it says of a failure."""
     try:
-        done = subprocess.run(["openssl", *arguments], input=given, capture_output=True, text=True, check=False)
+        done = subprocess.run(["openssl", *arguments], input=given, capture_output=True, text=True, check=False, timeout=_timeout.get())
     except FileNotFoundError:
         raise Refused("there is no command openssl on this host. Install the package openssl.") from None
+    except subprocess.TimeoutExpired as exc:
+        raise TimeoutError(f"openssl {arguments[0]} hangs, or needs more than the timeout of {_timeout.get()} s") from exc
     if done.returncode:
         raise Refused(f"openssl {arguments[0]} failed: {' '.join(done.stderr.split())[:300]}.")
     return done.stdout
 
 
 @contextmanager
-def own_files() -> Iterator[None]:
-    """While a task works with files that few may read. Raises Refused for those that it may not."""
+def own_files(timeout: int) -> Iterator[None]:
+    """While a task works with files that few may read, and gives each run of openssl so many seconds. Raises Refused for what fails."""
+    before = _timeout.set(timeout)
     try:
         yield
     except OSError as exc:
         remedy = "Run the task with become: true" if isinstance(exc, PermissionError) else "Make it possible, and run the task again"
-        raise Refused(f"{exc.filename}: {exc.strerror}. {remedy}.", left="") from exc
+        what = f"{exc.filename}: {exc.strerror}" if exc.strerror else exc
+        raise Refused(f"{what}. {remedy}.", left="") from exc
+    finally:
+        _timeout.reset(before)
 
 
 def read_certificate(pem: str) -> Certificate:

@@ -11,7 +11,7 @@ from fnmatch import fnmatchcase
 
 from ..errors import Refused
 
-ARGUMENTS = {"names": {"type": "list", "elements": "str", "required": True}}
+ARGUMENTS = {"names": {"type": "list", "elements": "str", "required": True}, "timeout": {"type": "int", "default": 60}}
 # Each prints a line for a package: its name and its state.
 QUERIES = (
     ("dpkg-query", "--show", "--showformat", r"${Package} ${db:Status-Status}\n"),
@@ -23,13 +23,16 @@ INSTALLED = ("installed", "triggers-awaited", "triggers-pending")
 
 def run_package_facts(params: dict, _check_mode: bool) -> dict:
     # The first that knows any: where rpm is only a tool, it makes a database for who asks, or fails where it cannot.
-    installed = next(filter(None, (_installed(query) for query in QUERIES if shutil.which(query[0]))), [])
+    installed = next(filter(None, (_installed(query, params["timeout"]) for query in QUERIES if shutil.which(query[0]))), [])
     asked = sorted(name for name in set(installed) if any(fnmatchcase(name, pattern) for pattern in params["names"]))
     return {"changed": False, "ansible_facts": {"ovn_installed_packages": asked}}
 
 
-def _installed(query: tuple[str, ...]) -> list[str]:
-    done = subprocess.run(query, capture_output=True, text=True, check=False)
+def _installed(query: tuple[str, ...], timeout: int) -> list[str]:
+    try:
+        done = subprocess.run(query, capture_output=True, text=True, check=False, timeout=timeout)
+    except subprocess.TimeoutExpired:
+        raise Refused(f"{query[0]} hangs, or needs more than the timeout of {timeout} s. Run it by hand to see what it waits for.") from None
     if done.returncode:
         raise Refused(f"{query[0]} cannot tell which packages this host has: {' '.join(done.stderr.split())}.")
     states = (line.partition(" ") for line in done.stdout.splitlines())

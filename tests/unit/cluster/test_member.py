@@ -235,7 +235,11 @@ def test_a_server_that_hangs_is_told_by_its_host_and_by_its_leader(members):
     leader, _other, paused = members
     paused.process.send_signal(signal.SIGSTOP)
     leader.run(["ovn-nbctl", "--no-leader-only", "ls-add", "missed"])
-    assert "runs, and does not answer" in paused.look()[1][0]
+    begun = time.monotonic()
+    assert "runs, and does not answer" in paused.look(timeout=2)[1][0]
+    with pytest.raises(Refused, match=r"ovnnb_db.ctl hangs, or needs more than the timeout of 2 s"):
+        paused.member(state="left", timeout=2)
+    assert time.monotonic() - begun < 10, "the default would be waited for twice"
     found, findings = max((host.look() for host in members[:2]), key=lambda look: look[0]["role"] == "leader")
     assert findings == [f"{NAME}: no connection to the server {each['id']} at {paused.address}" for each in found["servers"] if each["lag"] != 0]
     assert findings and found["storage"] == "ok" and found["file_size"] > 0

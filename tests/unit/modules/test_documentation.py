@@ -31,7 +31,8 @@ def test_ansible_doc_tells_what_each_module_supports(tmp_path):
         groups = [group for group, members in runtime["action_groups"].items() if name in members]
         if set(groups) & set(runtime["action_groups"]["ovn"][0]["metadata"]["extend_group"]):
             groups.append("ovn")
-            assert "timeout" in said[f"overlay.ovn.{name}"]["doc"]["options"], f"{name} would refuse what its group is given"
+        assert "ovn" in groups, f"{name} is not in the group of all modules"
+        assert "timeout" in said[f"overlay.ovn.{name}"]["doc"]["options"], f"{name} would refuse what its group is given"
         assert attributes.get("action_group", {}).get("membership", []) == [f"overlay.ovn.{each}" for each in groups], f"{name} in meta/runtime.yml"
         assert ("action" in attributes) == (name in runtime["plugin_routing"]["modules"]), f"{name} in meta/runtime.yml"
         assert attributes["check_mode"]["support"] == attributes["idempotent"]["support"] == "full", name

@@ -15,7 +15,8 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import info, trust
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import ARGUMENTS as AUTHORITY
-from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import run_pki_authority
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import in_use, run_pki_authority
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.generations import KEY
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.identity import ARGUMENTS as CERTIFICATE
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.identity import run_pki_certificate
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import openssl
@@ -162,3 +163,12 @@ def test_an_end_is_told_in_time(pki, days, warnings, findings):
     pki.host(folder=folder, certificate=signed)
     told = info.run_pki_info(filled(info.ARGUMENTS, folder=str(pki.folder), authorities_folder=str(pki.folder / "authorities")), False)
     assert (len(told["warnings"]), len(told["findings"])) == (warnings, findings)
+
+
+def test_a_key_that_cannot_be_read_for_long_does_not_hold_the_play(pki):
+    request = pki.host()["request"]
+    key = in_use(pki.folder / "authorities" / "central") / KEY
+    key.unlink()
+    os.mkfifo(key)
+    with pytest.raises(Refused, match="openssl x509 hangs, or needs more than the timeout of 2 s"):
+        pki.authority(requests=[request], timeout=2)
