@@ -41,6 +41,21 @@ def test_each_difference_is_told_and_nothing_is_written(site):
     assert len(site.drift()["differences"]) == 1 and site.rows() == before
 
 
+def test_a_row_of_ours_that_is_gone_or_left_over_is_told(site):
+    site.apply(WHOLE)
+    routes, own = site.rows()["Logical_Router_Static_Route"], site.row("Logical_Router", "overlay-net1-lr")["static_routes"]
+    (route,) = (routes[each] for each in own if routes[each]["ip_prefix"] == "10.20.0.0/24")
+    router, copy = [["name", "==", "overlay-net1-lr"]], str(uuid.uuid4())
+    site.write([op.mutate("Logical_Router", router, [["static_routes", "delete", ["uuid", route["_uuid"]]]])])
+    (missing,) = site.drift()["differences"]
+    assert "10.20.0.0/24" in missing and missing.endswith(" is missing: somebody removed it."), missing
+    site.apply(WHOLE)
+    other = {"ip_prefix": "10.21.0.0/24", "nexthop": route["nexthop"], "external_ids": ["map", list(route["external_ids"].items())]}
+    site.write([op.insert("Logical_Router_Static_Route", copy, other), op.mutate("Logical_Router", router, [["static_routes", "insert", ["uuid", copy]]])])
+    (left,) = site.drift()["differences"]
+    assert "10.21.0.0/24" in left and left.endswith(" belongs to nothing that is there."), left
+
+
 def test_a_document_that_is_at_fault_is_refused(site):
     with pytest.raises(InvalidInput, match=r"networks\[0\].ipv4_address"):
         site.drift(document={"networks": [{"name": "n", "ipv4_address": "10.1.1.300/24"}]})

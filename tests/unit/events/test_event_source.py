@@ -10,7 +10,10 @@ import runpy
 import subprocess
 from pathlib import Path
 
+import pytest
+
 import ansible_collections.overlay.ovn as collection
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.events import Watch
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Tls, parse_endpoints
@@ -154,3 +157,14 @@ def test_a_certificate_that_was_renewed_meanwhile_is_no_news(schema_root, tmp_pa
     watch.close()
     server.kill()
     server.wait()
+
+
+@pytest.mark.parametrize(("given", "error", "said"), [
+    ({}, InvalidInput, "sb_connection: no endpoint given"),
+    ({"sb_connection": "unix:/nowhere", "nb_connection": "everywhere"}, InvalidInput, "nb_connection: .*everywhere"),
+    ({"sb_connection": "unix:/nowhere", "heartbeat": 60}, ValueError, "heartbeat: 60 .* needs nb_connection"),
+], ids=["no endpoint", "no such endpoint", "heartbeat alone"])
+def test_arguments_that_are_at_fault_end_it_at_once(monkeypatch, given, error, said):
+    monkeypatch.delenv("OVN_SB_DB", raising=False)
+    with pytest.raises(error, match=said):
+        asyncio.run(asyncio.wait_for(runpy.run_path(str(FILE))["main"](asyncio.Queue(), given), 10))

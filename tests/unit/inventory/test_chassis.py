@@ -40,7 +40,9 @@ def test_chassis_are_hosts(schema_root, short_path, tmp_path):
             op.insert("Chassis", chassis, {"name": name, "hostname": f"{name}.example", "encaps": ["uuid", encap], "other_config": ["map", [
                 ["is-remote", remote], ["ovn-bridge-mappings", "UPLINK:br-ex,OTHER:br-other"]]]}),
         ])
-    said = listed(tmp_path, sb_connection=[server.endpoint], keyed_groups=[{"key": "ovn_bridge_mappings", "prefix": "wired_to"}])
+    cached = {"sb_connection": [server.endpoint], "keyed_groups": [{"key": "ovn_bridge_mappings", "prefix": "wired_to"}],
+              "cache": True, "cache_plugin": "ansible.builtin.jsonfile", "cache_connection": str(tmp_path / "cache")}
+    said = listed(tmp_path, **cached)
     assert said.returncode == 0, said.stderr
     # What nobody vouches for is marked.
     found = json.loads(said.stdout, object_hook=lambda each: each.get("__ansible_unsafe", each))
@@ -51,5 +53,8 @@ def test_chassis_are_hosts(schema_root, short_path, tmp_path):
         "ovn_bridge_mappings": {"UPLINK": "br-ex", "OTHER": "br-other"},
     }
     server.stop()
+    again = listed(tmp_path, **cached, timeout=1)
+    assert again.returncode == 0, again.stderr
+    assert json.loads(again.stdout) == json.loads(said.stdout), "the cache answers as the database did, with the same marks"
     said = listed(tmp_path, sb_connection=[server.endpoint], timeout=1)
     assert said.returncode != 0 and "sb_connection" in said.stderr

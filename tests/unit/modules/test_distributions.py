@@ -21,6 +21,7 @@ pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ans
     ({"distribution": "Ubuntu", "os_family": "Debian"}, {}, "ovn-host", ["openvswitch-switch", "ovn-host", "ovn-controller"]),
     ({"distribution": "Rocky", "os_family": "RedHat"}, {}, "ovn25.03-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
     ({"distribution": "Fedora", "os_family": "RedHat"}, {}, "ovn-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
+    ({"distribution": "openSUSE Leap", "os_family": "Suse"}, {}, "ovn-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
     ({"distribution": "Other", "os_family": "Other"},
      {"ovn_distribution": "Suse", "ovn_chassis_packages": ["own"], "ovn_ovs_service": "ovs", "ovn_controller_service": "ovn"}, "own", ["ovs", "ovn", "ovn"]),
 ])

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import importlib.util
+import json
 
 import pytest
 
@@ -30,6 +31,11 @@ def cloud(tmp_path_factory, schema_root):
     made.stop()
 
 
+def stats(text: str) -> dict:
+    """What a run hands to workflows."""
+    return json.JSONDecoder().raw_decode(text.partition("CUSTOM STATS")[2].partition("RUN:")[2].lstrip())[0]
+
+
 def attend(cloud: Cloud) -> None:
     """What ovn-controller does on both hosts: chassis are there, and have all ports."""
     session = cloud.northd.southbound.session()
@@ -43,15 +49,17 @@ def attend(cloud: Cloud) -> None:
 
 
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
-def test_a_cluster_is_shown_and_judged(cloud):
+def test_a_cluster_is_shown_and_judged(cloud, monkeypatch):
     assert cloud.play("site.yml").status == 0
+    monkeypatch.setenv("ANSIBLE_SHOW_CUSTOM_STATS", "1")
     run = cloud.play("status.yml")
     assert run.status != 0
     for fault in ("chassis h1 is not registered", "network net0 has no gateway", "NIC c0 eth0 of network net0 is down"):
-        assert fault in run.text
+        assert fault in run.text and any(fault in each for each in stats(run.text)["ovn_faults"])
     attend(cloud)
     run = cloud.play("status.yml")
     assert run.status == 0 and "Everything is as it should be" in run.text, run.text
+    assert stats(run.text)["ovn_faults"] == []
     assert "h1    h1.example  geneve 198.18.4.2" in run.text and "10.10.0.1/16 fd42:10::1/64" in run.text
 
 

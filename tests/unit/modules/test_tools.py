@@ -35,7 +35,10 @@ def test_a_change_is_rehearsed_made_and_taken_back(cloud):
     refused = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_rehearse": "required"}))
     assert refused.status != 0 and "Without this change it is met. Nothing was changed." in " ".join(refused.text.split())
     del CLOSED["ovn_expectations"]
-    assert cloud.play("site.yml", "--tags", "networks", "-e", json.dumps(CLOSED)).status == 0
+    assert cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "awx_user_name": "ada", "awx_job_id": 42})).status == 0
+    listed = cloud.play("undo.yml")
+    last, *earlier = re.findall(r"\dZ +\d+ entr\w+, (by [\w, ]*\w)", listed.text)
+    assert last == "by ada, job 42" and earlier and "job" not in earlier[0], listed.text
     shown = cloud.play("undo.yml", "-e", "ovn_undo=last")
     assert shown.status == 0 and "+++ after: ACL web" in shown.text and "To do it: -e ovn_undo_confirm=true" in shown.text, shown.text
     undone = cloud.play("undo.yml", "-e", "ovn_undo=last ovn_undo_confirm=true")

@@ -12,6 +12,7 @@ from xml.etree import ElementTree
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.picture import inventory
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.mermaid import mermaid
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks, topology_graph
@@ -38,7 +39,7 @@ def draw(northbound):
     session.commit([{"op": "insert", "table": "Logical_Switch", "row": {"name": SPITEFUL, "ports": ["named-uuid", "port"]}},
                     {"op": "insert", "table": "Logical_Switch_Port", "uuid-name": "port", "row": {"name": SPITEFUL}}])
     session.close()
-    return lambda form: run((topology_graph.ARGUMENTS, topology_graph.run_topology_graph), format=form)["graph"]
+    return lambda form, **options: run((topology_graph.ARGUMENTS, topology_graph.run_topology_graph), format=form, **options)["graph"]
 
 
 def test_an_image_has_all_networks_and_folds_what_is_too_much(draw):
@@ -70,3 +71,9 @@ def test_an_inventory_has_the_routers_peers_and_networks_of_its_database(draw):
     gone = {"name": "old", "network": "UPLINK", "state": "absent"}
     meant = mermaid(inventory.logical({"ovn_networks": [*SITE["networks"], gone], "ovn_network_peers": SITE["network_peers"]}))
     assert shape(meant) == shape(draw("mermaid")) and len(shape(meant)) == 6
+
+
+@pytest.mark.parametrize(("option", "value"), [("view", "physical"), ("expectations", [{"from": ["c0"], "to": ["c1"], "reachable": True}])])
+def test_what_needs_the_southbound_database_is_refused_without_it(draw, option, value):
+    with pytest.raises(InvalidInput, match=f"{option}: .* southbound database. Say where that listens, in sb_connection."):
+        draw("html", **{option: value})

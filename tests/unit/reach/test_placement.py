@@ -10,7 +10,7 @@ import uuid
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks_info
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import drift_info, networks_info
 
 from ..events.test_event_source import write
 from .conftest import SITE, params
@@ -59,3 +59,9 @@ def test_what_a_router_has_learnt_wrongly_is_told(site):
         row = {"logical_port": name, "ip": address, "mac": mac, "datapath": ["uuid", port["datapath"]]}
         write(site.southbound, op.insert("MAC_Binding", str(uuid.uuid4()), row))
     assert [(row["logical_port"], row["ip"], row["mac"]) for row in networks_info.run_networks_info(asked, False)["wrong_mac_bindings"]] == wrong
+    told = drift_info.run_drift_info(params(drift_info.ARGUMENTS, nb_connection=asked["nb_connection"], sb_connection=asked["sb_connection"]), False)
+    (learnt,) = site.southbound.session().read([op.select("MAC_Binding", [["ip", "==", back["uplink_ipv4_address"]]], ["_uuid"])])[0]
+    router, nic = told["differences"]
+    assert router == (f"router port {outer} has learnt {other} for {back['uplink_ipv4_address']}, which is at {back['hwaddr']}. "
+                      f"See that nobody else uses that address, then: ovn-sbctl destroy MAC_Binding {learnt['_uuid']}")
+    assert nic.startswith(f"router port {inner} has learnt {other} for 10.10.1.10, which is at ")

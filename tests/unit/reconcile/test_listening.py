@@ -10,7 +10,9 @@ import socket
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.connection import NB_TASK, SB_TASK
+from ansible_collections.overlay.ovn.plugins.modules import sb_ssl
 
 from ...support.servers import Server
 from ..conftest import Database
@@ -87,3 +89,19 @@ def test_the_southbound_database_listens_where_it_is_told(southbound, free_port,
     assert task(target=wanted["target"], state="absent")["changed"] and not task(target=wanted["target"], state="absent")["changed"]
     with pytest.raises(InvalidInput, match="no connection"):
         task(target="everywhere")
+
+
+def test_the_southbound_database_is_given_its_files_for_tls(southbound, four_steps):
+    def task(check: bool = False, **options) -> dict:
+        defaults = {name: spec.get("default") for name, spec in sb_ssl.TASK.argument_spec.items()}
+        return sb_ssl.TASK.work({**defaults, "sb_connection": [southbound.endpoint], "timeout": 5, **options}, check)
+
+    def rows() -> list[dict]:
+        return southbound.session().read([op.select("SSL", [], [*files, "ssl_protocols"])])[0]
+
+    files = {"private_key": "/etc/ovn/key.pem", "certificate": "/etc/ovn/cert.pem", "ca_cert": "/etc/ovn/ca.pem"}
+    four_steps(task, **{f"server_{column}": path for column, path in files.items()})
+    four_steps(task, ssl_protocols="TLSv1.2")
+    assert rows() == [{**files, "ssl_protocols": "TLSv1.2"}]
+    four_steps(task, state="absent")
+    assert rows() == []
