@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import socket
 import subprocess
 import time
 from pathlib import Path
@@ -15,6 +14,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster import info, member
 
+from ...support.ports import free_port
 from ...support.servers import SCHEMAS
 
 NAME = "OVN_Northbound"
@@ -27,7 +27,7 @@ class Host:
     def __init__(self, folder: Path, schemas: Path):
         folder.mkdir()
         self.folder, self.schemas, self.process = folder, schemas, None
-        self.file, self.socket, self.address = folder / "ovnnb_db.db", folder / "ovnnb_db.sock", f"tcp:127.0.0.1:{_free_port()}"
+        self.file, self.socket, self.address = folder / "ovnnb_db.db", folder / "ovnnb_db.sock", f"tcp:127.0.0.1:{free_port()}"
 
     def start(self) -> None:
         control = self.socket.with_suffix(".ctl")
@@ -56,11 +56,6 @@ class Host:
         given = {"database_folder": self.folder, "run_folder": self.folder, "wait_for": "members", "wait_timeout": 20, **options}
         found = info.run_cluster_info(params(info.ARGUMENTS, given), False)
         return found["databases"][0], [finding for finding in found["findings"] if NAME in finding]
-
-
-def _free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as taken:
-        return taken.getsockname()[1]
 
 
 def params(arguments: dict, given: dict) -> dict:

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import json
 import re
-import socket
 import subprocess
 import sys
 from pathlib import Path
@@ -17,6 +16,7 @@ from types import SimpleNamespace
 import pytest
 
 from ...support.cloud import PLACE, Cloud
+from ...support.ports import free_port
 from ...support.servers import Server
 from ..ovsdb.test_tls import Authority
 from .test_awx import DATA, yaml
@@ -40,9 +40,7 @@ Dumper.add_representer(Answer, lambda dumper, text: dumper.represent_scalar("!un
 
 def listen(server: Server, authority: Authority) -> str:
     """Have a database listen with TLS; its endpoint."""
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        port = probe.getsockname()[1]
+    port = free_port()
     certificate, key = authority.sign(server.database, "IP:127.0.0.1")
     server.stop()
     server.options = (f"--remote=pssl:{port}:127.0.0.1", f"--private-key={key}", f"--certificate={certificate}",

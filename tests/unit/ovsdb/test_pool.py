@@ -21,6 +21,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import pool as p
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Tls, parse_endpoints
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.pool import Pool, open_session
 
+from ...support.ports import free_port
 from ...support.servers import SCHEMAS
 from .conftest import until_it_hung_up
 
@@ -125,9 +126,7 @@ def test_a_connection_that_the_server_closed_meanwhile_is_known_to_carry_no_tran
 
 
 def _tcp(server) -> str:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        port = probe.getsockname()[1]
+    port = free_port()
     control(server, "ovsdb-server/add-remote", f"ptcp:{port}:127.0.0.1")
     await_true(lambda: _listens(port))
     return f"tcp:127.0.0.1:{port}"

@@ -16,6 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Tls
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.watch import watch_until
 
+from ...support.ports import free_port
 from ...support.servers import SCHEMAS
 from ...support.tasks import as_action
 from .conftest import until_it_hung_up
@@ -67,9 +68,7 @@ def folder(tmp_path_factory) -> Path:
 def serve(folder: Path, schema_root: Path, authority: Authority, name: str, alternative: str, database: str = "OVN_Northbound"):
     """A server on 127.0.0.1 with that certificate; it asks clients for theirs. Returns its process and its port."""
     cert, key = authority.sign(name, alternative)
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        number = probe.getsockname()[1]
+    number = free_port()
     subprocess.run(["ovsdb-tool", "create", folder / "db", schema_root / SCHEMAS[database]], check=True)
     server = subprocess.Popen([
         "ovsdb-server", f"--remote=pssl:{number}:127.0.0.1", f"--private-key={key}", f"--certificate={cert}",

@@ -14,6 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.connection import NB_TASK, SB_TASK
 from ansible_collections.overlay.ovn.plugins.modules import sb_ssl
 
+from ...support import ports
 from ...support.servers import Server
 from ..conftest import Database
 
@@ -33,10 +34,9 @@ def connect(database, check: bool = False, **options) -> dict:
     return NB_TASK.work(database.params(NB_TASK.argument_spec, options), check)
 
 
-@pytest.fixture
-def free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as taken:
-        return taken.getsockname()[1]
+@pytest.fixture(name="free_port")
+def _free_port() -> int:
+    return ports.free_port()
 
 
 @pytest.fixture
