@@ -46,11 +46,12 @@ from .support.servers import Server, schema_roots  # noqa: E402
 def pytest_configure(config):
     config.addinivalue_line("markers", "any_release: it shows the same with any release of OVN, and runs with the newest one and the lab's Python")
     config.addinivalue_line("markers", "once: it shows the same with any release and any Python, and runs with the newest release only")
+    config.addinivalue_line("markers", "long: it is marked once, too, and left to make test-long")
     config.addinivalue_line("markers", "each_release: releases differ in it, and it runs with each of them")
 
 
 def pytest_collection_modifyitems(config, items):
-    """What asks for no release is the same with all of them. With OVN_TEST_TURN=1/2, the older releases share the rest out."""
+    """What asks for no release is the same with all of them. With OVN_TEST_TURN=1/4, a run has its share of the rest."""
     for item in items:
         if "schema_root" not in item.fixturenames:
             item.add_marker("any_release")

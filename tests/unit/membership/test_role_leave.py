@@ -15,7 +15,7 @@ import pytest
 
 import ansible_collections.overlay.ovn as collection
 
-pytestmark = pytest.mark.any_release
+pytestmark = pytest.mark.once
 
 
 pytest.importorskip("ansible", reason="roles are Ansible's")

@@ -11,7 +11,7 @@ import pytest
 
 from ...support.cloud import Cloud
 
-pytestmark = [pytest.mark.any_release, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
+pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 
 # All that the northbound database has of a cloud.
 ROWS = ("--tags", "networks")
@@ -59,6 +59,7 @@ def test_one_instance_is_added_moved_and_removed(cloud):
     assert changed(cloud.play("site.yml", *ROWS)) == 0
 
 
+@pytest.mark.long
 def test_a_nic_leaves_its_network_when_it_gets_to_another_one(cloud):
     """Not between two runs of a part each: the instance would be cut off for as long."""
     cloud.variables["ovn_networks"].append({"name": "net9", "network": "none", "ipv4_address": "10.99.0.1/24"})
@@ -70,6 +71,7 @@ def test_a_nic_leaves_its_network_when_it_gets_to_another_one(cloud):
     assert changed(cloud.play("site.yml", *ROWS)) == 0
 
 
+@pytest.mark.long
 def test_a_network_is_renamed_again_and_back(cloud):
     """Its rows keep their names, and so do the ports in it."""
     assert cloud.play("site.yml", *ROWS).status == 0
@@ -85,6 +87,7 @@ def test_a_network_is_renamed_again_and_back(cloud):
 
 
 @pytest.mark.parametrize("playbook", [("site.yml",), ("instances.yml", "-e", "ovn_only=c3")])
+@pytest.mark.long
 def test_what_was_on_a_host_that_is_gone_goes(cloud, playbook):
     """The host was decommissioned, and deleted from the inventory."""
     assert cloud.play("site.yml", *ROWS).status == 0 and "c3" in ports(cloud)
@@ -109,6 +112,7 @@ def test_a_tag_that_selects_nothing_says_so(cloud):
         run.text.split())
 
 
+@pytest.mark.long
 def test_each_tag_does_its_part(cloud):
     done = {}
     for tag in ("central", "chassis", "uplinks", "networks", "nics"):

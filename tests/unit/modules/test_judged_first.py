@@ -12,7 +12,7 @@ import pytest
 from ...support.cloud import Cloud
 from .test_instances import ROWS, ports
 
-pytestmark = [pytest.mark.any_release, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
+pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 HOSTS_TASKS = {"chassis", "uplink", "nics"}
 
 

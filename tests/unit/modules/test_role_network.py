@@ -16,7 +16,7 @@ import pytest
 import ansible_collections.overlay.ovn as collection
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
-pytestmark = pytest.mark.any_release
+pytestmark = pytest.mark.once
 yaml = pytest.importorskip("yaml")
 
 PLACE = Path(next(iter(collection.__path__)))
@@ -107,6 +107,7 @@ def test_a_check_run_does_not_speak_to_a_database_that_is_not_there(site):
     assert "changed=0" in site.play([bare, ROLE], ovn_northbound_connection=["unix:/nonexistent"], ovn_state="absent")
 
 
+@pytest.mark.long
 def test_entries_that_say_so_go_with_what_names_them(site):
     bare = {name: [] for name in site.variables if name.startswith("ovn_network_") or name == "ovn_instances"}
     site.play([ROLE], **bare, ovn_networks=EXAMPLE["ovn_networks"])
@@ -118,6 +119,7 @@ def test_entries_that_say_so_go_with_what_names_them(site):
     assert site.rows() == networks
 
 
+@pytest.mark.long
 def test_a_nic_stays_that_a_host_of_others_has(site):
     site.play([ROLE], ovn_system_id="theirs")
     made = site.rows()
@@ -126,6 +128,7 @@ def test_a_nic_stays_that_a_host_of_others_has(site):
     assert "changed=1 " in site.play([ROLE], ovn_instances=gone)
 
 
+@pytest.mark.long
 def test_an_acl_that_speaks_of_a_peer_comes_and_goes_with_it(site):
     acls = [*EXAMPLE["ovn_network_acls"], {"name": "beside", "ingress": [{"action": "allow", "source": "@net1/quiet"}]}]
     networks = named(EXAMPLE["ovn_networks"][:1], security_acls=["beside"]) + EXAMPLE["ovn_networks"][1:]
@@ -154,6 +157,7 @@ def test_a_document_is_judged_by_itself_where_no_database_can_be_reached(site):
     assert "203.0.113.5 lies in none of" in said and "Nothing was changed." in said
 
 
+@pytest.mark.long
 def test_networks_that_others_use_go_when_it_is_said_so(site):
     site.play([ROLE])
     absent = {"ovn_state": "absent", "ovn_instances": []}

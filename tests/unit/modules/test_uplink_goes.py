@@ -15,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ...support.cloud import UPLINK, Cloud, Run, instance
 from .test_status import attend
 
-pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
+pytestmark = [pytest.mark.once, pytest.mark.long, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 
 OTHER = {**UPLINK, "name": "OTHER", "parent": "eth3", "state": "present"}
 STAGES = ("--tags", "uplinks,networks")

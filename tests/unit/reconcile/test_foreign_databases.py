@@ -174,6 +174,7 @@ CASES = sorted(RECORDINGS.glob("*/*.json"))
 
 @pytest.mark.once
 @pytest.mark.parametrize("path", CASES, ids=lambda path: path.stem)
+@pytest.mark.long
 def test_a_database_filled_by_lxd(database, path):
     schema = database.server.session().schema
     for phase in Case(path).document["phases"].values():
