@@ -43,10 +43,11 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: evacuated
+      run_once: true
 
     - name: Leave evacuated hosts alone
       ansible.builtin.meta: end_host
-      when: __common_evacuated
+      when: inventory_hostname in __common_evacuated
 
     - name: Compare the uplinks of the gateways
       ansible.builtin.import_role:

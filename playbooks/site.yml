@@ -88,6 +88,7 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: evacuated
+      run_once: true
 
 - name: Chassis
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
@@ -97,7 +98,7 @@
   pre_tasks:
     - name: Leave evacuated hosts alone
       ansible.builtin.meta: end_host
-      when: __common_evacuated
+      when: inventory_hostname in __common_evacuated
   roles:
     - role: overlay.ovn.chassis
 
@@ -109,7 +110,9 @@
   pre_tasks:
     - name: Leave evacuated hosts alone, and those that are no gateways
       ansible.builtin.meta: end_host
-      when: __common_evacuated or not __uplink_is_gateway | default(true) and ovn_state | default('present') == 'present'
+      when: >-
+        inventory_hostname in __common_evacuated
+        or not __uplink_is_gateway | default(true) and ovn_state | default('present') == 'present'
   roles:
     - role: overlay.ovn.uplink
 
@@ -120,7 +123,7 @@
   tasks:
     - name: Leave evacuated hosts alone
       ansible.builtin.meta: end_host
-      when: __common_evacuated
+      when: inventory_hostname in __common_evacuated
 
     - name: Detach the NICs that leave the networks
       ansible.builtin.import_role:
@@ -146,7 +149,7 @@
   pre_tasks:
     - name: Leave evacuated hosts alone
       ansible.builtin.meta: end_host
-      when: __common_evacuated
+      when: inventory_hostname in __common_evacuated
   tasks:
     - name: Give the instances their NICs
       ansible.builtin.import_role:
@@ -162,7 +165,7 @@
   tasks:
     - name: Leave evacuated hosts alone, and gateways where nobody could join in this run
       ansible.builtin.meta: end_host
-      when: __common_evacuated or ansible_run_tags | intersect(['uplinks', 'networks']) | length == 1
+      when: inventory_hostname in __common_evacuated or ansible_run_tags | intersect(['uplinks', 'networks']) | length == 1
 
     - name: Let them leave
       block:
@@ -188,9 +191,11 @@
   tags: [nics]
   gather_facts: false
   tasks:
-    - name: Leave evacuated hosts alone
+    - name: Leave evacuated hosts alone, and those that were asked in the play before
       ansible.builtin.meta: end_host
-      when: __common_evacuated
+      when: >-
+        inventory_hostname in __common_evacuated
+        or 'all' in ansible_run_tags or 'uplinks' in ansible_run_tags and 'networks' in ansible_run_tags
 
     - name: Name their NICs
       ansible.builtin.import_role:

@@ -10,11 +10,12 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: evacuated
+      run_once: true
 
     - name: Wire the gateways
       ansible.builtin.include_role:
         name: overlay.ovn.uplink
-      when: not __common_evacuated
+      when: inventory_hostname not in __common_evacuated
 
     - name: Make the networks
       ansible.builtin.import_role:

@@ -9,7 +9,7 @@ DOCUMENTATION:
     - That is how the playbooks understand C(ovn_extra), which the text area of a survey fills.
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: host, extra
+  positional: host, extra, only
   options:
     _input:
       description:
@@ -26,6 +26,10 @@ DOCUMENTATION:
         - Entries by the names of their lists, as a dictionary or as its YAML.
       type: raw
       required: true
+    only:
+      description:
+        - The one list that is asked for, if not all.
+      type: str
 
 EXAMPLES: |
   - name: Show the networks with one more

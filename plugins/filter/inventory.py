@@ -63,10 +63,10 @@ def chassis_faults(identities: list[dict], southbound: bool) -> str:
     return told(faults.chassis_faults(identities, southbound))
 
 
-def extra_lists(hostvars: Mapping[str, Mapping], host: str, extra: str | Mapping) -> dict:
+def extra_lists(hostvars: Mapping[str, Mapping], host: str, extra: str | Mapping, only: str | None = None) -> dict:
     """C(lists), or C(faults) as the operator reads them."""
     try:
-        return {"lists": with_extra(hostvars, host, yaml.safe_load(str(extra)) if isinstance(extra, str) else extra), "faults": ""}
+        return {"lists": with_extra(hostvars, host, yaml.safe_load(str(extra)) if isinstance(extra, str) else extra, only), "faults": ""}
     except yaml.YAMLError as exc:
         return {"lists": {}, "faults": told([Fault("ovn_extra", f"is no YAML: {' '.join(str(exc).split())}. Correct it there.")])}
     except InvalidInput as exc:

@@ -41,6 +41,11 @@ options:
       - With O(sb_connection) also for Ethernet addresses that routers have learnt, and that are not true.
     type: bool
     default: false
+  document_only:
+    description:
+      - Whether to return RV(document) and nothing else. No rows are compared then, which is most of what the task costs.
+    type: bool
+    default: false
   sb_connection:
     description:
       - Where the southbound database listens. Without it, what only that knows is left out.
@@ -77,7 +82,7 @@ drift:
   description:
     - What applying O(ignore:document) would change, in the form of a diff. Empty when the database is as it was made.
     - C(whose) says of each row which owner and entry it belongs to, and which other system has marked it.
-  returned: success
+  returned: unless O(document_only=true)
   type: list
   elements: dict
 strangers:
@@ -109,12 +114,12 @@ findings:
   description:
     - What is wrong with entries that the database remembers, such as one that somebody wrote by hand, or one that names what is gone.
       O(ignore:drift) leaves these out, with what rests on them. Empty when nothing is wrong.
-  returned: success
+  returned: unless O(document_only=true)
   type: list
   elements: str
 networks:
   description: What was decided for each network.
-  returned: success
+  returned: unless O(document_only=true)
   type: list
   elements: dict
   contains:
@@ -151,7 +156,7 @@ networks:
       type: str
 nics:
   description: What was decided for each NIC.
-  returned: success
+  returned: unless O(document_only=true)
   type: list
   elements: dict
   contains:
@@ -182,7 +187,7 @@ nics:
       type: str
 health:
   description: The state of each backend that is checked, from the southbound database.
-  returned: success
+  returned: unless O(document_only=true)
   type: list
   elements: dict
   contains:
@@ -203,7 +208,7 @@ health:
       type: str
 chassis:
   description: The chassis that are registered in the southbound database, without those of other zones that OVN's interconnection names.
-  returned: success
+  returned: unless O(document_only=true)
   type: list
   elements: dict
   contains:
@@ -219,7 +224,7 @@ chassis:
       elements: str
 evacuated:
   description: The chassis that were taken out of service with M(overlay.ovn.chassis_membership), registered or not.
-  returned: success
+  returned: unless O(document_only=true)
   type: list
   elements: str
 """

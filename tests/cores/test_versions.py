@@ -74,9 +74,11 @@ def test_site_comes_to_rest(tmp_path_factory, schema_root):
     """With a list that is not known before there are facts."""
     cloud = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=3, instances=4, networks=2)
     cloud.variables["ovn_network_address_sets"] = "{{ [] if ansible_facts.default_ipv4.address else none }}"
+    cloud.variables["ovn_chassis_settings"] = {"monitor_all": "{{ inventory_hostname != 'h0' }}"}
     try:
         for check, change in ((["--check", "--diff"], True), ([], True), ([], False)):
             run = cloud.play("site.yml", *check)
             assert run.status == 0 and ("changed: [" in run.text) == change, run.text
+        assert sorted(each["host"] for each in run.modules if "monitor_all" in each["options"]) == run.on("chassis") != []
     finally:
         cloud.stop()

@@ -45,6 +45,11 @@ class Run:
     def cpu(self) -> float:
         return sum(task["cpu"] for task in self.tasks)
 
+    @property
+    def turns(self) -> int:
+        """How often Ansible took up a task for a host, be it only to skip it."""
+        return sum(task["hosts"] for task in self.tasks)
+
     def on(self, module: str) -> list[str]:
         """The hosts that would have run this module."""
         return sorted(each["host"] for each in self.modules if each["module"].rpartition(".")[2] == module)

@@ -12,6 +12,7 @@ from __future__ import annotations
 import sys
 import tempfile
 import time
+from dataclasses import dataclass
 from pathlib import Path
 
 from ..support.cloud import Cloud, Run
@@ -24,12 +25,24 @@ EMPTY = 20
 SHOWN = 25
 
 
-def floor(cloud: Cloud) -> tuple[float, float]:
-    """The seconds that a task which does nothing takes for a host: by the clock, and of computing."""
+@dataclass(frozen=True)
+class Floor:
+    """Seconds: that Ansible takes to start with the inventory, and that a task which does nothing takes for a host, by the clock and of computing."""
+
+    start: float
+    wall: float
+    cpu: float
+
+    def of(self, run: Run) -> float:
+        """How long a playbook of as many empty tasks takes."""
+        return self.start + run.turns * self.wall
+
+
+def floor(cloud: Cloud) -> Floor:
     tasks = [{"ansible.builtin.debug": {"msg": "nothing"}}] * EMPTY
     run = cloud.play([{"hosts": "ovn_chassis", "gather_facts": False, "tasks": tasks}])
-    turns = sum(task["hosts"] for task in run.tasks)
-    return sum(task["wall"] for task in run.tasks) / turns, run.cpu / turns
+    busy = sum(task["wall"] for task in run.tasks)
+    return Floor(run.wall - busy, busy / run.turns, run.cpu / run.turns)
 
 
 def measured(report: kit.Report, hosts: int, instances: int) -> Run:
@@ -38,7 +51,7 @@ def measured(report: kit.Report, hosts: int, instances: int) -> Run:
         try:
             whole = [cloud.play("site.yml") for _first_and_again in range(2)]
             short = cloud.play("instances.yml", "-e", "ovn_only=c17")
-            wall, cpu = floor(cloud)
+            least = floor(cloud)
         finally:
             cloud.stop()
     for run in (*whole, short):
@@ -46,15 +59,13 @@ def measured(report: kit.Report, hosts: int, instances: int) -> Run:
             sys.exit(run.text[-4000:])
     report.head(f"{hosts} hosts, {instances} instances, {len(cloud.variables['ovn_networks'])} networks", "wall s", "CPU s", "turns", "modules")
     for name, run in zip(("site.yml, first", "site.yml, again", "instances.yml for one"), (*whole, short)):
-        turns = sum(task["hosts"] for task in run.tasks)
-        report.line(name, run.wall, run.cpu, turns, len(run.modules))
-        report.line("  as many empty tasks", turns * wall, turns * cpu, turns, 0)
+        report.line(name, run.wall, run.cpu, run.turns, len(run.modules))
+        report.line("  as many empty tasks", least.of(run), run.turns * least.cpu, run.turns, 0)
     report.line("again, for each host", whole[1].wall / hosts, whole[1].cpu / hosts, "", f"{len(whole[1].modules) / hosts:.1f}")
     _tasks(report, whole[1])
-    turns = sum(task["hosts"] for task in whole[1].tasks)
     if (hosts, instances) == SIZES[-1]:
-        report.target("site.yml unchanged, beyond as many empty tasks", whole[1].wall - turns * wall, 60, "s")
-        report.target("instances.yml, beyond as many empty tasks", short.wall - sum(task["hosts"] for task in short.tasks) * wall, 5, "s")
+        report.target("site.yml unchanged, beyond as many empty tasks", whole[1].wall - least.of(whole[1]), 60, "s")
+        report.target("instances.yml, beyond as many empty tasks", short.wall - least.of(short), 5, "s")
     return whole[1]
 
 

@@ -34,16 +34,16 @@ def texts_for_lists(hostvars: Mapping[str, Mapping], host: str) -> list[str]:
     return list(filter(is_text, LISTS))
 
 
-def with_extra(hostvars: Mapping[str, Mapping], host: str, extra: object) -> dict[str, list]:
-    """The lists that C(extra) names as they are on a host, with its entries after those that are there. Raises InvalidInput."""
+def with_extra(hostvars: Mapping[str, Mapping], host: str, extra: object, only: str | None = None) -> dict[str, list]:
+    """The lists that C(extra) names, or C(only) one, as they are on a host, with its entries after those that are there. Raises InvalidInput."""
     if not isinstance(extra, Mapping):
         raise InvalidInput([Fault("ovn_extra", "must name the lists that it adds to. Begin it with a line such as ovn_networks:")])
     faults = [Fault(f"ovn_extra.{name}", f"is none of the lists {', '.join(LISTS)}. Correct the name.") for name in extra if name not in LISTS]
     faults += [Fault(f"ovn_extra.{name}", "must be a list. Begin each entry with a dash.") for name, each in extra.items() if not isinstance(each, list)]
     if faults:
         raise InvalidInput(faults)
-    there = {name: hostvars[host].get(name) or [] for name in extra}
-    return {name: [*there[name], *(each for each in entries if each not in there[name])] for name, entries in extra.items()}
+    there = {name: hostvars[host].get(name) or [] for name in extra if only in (None, name)}
+    return {name: [*its, *(each for each in extra[name] if each not in its)] for name, its in there.items()}
 
 
 def without_key(entries: Iterable[Mapping], key: str) -> list[dict]:

@@ -25,7 +25,7 @@ from ..ovsdb.database import Database
 from ..ovsdb.session import Session
 from ..reconcile.engine import reconcile
 from ..run import uncollected
-from .document.recollection import read_whole
+from .document.recollection import read_memory, read_whole
 from .mac_bindings import wrong_mac_bindings
 from .strangers import strangers
 from .whose import origins
@@ -36,6 +36,7 @@ ARGUMENTS = merge(
         "instances": {"type": "list", "elements": "str"},
         "owner": {"type": "str"},
         "strangers": {"type": "bool", "default": False},
+        "document_only": {"type": "bool", "default": False},
         "sb_connection": endpoints("OVN_SB_DB", None),
     },
     CONNECTION,
@@ -46,6 +47,16 @@ ARGUMENTS = merge(
 @read_only
 def run_networks_info(params: dict, connection: Connection) -> dict:
     """The result of the module."""
+    if not params["document_only"]:
+        return _all(params, connection)
+    if params["strangers"]:
+        raise InvalidInput([Fault("strangers", "are no part of the document, and document_only is true. Leave one of the two out.")])
+    with connection.northbound() as session:
+        memory = read_memory(session)
+    return {"changed": False, "document": _document([each for each in memory if _is_chosen(each, params)])}
+
+
+def _all(params: dict, connection: Connection) -> dict:
     seen: dict = {}
 
     def program(database: Database) -> Want:

@@ -13,4 +13,4 @@
 
 - name: Configure the chassis
   ansible.builtin.include_tasks: configure.yml
-  when: not __chassis_pending
+  when: not (ansible_check_mode and lookup('ansible.builtin.vars', '__chassis_lacking'))

@@ -1,13 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-__chassis_pending: >-
-  {{ ansible_check_mode and __common_looked_for and __common_chassis_packages | difference(__common_installed) | length > 0 }}
+__chassis_lacking: "{{ __common_looked_for and __common_chassis_packages | difference(__common_installed) | length > 0 }}"
 # That of Open vSwitch goes down with its parts and comes up with them; Debian's ovn-host only starts ovn-controller along.
-__chassis_services:
-  - {name: "{{ __common_ovs_service }}", enabled: true}
-  - {name: "{{ __common_controller_services | first }}", enabled: true}
-  - {name: "{{ __common_controller_services | last }}"}
+__chassis_services: >-
+  {{ [{'name': __common_ovs_service, 'enabled': true},
+      {'name': __common_controller_services | first, 'enabled': true}, {'name': __common_controller_services | last}] }}
 
 # What Open vSwitch and ovn-controller connect with: the files that the inventory names, else those of the role "pki".
 __chassis_ssl_files: "{{ ovn_ovs_ssl | default(__chassis_certificates if __common_rbac else {}) }}"

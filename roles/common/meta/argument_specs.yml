@@ -6,7 +6,7 @@ argument_specs:
   evacuated:
     short_description: Learn which hosts were evacuated
     description:
-      - Sets C(__common_evacuated) on each host of the play.
+      - Sets C(__common_evacuated), the list of these hosts. To be run once.
     author:
       - overlay.ovn contributors
     options:

@@ -4,7 +4,7 @@
 # To be run by one host for all: to skip it would take each of them a turn, in every run.
 - name: Read ovn_extra
   ansible.builtin.set_fact:
-    __common_extra: "{{ hostvars | overlay.ovn.extra_lists(inventory_hostname, ovn_extra) }}"
+    __common_extra: "{{ hostvars | overlay.ovn.extra_lists(__common_some_chassis, ovn_extra) }}"
 
 - name: Refuse what is no list of entries
   ansible.builtin.assert:
@@ -15,14 +15,20 @@
 # The names are those of the roles' lists: the filter lets no others through.
 - name: Add them to the lists of the inventory
   ansible.builtin.set_fact:
-    "{{ item[1] }}": "{{ (hostvars | overlay.ovn.extra_lists(item[0], ovn_extra)).lists[item[1]] }}"  # noqa: var-naming[no-jinja]
-  loop: "{{ ansible_play_hosts_all | product(__common_extra.lists | default([])) | list }}"
+    "{{ item[1] }}": "{{ (hostvars | overlay.ovn.extra_lists(item[0], ovn_extra, item[1])).lists[item[1]] }}"  # noqa: var-naming[no-jinja]
+  loop: "{{ ansible_play_hosts_all | product(__common_extra.lists | default([]) | reject('eq', 'ovn_instances')) | list }}"
   delegate_to: "{{ item[0] }}"
   delegate_facts: true
 
+# One host reads this list for all. A copy for each would cost hosts times instances.
+- name: Add them to the instances
+  ansible.builtin.set_fact:
+    ovn_instances: "{{ __common_extra.lists.ovn_instances }}"
+  when: __common_extra.lists.ovn_instances is defined
+
 - name: Refuse to add to a list that -e has set
   ansible.builtin.assert:
-    that: lookup('ansible.builtin.vars', item) == __common_extra.lists[item]
+    that: hostvars[__common_some_chassis][item] == __common_extra.lists[item]
     fail_msg: "{{ item }} is given with -e, which hides what ovn_extra adds. Give all its entries in one of the two. Nothing was changed."
     quiet: true
   loop: "{{ __common_extra.lists | default([]) | list }}"

@@ -7,6 +7,7 @@
   overlay.ovn.networks_info:
     names: "{{ common_networks | default(omit) }}"
     instances: "{{ __common_only or omit }}"
+    document_only: true
     nb_connection: "{{ __common_northbound }}"
     timeout: "{{ common_patience | default(omit) }}"
   register: __common_remembered

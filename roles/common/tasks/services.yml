@@ -15,9 +15,8 @@
     name: "{{ item.name }}.service"
     state: started
     enabled: "{{ item.enabled | default(omit) }}"
-  loop: "{{ common_services }}"
+  loop: "{{ common_services if settled | length < 2 * common_services | length else [] }}"
   loop_control:
     label: "{{ item.name }}"
-  when: settled | length < 2 * common_services | length
   vars:
     settled: "{{ __common_units.stdout_lines | default([]) | select('match', '(ActiveState=active|UnitFileState=(enabled|static))$') }}"

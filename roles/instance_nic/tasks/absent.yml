@@ -14,5 +14,5 @@
     nics: "{{ __instance_nic_half.absent }}"
   register: __instance_nic_gone
   when:
-    - not __common_host_missing
     - __instance_nic_half.absent | length > 0
+    - not __common_host_missing

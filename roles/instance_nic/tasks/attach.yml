@@ -8,7 +8,12 @@
 
 # An instance that does not run keeps nobody else from the network: whoever can be served is, then the others are named.
 - name: Attach the NICs to their instances
-  ansible.builtin.include_tasks: host.yml
+  overlay.ovn.nics:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
+    nics: "{{ __instance_nic_whole.here + __instance_nic_whole.going }}"
+    integration_bridge: "{{ ovn_integration_bridge | default(omit) }}"
+    partial: true
+  register: __instance_nic_attached
   when:
     - not __common_host_missing
     - not __instance_nic_bridge_coming
@@ -42,8 +47,9 @@
         wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
       register: __instance_nic_let_go
       when:
+        - __instance_nic_moved | length > 0 or __instance_nic_stirred
+        - __instance_nic_moved | length > 0 or __instance_nic_awaited
         - not __common_host_missing
-        - __instance_nic_moved | length > 0 or __instance_nic_coming
 
     - name: Take away the ports of those that were in another network there
       overlay.ovn.networks:

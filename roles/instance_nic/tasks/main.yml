@@ -4,7 +4,9 @@
 - name: Say what a check run leaves out
   ansible.builtin.debug:
     msg: "{{ __instance_nic_missing }}, so NICs that need that are left out of this run."
-  when: __common_northbound_missing or __common_host_missing or __instance_nic_bridge_coming
+  when:
+    - __common_bare
+    - __common_northbound_missing or __common_host_missing or __instance_nic_bridge_coming
 
 # Where the role "network" was run before, it looked, and made the ports together with the networks.
 - name: Look where the NICs are by now

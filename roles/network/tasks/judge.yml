@@ -29,6 +29,7 @@
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: assigned
+  when: __common_remembered.document is not defined
 
 - name: Judge networks and NICs by themselves
   ansible.builtin.include_tasks: networks.yml

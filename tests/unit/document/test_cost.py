@@ -120,3 +120,11 @@ def test_a_new_nic_takes_the_records_that_are_there_under_its_name(cloud):
                  op.mutate("Logical_Switch", [["name", "==", "overlay-net1-ls-int"]], [["dns_records", "insert", ["uuid", made]]])])
     cloud.apply({"network_nics": [nic("c2", 12)]})
     assert [key for key, row in cloud.rows("DNS")["DNS"].items() if any(name.startswith("c2.") for name in row["records"])] == [made]
+
+
+@pytest.mark.parametrize("chosen", [{}, {"names": ["net2"]}, {"names": ["net2"], "instances": ["c1"]}, {"owner": "nobody"}])
+def test_the_document_alone_is_the_same_and_reads_no_rules(cloud, passes, chosen):
+    """The playbooks ask for it twice in a run, and for one instance too."""
+    alone = cloud.info(document_only=True, **chosen)
+    assert "ACL" not in passes and "DNS" not in passes
+    assert alone == {"changed": False, "document": cloud.info(**chosen)["document"]}

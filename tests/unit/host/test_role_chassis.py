@@ -53,8 +53,7 @@ def test_settings_are_those_of_the_module():
     assert settings == plain(chassis.WISHES, OWN, RUN), "KEYS of host/chassis/keys.py has them"
     given = passed("chassis")
     assert OWN - {"hostname"} <= given.keys()
-    wrong = [name for name in settings if f"__chassis_settings.{name} |" not in str(given.get(name))]
-    assert not wrong, "who uses the role could not set these"
+    assert not settings.keys() & given.keys(), "who uses the role could not set these"
 
 
 @pytest.mark.parametrize("variable", LISTS)

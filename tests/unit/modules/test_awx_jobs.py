@@ -166,6 +166,16 @@ def test_a_text_area_reaches_every_host_and_leaves_it_its_own_lists(cloud, monke
     assert all(f"{host} has {usual} guests." in run.text for host in cloud.hosts) and "central has own guests." in run.text, run.text
 
 
+def test_instances_of_a_text_area_join_those_that_the_chassis_know(cloud, monkeypatch):
+    """Whichever host comes first in the inventory, and without a turn for each host."""
+    monkeypatch.setitem(cloud.centrals, "central", {"ovn_instances": []})
+    select = {"ansible.builtin.import_role": {"name": "overlay.ovn.common", "tasks_from": "selected"}}
+    say = {"ansible.builtin.debug": {"msg": "{{ inventory_hostname }} has {{ ovn_instances | map(attribute='name') | join(' ') }}."}}
+    run = cloud.play([{"hosts": "all", "gather_facts": False, "tasks": [select, say]}], "-e", json.dumps({"ovn_extra": "ovn_instances: [{name: c99}]"}))
+    usual = " ".join(each["name"] for each in cloud.variables["ovn_instances"])
+    assert all(f"{host} has {usual} c99." in run.text for host in ("central", *cloud.hosts)) and "-> h1" not in run.text, run.text
+
+
 @pytest.mark.parametrize(("given", "words"), [
     ({"ovn_extra": "ovn_networks: [a"}, "ovn_extra: is no YAML"),
     ({"ovn_extra": "ovn_networks: [{name: guests}]", "ovn_networks": []}, "hides what ovn_extra adds"),

@@ -16,7 +16,7 @@ from ...support.tasks import MODULES
 
 def promised(name: str) -> set[str]:
     documented = yaml.safe_load(importlib.import_module(f"{MODULES}.{name}").RETURN)
-    keys = {key for key, its in documented.items() if its["returned"] in ("always", "success")}
+    keys = {key for key, its in documented.items() if its["returned"] in ("always", "success", "unless O(document_only=true)")}
     assert keys
     return keys
 

@@ -16,6 +16,7 @@ import pytest
 import yaml
 
 import ansible_collections.overlay.ovn as collection
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import gateway_members
 
 pytestmark = pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="templates are Ansible's")
 PLACE = Path(next(iter(collection.__path__)))
@@ -110,7 +111,7 @@ def test_hosts_outside_of_the_gateways_group_leave(tmp_path):
     membership = {"gateways": [
         {"network": "net1", "chassis": [{"name": "host1"}, {"name": "node2"}]}, {"network": None, "chassis": [{"name": "host3"}]},
     ]}
-    hosts = {"host1": {"__common_membership": membership}, "host2": {"ovn_system_id": "node2"}, "host3": {}}
+    hosts = {"host1": {"__common_gateway_members": gateway_members(membership)}, "host2": {"ovn_system_id": "node2"}, "host3": {}}
     names = ("__common_gateways_left", "__common_gateway_hosts")
     found = values(tmp_path, hosts, "network", *names)
     assert found == {"__common_gateways_left": [], "__common_gateway_hosts": ["host1", "host2", "host3"]}, "all are where there is no group"
@@ -140,7 +141,7 @@ def test_a_change_is_taken_back_where_it_is_kept(tmp_path, asked, keeper):
 
 def test_no_host_goes_through_all_instances_for_itself():
     once = {"common/tasks/assigned.yml", "common/tasks/only.yml", "preflight/tasks/main.yml", "common/tasks/status.yml",
-            "common/vars/main/inventory.yml"}
+            "common/tasks/extra.yml", "common/vars/main/inventory.yml"}
     files = [*PLACE.glob("roles/*/tasks/*.yml"), *PLACE.glob("roles/*/vars/**/*.yml")]
     found = {str(path.relative_to(PLACE / "roles")) for path in files if "ovn_instances" in path.read_text()}
     assert found == once | {"instance_nic/tasks/report_unserved.yml"}, "100 hosts with 1,000 instances would take minutes: see assigned.yml"

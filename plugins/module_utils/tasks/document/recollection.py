@@ -85,6 +85,13 @@ def read_whole(database: Database, adopt: bool = False, *, in_pieces: bool = Fal
     return memory
 
 
+def read_memory(database: Database) -> list[Remembered]:
+    """All entries as of one moment, and nothing that rows follow from beside them."""
+    memory = Recollection(database, DocumentChange(), whole=True)
+    memory.load(Needs(kinds=set(KINDS)))
+    return memory.remembered()
+
+
 class Recollection:
     """What was read of a database. C(change) is what it is read for: its entries may say where their rows are."""
 

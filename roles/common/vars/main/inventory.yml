@@ -10,6 +10,9 @@ __common_gateway_hosts: "{{ groups[ovn_gateways_group | default('ovn_gateways')]
 __common_asked: "{{ ovn_hosts | default([]) | overlay.ovn.names }}"
 __common_only: "{{ ovn_only | default([]) | overlay.ovn.names }}"
 
+# A host of this play that has the lists of the inventory.
+__common_some_chassis: "{{ ansible_play_hosts_all | select('in', __common_chassis_hosts) | first | default(inventory_hostname) }}"
+
 # The hosts of this play that did not answer, or failed.
 __common_lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
 
@@ -71,9 +74,11 @@ __common_client_files: >-
 
 # A check run cannot look into what is not installed yet, and there is nothing to take away where nothing was installed.
 __common_bare: "{{ ansible_check_mode or ovn_state | default('present') == 'absent' }}"
-__common_host_missing: "{{ __common_bare and __common_chassis_lacks or ansible_check_mode and __common_libraries_lack }}"
-__common_northbound_missing: >-
-  {{ __common_bare and (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_lost)).missing }}
+# Each host asks these often. Jinja works out all variables that a template names before it begins, and a lookup only if it gets there.
+__common_host_missing: "{{ __common_bare and lookup('ansible.builtin.vars', '__common_host_lacks') }}"
+__common_northbound_missing: "{{ __common_bare and lookup('ansible.builtin.vars', '__common_northbound_lacks') }}"
+__common_host_lacks: "{{ __common_chassis_lacks or ansible_check_mode and __common_libraries_lack }}"
+__common_northbound_lacks: "{{ (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_lost)).missing }}"
 
 # The networks whose rows have names of their own.
 __common_base_names: >-
@@ -93,8 +98,6 @@ __common_uplinks: "{{ ovn_uplinks | default([]) | overlay.ovn.without_key('state
 __common_uplinks_gone: >-
   {{ ovn_uplinks | default([]) | selectattr('state', 'defined') | selectattr('state', 'eq', 'absent') | map(attribute='name') }}
 
-# The chassis that are gateways of networks, wherever they are in the inventory.
-__common_gateway_members: "{{ __common_membership | default({}) | overlay.ovn.gateway_members }}"
 # The chassis of the inventory that the networks have as gateways, though their hosts are none any more.
 __common_gateways_left: >-
   {{ (hostvars | overlay.ovn.system_ids(__common_chassis_hosts | difference(__common_gateway_hosts)
