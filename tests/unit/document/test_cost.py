@@ -11,6 +11,8 @@ from collections import Counter
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.network.listener import uplink_use
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.transport import Transport
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.reading import find
@@ -19,6 +21,8 @@ from .conftest import UPLINK, network, nic
 
 LARGE = ("ACL", "DNS", "Logical_Switch_Port")
 PORT = "overlay-net1-instance-c1-eth0"
+FORWARD = {"network_forwards": [{"network": "net1", "listen_address": "198.18.2.9"}]}
+PUBLISHER = {"network_nics": [nic("c2", 12, "net2", ipv4_routes_external=["198.18.2.8/30"])]}
 
 
 def web(port: str, source: str | None = None) -> dict:
@@ -58,10 +62,30 @@ def passes(cloud, monkeypatch) -> Counter:
     {"network_nics": [{"network": "net1", "instance": "c1", "state": "absent"}]},
     {"networks": [network(security_acls=["web"], dns_domain="other")]},
     web("443"),
-], ids=["NIC made", "NIC unchanged", "NIC changed", "NIC removed", "network changed", "rule changed"])
+    FORWARD,
+], ids=["NIC made", "NIC unchanged", "NIC changed", "NIC removed", "network changed", "rule changed", "forward made"])
 def test_one_entry_goes_through_no_large_table(cloud, passes, document):
     cloud.apply(document)
     assert passes and not passes.keys() & LARGE
+
+
+@pytest.mark.parametrize("few", [0, uplink_use.FEW_PUBLISHING], ids=["among all ports", "by its network"])
+def test_a_forward_finds_the_nic_that_publishes_its_address(cloud, passes, monkeypatch, few):
+    monkeypatch.setattr(uplink_use, "FEW_PUBLISHING", few)
+    before = cloud.rows()
+    assert cloud.apply(PUBLISHER)["changed"] and cloud.info()["drift"] == []
+    passes.clear()
+    with pytest.raises(InvalidInput, match="by NIC c2 eth0 of network net2"):
+        cloud.apply(FORWARD)
+    assert ("Logical_Switch_Port" in passes) == (not few)
+    cloud.apply(PUBLISHER, state="absent")
+    assert cloud.rows() == before and cloud.apply(FORWARD)["changed"]
+
+
+@pytest.mark.parametrize("document", [FORWARD, {"network_peers": [{"network": "net1", "target_network": "net2"}]}], ids=["forward", "peer"])
+def test_routes_that_are_left_are_looked_for_at_their_routers(cloud, passes, document):
+    cloud.apply(document)
+    assert "Logical_Router_Static_Route" not in passes
 
 
 def test_more_networks_take_no_more_passes(cloud, passes):

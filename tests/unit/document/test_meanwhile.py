@@ -179,6 +179,24 @@ def test_what_moves_within_a_task_is_still_guarded(site, meanwhile):
         site.apply({"network_nics": [nic("c1", 12), nic("c2", 11)]})
 
 
+@pytest.mark.parametrize("before", [[], [nic("c2", 12, ipv4_routes_external=["198.18.2.64/30"])]], ids=["the first", "another"])
+@pytest.mark.parametrize("instance", [nic("c1", 11), nic("c3", 13)], ids=["that was there", "that is new"])
+def test_an_address_that_a_nic_came_to_publish_gets_no_forward(site, meanwhile, before, instance):
+    site.apply({**SITE, "network_nics": [*SITE["network_nics"], *before]})
+    meanwhile(lambda: site.apply({"network_nics": [{**instance, "ipv4_routes_external": ["198.18.2.8/30"]}]}))
+    with pytest.raises(InvalidInput, match=f"198.18.2.9 is in use on uplink UPLINK, by NIC {instance['instance']}"):
+        site.apply({"network_forwards": [{"network": "net3", "listen_address": "198.18.2.9"}]})
+
+
+def test_a_network_is_still_known_to_publish_when_its_last_such_nic_goes_as_another_comes(site, meanwhile):
+    last, other = (nic(name, number, ipv4_routes_external=[f"198.18.2.{number}/30"]) for name, number in (("c2", 64), ("c3", 8)))
+    site.apply({**SITE, "network_nics": [last]})
+    meanwhile(lambda: site.apply({"network_nics": [other]}))
+    site.apply({"network_nics": [last]}, state="absent")
+    with pytest.raises(InvalidInput, match="by NIC c3"):
+        site.apply({"network_forwards": [{"network": "net3", "listen_address": "198.18.2.9"}]})
+
+
 def test_an_entry_that_nobody_can_read_is_in_nobodys_way(site):
     """The set of a network's NICs is proven with it."""
     site.apply({**SITE, "network_nics": [nic("c1", 11), nic("c2", 12)]})

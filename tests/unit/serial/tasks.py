@@ -113,7 +113,7 @@ def _nic(random: Random) -> dict:
 
 def _forward(random: Random) -> dict:
     number = random.randint(1, 3)
-    address = random.choice(["198.18.2.1", "198.18.2.3", f"10.{number}.0.12", "0.0.0.0"])
+    address = random.choice(["198.18.2.1", "198.18.2.3", "198.18.2.9", f"10.{number}.0.12", "0.0.0.0"])
     target = random.choice([{"target_address": f"10.{number}.0.11"}, {}])
     identity = {"network": f"n{number}", "listen_address": address}
     return {"network_forwards": [_absent(random, 0.3, **identity) or {**identity, **target}]}

@@ -61,6 +61,10 @@ class Refs:
         """Where those of its NICs can."""
         return _places(NIC_TABLES, self.router, self.internal_switch, self.port_group)
 
+    def at_router(self, table: Table) -> tuple[Link, ...] | None:
+        """Where rows of a table hang at its router."""
+        return _places((table,), self.router).get(table)
+
 
 def _places(tables: tuple[Table, ...], *holders: Ref) -> dict[Table, tuple[Link, ...]]:
     """Rows that live by themselves have none."""

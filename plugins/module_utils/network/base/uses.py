@@ -12,6 +12,8 @@ from ...model.marks import USES_MARK
 Address = tuple[str, tuple]
 # What stands for a kind where an entry says that the outside has a prefix of its on an uplink.
 PUBLISHED = "published"
+# Beside that on a network whose NICs have such prefixes: they are found by it, and not among all ports.
+PUBLISHED_INSIDE = "published_inside"
 
 
 def use_mark(address: Address) -> str:

@@ -25,6 +25,7 @@ from ..base.reading import Reading
 from ..base.uses import Address, use_mark
 from ..gateway.turnover import turned_back
 from ..listener.rows import holders
+from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
 from ..network.options import ISOLATED, read_network
 from ..state.document import Document, Network, Observed
@@ -36,7 +37,7 @@ from .clashes import check_bases, check_leaving, check_names, look_at_names
 from .combine import combine
 from .damage import damage
 from .guards import Guards
-from .kinds import INSIDE, KINDS, references_of
+from .kinds import INSIDE, KINDS, marked_for, references_of
 from .made import Made
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import names_to_change, renamed
@@ -137,6 +138,7 @@ class _Compiler:
         document, former = self._document(self.readings), self._document(self.former)
         document.former = former.entries
         document.holders = holders(self._all_homes())
+        document.publishing = publishing(self.homes)
         self.looks.require()
         with self.looks.noted():
             for kind in KINDS if self.renames else ():
@@ -452,7 +454,7 @@ class _Compiler:
         """An entry's home rows say of which other entries it speaks."""
         kind, identity = entry
         marks: dict[str, str | None] = {key: None for home in self.homes.get(entry, ()) for key in home.marks if key.startswith(USES_MARK)}
-        marks |= {use_mark(address): "" for address in references_of(kind, document.entries[kind][identity])}
+        marks |= {use_mark(address): "" for address in marked_for(kind, document.entries[kind][identity], document)}
         for row in rows:
             edit = row.columns.get("external_ids")
             if isinstance(edit, Merge) and edit.items.get(KIND_MARK) == kind:
@@ -465,7 +467,7 @@ class _Compiler:
         if not self.looks.known.whole or notes is None or MARKED in notes.marks or self.observed.unread:
             return False
         done = {*touched, *self.removed}
-        return all({use_mark(of) for of in references_of(kind, dict.__getitem__(former.entries[kind], identity))} <= homes[0].marks.keys()
+        return all({use_mark(of) for of in marked_for(kind, dict.__getitem__(former.entries[kind], identity), former)} <= homes[0].marks.keys()
                    for (kind, identity), homes in self.homes.items() if (kind, identity) not in done)
 
     def _orphans(self, name: str, identity: tuple, former: Document) -> list[Scope]:

@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 from ..acl.kinds import ACLS, ADDRESS_SETS
-from ..base.uses import PUBLISHED, Address
+from ..base.uses import PUBLISHED, PUBLISHED_INSIDE, Address
 from ..listener.kinds import FORWARDS, LOAD_BALANCERS
 from ..network.kinds import NETWORKS, PEERS, UPLINKS
 from ..nic.kinds import NICS
+from ..state.document import Document
 
 KINDS = {kind.plural: kind for kind in (UPLINKS, NETWORKS, ADDRESS_SETS, ACLS, FORWARDS, LOAD_BALANCERS, PEERS, NICS)}
 # Those whose entries are in a network.
@@ -27,3 +28,9 @@ def references_of(kind: str, entry: object) -> list[Address]:
     named = KINDS[kind].references.items()
     found = [(other, each) for other, names in named for each in dict.fromkeys(names(entry))]
     return found + [(PUBLISHED, each) for each in KINDS[kind].publishes_on(entry)]
+
+
+def marked_for(kind: str, entry: object, document: Document) -> list[Address]:
+    """All that its home row bears a mark of."""
+    uplinks = KINDS[kind].holds_publishers_on(entry, document)
+    return references_of(kind, entry) + [(word, each) for each in uplinks for word in (PUBLISHED, PUBLISHED_INSIDE)]

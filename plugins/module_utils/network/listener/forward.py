@@ -15,7 +15,7 @@ from ..base import forms
 from ..base.addresses import Address
 from ..base.ports import paired, read_listen, read_ports
 from ..base.reading import Reading
-from ..base.refs import Refs
+from ..base.refs import Refs, refs_of
 from ..state.document import Document, Network
 from ..state.listener import Listener, identity
 from .addresses import listen_address, read_addresses
@@ -117,7 +117,7 @@ def forward_scopes(forward: Forward, document: Document) -> list[Scope]:
 
 def listener_scopes(listener: Listener, document: Document, tables: tuple) -> list[Scope]:
     network = document.networks.get(listener.network)
-    return [Scope(table, (listener.mark(network.names),)) for table in tables] if network else []
+    return [Scope(table, (listener.mark(network.names),), refs_of(network.names).at_router(table)) for table in tables] if network else []
 
 
 def forward_absent(forward: Forward, document: Document) -> list[Row]:

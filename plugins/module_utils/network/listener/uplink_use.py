@@ -6,15 +6,19 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from ...errors import sure
 from ..base.addresses import Address, Prefix, last_usable
-from ..base.uses import PUBLISHED
+from ..base.memory import Remembered
+from ..base.uses import PUBLISHED, PUBLISHED_INSIDE, use_mark
 from ..state.document import Document, Network
 from ..state.listener import Listener
 from ..state.uplink import Uplink, UplinkSide
+
+# The NICs of so many networks are read for those among them that publish prefixes: a pass over 50,000 ports takes as long.
+FEW_PUBLISHING = 10
 
 
 @dataclass(frozen=True)
@@ -37,8 +41,7 @@ def uses(uplink: Uplink, prefix: Prefix, document: Document, *, publishes: bool 
     Of two that want one address, the guards of listeners and of routers let one through. Who publishes a prefix is proven to
     be the same, and who publishes proves who listens.
     """
-    for kind in ("networks", "network_nics"):
-        document.looks.at_users(kind, (PUBLISHED, (uplink.name,)))
+    _look_at_publishers(uplink.name, document)
     if publishes:
         for kind in ("network_forwards", "network_load_balancers"):
             document.looks.at_all(kind)
@@ -59,11 +62,28 @@ def chosen(listener: Listener, document: Document) -> Address | None:
     return _book(uplink.name, document)[1].get(_entry(listener))
 
 
+def publishing(homes: Mapping[tuple[str, tuple], list[Remembered]]) -> dict[str, list[str]]:
+    """The networks whose switches say that NICs of theirs publish prefixes, by uplink."""
+    start = use_mark((PUBLISHED_INSIDE, ()))
+    found: dict[str, list[str]] = {}
+    for (kind, identity), some in homes.items():
+        for mark in {key for home in some for key in home.marks if key.startswith(start)} if kind == "networks" else ():
+            found.setdefault(mark.removeprefix(start), []).append(identity[0])
+    return found
+
+
+def _look_at_publishers(uplink: str, document: Document) -> None:
+    """At the networks and NICs of which the outside has prefixes."""
+    document.looks.at_users("networks", (PUBLISHED, (uplink,)))
+    networks = document.publishing.get(uplink, [])
+    for of in [("networks", (name,)) for name in networks] if len(networks) <= FEW_PUBLISHING else [(PUBLISHED, (uplink,))]:
+        document.looks.at_users("network_nics", of)
+
+
 def _look_at_all(uplink: str, document: Document) -> None:
     """At everybody who can have an address there."""
     with document.looks.aside():
-        for kind in ("networks", "network_nics"):
-            document.looks.at_users(kind, (PUBLISHED, (uplink,)))
+        _look_at_publishers(uplink, document)
         for kind in ("network_forwards", "network_load_balancers"):
             document.looks.at_all(kind)
         document.looks.at_users("networks", ("uplinks", (uplink,)))

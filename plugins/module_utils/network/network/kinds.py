@@ -63,6 +63,10 @@ def _published_by_network(settings: Settings) -> list[tuple]:
     return _uplink_of(settings) if plain else []
 
 
+def _published_by_nics(settings: Settings, document: Document) -> list[tuple]:
+    return _uplink_of(settings) if document.has_publishers(settings.name) else []
+
+
 def _network_guards(settings: Settings, document: Document) -> list[Guard]:
     return [*outer_guards(document.networks[settings.name], document), *gateway_guards(settings, document.observed)]
 
@@ -97,6 +101,7 @@ NETWORKS = Kind(
     told_rows=network_told_rows,
     guards=_network_guards,
     publishes_on=_published_by_network,
+    holds_publishers_on=_published_by_nics,
     references={"uplinks": _uplink_of, "network_acls": acls_of},
     found_at=network_home,
 )

@@ -8,7 +8,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterator
 
-from ...errors import Lack
+from ...errors import Lack, sure
 from ...model import northbound as nb
 from ...model import values
 from ...model.edits import Merge
@@ -16,7 +16,7 @@ from ...model.marks import PEER_MARK
 from ...model.rows import Row, Scope, row
 from ..base.addresses import Prefix
 from ..base.reading import Reading
-from ..base.refs import Refs
+from ..base.refs import Refs, refs_of
 from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
 from ..state.peer import Peer
@@ -105,7 +105,8 @@ def _spoofed(local: Network, remote: Network, port: str) -> list[str]:
 def peer_scopes(peer: Peer, document: Document) -> list[Scope]:
     if any(name not in document.networks for name in peer.identity):
         return []
-    return [Scope(table, tuple(_mark(peer, document).items())) for table in TABLES]
+    one, two = (refs_of(document.networks[name].names) for name in peer.identity)
+    return [Scope(table, tuple(_mark(peer, document).items()), sure(one.at_router(table)) + sure(two.at_router(table))) for table in TABLES]
 
 
 def peer_absent(peer: Peer, document: Document) -> list[Row]:

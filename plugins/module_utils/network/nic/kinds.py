@@ -32,12 +32,15 @@ def _network_around(reading: Reading, entries: Mapping) -> Hashable:
 
 
 def _of_nic(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """The network, where an ACL comes into force on it or goes out of it; the peers that have routes to what is behind the NIC."""
+    """The network, where an ACL comes into force on it or goes out of it, or it gets its first NIC with a prefix outside or loses
+    its last; the peers that have routes to what is behind the NIC."""
     nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
     network = identity[0]
     names = {acl for nic in nics if nic for acl in nic.acls}
     found: list[Address] = []
     if any(document.is_in_force(acl, network) != former.is_in_force(acl, network) for acl in names):
+        found.append(("networks", (network,)))
+    if any(nic and nic.published for nic in nics) and document.has_publishers(network) != former.has_publishers(network):
         found.append(("networks", (network,)))
     if any(nic and nic.has_prefixes for nic in nics):
         found += [("network_peers", each.identity) for each, _other in document.peers_of(network)]

@@ -134,6 +134,8 @@ class Document:
     networks: dict[str, Network] = field(default_factory=dict)
     # Who had which listen address when the task began, as conditions that leave out their rows.
     holders: dict[str, set[tuple]] = field(default_factory=dict)
+    # The networks whose NICs had prefixes on an uplink then, as their switches say it: names, by the uplink's.
+    publishing: dict[str, list[str]] = field(default_factory=dict)
     # What is found out once for many entries.
     cache: dict = field(default_factory=dict)
     looks: Looks = field(default_factory=Looks)
@@ -205,6 +207,10 @@ class Document:
     def nics_of(self, network: str) -> list[Nic]:
         """The NICs of a network."""
         return self.users("network_nics", ("networks", (network,)))
+
+    def has_publishers(self, network: str) -> bool:
+        """Whether the outside has a prefix of a NIC of a network."""
+        return any(nic.published for nic in self.nics_of(network))
 
     def forwards_of(self, network: str) -> list[Listener]:
         """The forwards of a network."""

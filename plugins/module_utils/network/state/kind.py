@@ -47,6 +47,8 @@ class Kind:
     draws_on: dict[str, Callable[[Any, Document], list[tuple]]] = field(default_factory=dict)
     # The uplinks on which the outside has a prefix of its, and not only an address.
     publishes_on: Callable[[Any], list[tuple]] = lambda entry: []
+    # Those on which the outside has one of an entry that is in it.
+    holds_publishers_on: Callable[[Any, Document], list[tuple]] = lambda entry, document: []
     # What it is called where it needs another entry; gets its identity.
     as_user: Callable[..., str] | None = None
     # The kinds whose entry of the same identity is as good for those that rest on it.
