@@ -191,11 +191,9 @@
   tags: [nics]
   gather_facts: false
   tasks:
-    - name: Leave evacuated hosts alone, and those that were asked in the play before
+    - name: Leave evacuated hosts alone, and all in a whole run, where the play before has named them
       ansible.builtin.meta: end_host
-      when: >-
-        inventory_hostname in __common_evacuated
-        or 'all' in ansible_run_tags or 'uplinks' in ansible_run_tags and 'networks' in ansible_run_tags
+      when: inventory_hostname in __common_evacuated or ansible_run_tags | list == ['all']
 
     - name: Name their NICs
       ansible.builtin.import_role:

@@ -46,7 +46,7 @@ from .support.servers import Server, schema_roots  # noqa: E402
 def pytest_configure(config):
     config.addinivalue_line("markers", "any_release: it shows the same with any release of OVN, and runs with the newest one and the lab's Python")
     config.addinivalue_line("markers", "once: it shows the same with any release and any Python, and runs with the newest release only")
-    config.addinivalue_line("markers", "long: it is marked once, too, and left to make test-long")
+    config.addinivalue_line("markers", "long: as once, and left to make test-long")
     config.addinivalue_line("markers", "each_release: releases differ in it, and it runs with each of them")
 
 
@@ -55,6 +55,8 @@ def pytest_collection_modifyitems(config, items):
     for item in items:
         if "schema_root" not in item.fixturenames:
             item.add_marker("any_release")
+        if item.get_closest_marker("long"):
+            item.add_marker("once")
     turn, _slash, turns = os.environ.get("OVN_TEST_TURN", "").partition("/")
     if turns:
         others = [item for item in items if not item.get_closest_marker("each_release") and _turn(item, int(turns)) != int(turn)]

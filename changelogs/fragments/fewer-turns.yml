@@ -5,5 +5,6 @@ minor_changes:
   - networks_info - ``document_only`` returns the document without comparing rows.
   - site - each host costs the controller a quarter less, and instances in ``ovn_extra`` are added once for all hosts.
   - >-
-    networks, network_forward, network_load_balancer - a listener no longer goes through all ports of the database; the switch of a
-    network says whether its NICs have prefixes on the uplink.
+    networks, network_forward, network_load_balancer - the switch of a network says whether its NICs have prefixes on the uplink, so
+    that a listener need not go through all ports while these networks are small.
+  - A northbound task that runs in the controller's process says how far it is, after five seconds and every fifteen.

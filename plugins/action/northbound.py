@@ -35,6 +35,7 @@ try:
 
     from ansible_collections.overlay.ovn.plugins.module_utils.errors import MissingLibrary, OvnError, Unforeseen
     from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.pool import Pool
+    from ansible_collections.overlay.ovn.plugins.module_utils.progress import PROGRESS
     from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, failure, perform
 except ImportError:
     # These stand in other places in an ansible-core yet to come.
@@ -131,7 +132,7 @@ class ActionModule(ActionBase):
 
     def _work(self, task: Task, params: dict) -> dict:
         try:
-            with SESSIONS.lending():
+            with SESSIONS.lending(), PROGRESS.told(self._tell):
                 return perform(task, params, self._task.check_mode, bool(self._task.diff))
         except MissingLibrary:
             raise
@@ -142,6 +143,10 @@ class ActionModule(ActionBase):
         except BaseException:
             SESSIONS.close()  # whatever this was (the task's own timeout too), it may have left half a message on the line
             raise
+
+    def _tell(self, line: str) -> None:
+        """Beside the output, which may be JSON for a program."""
+        self._display.display(f"{self._task.action} {line}", stderr=True)
 
 
 @contextlib.contextmanager

@@ -48,8 +48,8 @@ USES_MARK = "overlay_uses_"
 
 # On NB_Global.
 
-# All home rows bear USES_MARK. Rows of an older release do not, until they are written again.
-MARKED = ("overlay_memory", "marked")
+# All home rows bear USES_MARK. Rows of an older release do not, until they are written again; the value changes with what they must bear.
+MARKED = ("overlay_memory", "2")
 # Before the name of a chassis that was evacuated: what it left.
 EVACUATED_MARK = "overlay_evacuated_"
 

@@ -16,6 +16,7 @@ from .reasons import NO_WAY, Obstacle, Reasons
 from .trace import Flow, Trace
 from .tracer import Tracer
 from .wiring import LOCALNET, NORMAL, Door, Port, Wiring, address_and_port
+from ..progress import PROGRESS
 
 
 @dataclass(frozen=True)
@@ -67,7 +68,7 @@ class Judge:
     def judge(self, pairs: Iterable[Pair], first_packets: Callable[[], Tracer], answers: Callable[[], Tracer]) -> list[Verdict]:
         """A verdict on each pair: all first packets before all answers, as each kind has a tracer of its own."""
         with first_packets() as tracer:
-            verdicts = [self._arrives(pair, tracer) for pair in pairs]
+            verdicts = [self._arrives(pair, tracer) for pair in PROGRESS.counted(pairs)]
         if not any(each.to_be_answered for each in verdicts):
             return verdicts
         with answers() as tracer:

@@ -16,6 +16,7 @@ from ..connect import Connection
 from ..ovsdb import operations as op
 from ..ovsdb.endpoint import parse_endpoints
 from ..ovsdb.session import Session
+from ..progress import PROGRESS
 from .expectations import Finding, finding, read_expectations
 from .judge import Judge, Pair, Verdict
 from .placement import COLUMNS as SOUTHBOUND
@@ -61,6 +62,7 @@ class Survey:
         """Many are shared out between the cores."""
         tracer = partial(Tracer, parse_endpoints(list(self.connection.sb), "sb_connection"), self.connection.tls)
         parts = min(1 + len(pairs) // SHARE, os.cpu_count() or 1, MOST_TRACERS)
+        PROGRESS.begin("following first packets, then their answers", len(pairs))
         with ThreadPoolExecutor(parts) as several:
             judged = several.map(lambda part: judge.judge(pairs[part::parts], partial(tracer, FIRST), partial(tracer, ANSWER)), range(parts))
             return {verdict.pair: verdict for some in judged for verdict in some}

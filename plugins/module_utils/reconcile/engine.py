@@ -20,6 +20,7 @@ from ..model.table import Table, Tables
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.session import Session
+from ..progress import PROGRESS
 from .apply import emptying, operations
 from .aside import aside
 from .back import way_back
@@ -175,8 +176,11 @@ class _Run:
     def _plan(self) -> Outcome:
         database, first = self.database, self.trouble is None
         prefetch = Prefetch(database, self.tables, self.hints, self.owner) if first and self.hints else None
+        PROGRESS.begin(f"working out the rows{'' if first else ' again'}")
         want = self.program(database)
+        PROGRESS.begin(f"reading what is there of {len(want.rows)} rows")
         left, have = read(database, self.tables, want, owner=self.owner, adopt=self.adopt, optimistic=first and not self.check_mode, prefetch=prefetch)
+        PROGRESS.begin(f"comparing {len(want.rows)} rows")
         plan = make_plan(left, have, owner=self.owner, adopt=self.adopt, foresee=self.foresee)
         have = with_full_rows(have, plan.to_check(), database)
         doubts = check_plan(plan, want, left, have, database, owner=self.owner, strict=self.strict)
@@ -228,6 +232,7 @@ class _Run:
 
 def _commit(database: Database, outcome: Outcome, beside: Iterable[dict], counter: Counter | None) -> int | None:
     """Write what is planned; what the task will say of it is made up while the server works."""
+    PROGRESS.begin(f"writing {len(outcome.plan.changes)} rows" if outcome.plan else "making sure that nothing has changed meanwhile")
     if outcome.plan.holes:
         database.commit(emptying(outcome.plan))
     steps = chain(operations(outcome.plan, outcome.have), beside)

@@ -69,9 +69,9 @@ def test_one_entry_goes_through_no_large_table(cloud, passes, document):
     assert passes and not passes.keys() & LARGE
 
 
-@pytest.mark.parametrize("few", [0, uplink_use.FEW_PUBLISHING], ids=["among all ports", "by its network"])
+@pytest.mark.parametrize("few", [0, uplink_use.FEW_PORTS], ids=["among all ports", "by its network"])
 def test_a_forward_finds_the_nic_that_publishes_its_address(cloud, passes, monkeypatch, few):
-    monkeypatch.setattr(uplink_use, "FEW_PUBLISHING", few)
+    monkeypatch.setattr(uplink_use, "FEW_PORTS", few)
     before = cloud.rows()
     assert cloud.apply(PUBLISHER)["changed"] and cloud.info()["drift"] == []
     passes.clear()

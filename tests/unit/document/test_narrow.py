@@ -139,6 +139,23 @@ def test_rows_of_an_older_release_are_all_read_until_they_are_marked(site, reads
     assert MARKED in _settings(site).items()
 
 
+@pytest.mark.parametrize("older", [True, False], ids=["of an older release", "that lost them"])
+def test_a_network_without_the_marks_of_its_publishing_nic_gets_them_with_that(site, older):
+    publisher = {"network_nics": [plain_nic("c3", 11, "net2", ipv4_routes_external=["198.18.2.64/30"])]}
+    forward = {"network_forwards": [{"network": "net1", "listen_address": "198.18.2.65"}]}
+    site.apply(WHOLE)
+    site.apply(publisher)
+    marks = [f"{USES_MARK}{word}/UPLINK" for word in ("published", "published_inside")]
+    site.write([op.mutate("Logical_Switch", [], [["external_ids", "delete", ["set", marks]]])])
+    if older:
+        site.write([op.update("NB_Global", [], {"external_ids": ["map", [[MARKED[0], "marked"]]]})])
+        with pytest.raises(OvnError, match="by NIC c3"):
+            site.apply(forward)
+    assert site.apply(publisher)["changed"] and MARKED in _settings(site).items()
+    with pytest.raises(OvnError, match="by NIC c3"):
+        site.apply(forward)
+
+
 def test_a_rule_that_is_the_same_everywhere_is_changed_without_a_look_at_networks(site, monkeypatch):
     def web(port: str) -> list[dict]:
         return [{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": port}]}]

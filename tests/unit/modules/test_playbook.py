@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -56,7 +57,7 @@ def play(tmp_path):
         command = [sys.executable, "-m", "ansible", "playbook", "-i", tmp_path / "hosts.json", tmp_path / "play.yml", *arguments]
         done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stdout + done.stderr
-        return done.stdout
+        return done.stdout + done.stderr
 
     return play
 
@@ -151,3 +152,11 @@ def test_a_loop_of_a_hundred_items_is_one_connection(play, northbound, short_pat
     line.close()
     assert line.connections == 2  # one for each task
     assert len(session.read(PORTS)[0]) == 100
+
+
+def test_a_long_task_says_how_far_it_is(play, northbound):
+    """No ovn-northd answers here."""
+    task = {"nb_connection": [northbound.endpoint], "name": "sw0"}
+    tasks = [{"overlay.ovn.logical_switch": each, "ignore_errors": True} for each in (task, {**task, "name": "sw1", "wait": "sb", "wait_timeout": 7})]
+    said = play({"here": {"ansible_connection": "local"}}, tasks)
+    assert re.findall(r"logical_switch after \d+ s: (.*)", said) == ["the rows are written; waiting for ovn-northd, 7 s at most"], said

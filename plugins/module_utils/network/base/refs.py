@@ -62,8 +62,8 @@ class Refs:
         return _places(NIC_TABLES, self.router, self.internal_switch, self.port_group)
 
     def at_router(self, table: Table) -> tuple[Link, ...] | None:
-        """Where rows of a table hang at its router."""
-        return _places((table,), self.router).get(table)
+        """Where rows of a table hang at its router; None where they do not."""
+        return _places((table,), self.router).get(table) or None
 
 
 def _places(tables: tuple[Table, ...], *holders: Ref) -> dict[Table, tuple[Link, ...]]:

@@ -27,14 +27,12 @@ from ...model.marks import CONFIG_MARK, KIND_MARK
 from ...model.rows import Guard
 from ..base.memory import Remembered
 from ..base.uses import Address, use_mark
-from ..state.document import Document, Switch
+from ..state.document import FEW_PORTS, Document, Switch
 from ..state.looks import Looks
 from .kinds import KINDS, references_of
 
 # From this many on, it costs the server less to prove that a kind is the same than each of the sets that were looked through.
 MANY = 50
-# Up to so many NICs are proven one by one: the pass takes as long as some hundred questions, in a cloud of 50,000.
-FEW_PORTS = 200
 # For so many new networks a pass each is borne, so that they are not in the way of others that come at once.
 FEW_NEW = 3
 NETWORKS, NICS = "networks", "network_nics"

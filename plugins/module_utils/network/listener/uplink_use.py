@@ -13,12 +13,9 @@ from ...errors import sure
 from ..base.addresses import Address, Prefix, last_usable
 from ..base.memory import Remembered
 from ..base.uses import PUBLISHED, PUBLISHED_INSIDE, use_mark
-from ..state.document import Document, Network
+from ..state.document import FEW_PORTS, Document, Network
 from ..state.listener import Listener
 from ..state.uplink import Uplink, UplinkSide
-
-# The NICs of so many networks are read for those among them that publish prefixes: a pass over 50,000 ports takes as long.
-FEW_PUBLISHING = 10
 
 
 @dataclass(frozen=True)
@@ -76,7 +73,9 @@ def _look_at_publishers(uplink: str, document: Document) -> None:
     """At the networks and NICs of which the outside has prefixes."""
     document.looks.at_users("networks", (PUBLISHED, (uplink,)))
     networks = document.publishing.get(uplink, [])
-    for of in [("networks", (name,)) for name in networks] if len(networks) <= FEW_PUBLISHING else [(PUBLISHED, (uplink,))]:
+    switches = [document.observed.switches.get(name) for name in networks]
+    are_few = all(switches) and sum(len(each.ports) for each in switches if each) <= FEW_PORTS
+    for of in [("networks", (name,)) for name in networks] if are_few else [(PUBLISHED, (uplink,))]:
         document.looks.at_users("network_nics", of)
 
 

@@ -40,7 +40,8 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     found: list[Address] = []
     if any(document.is_in_force(acl, network) != former.is_in_force(acl, network) for acl in names):
         found.append(("networks", (network,)))
-    if any(nic and nic.published for nic in nics) and document.has_publishers(network) != former.has_publishers(network):
+    uplinks = {nic.uplink for nic in nics if nic and nic.uplink and nic.published}
+    if any(document.has_publishers(network) != (network in document.publishing.get(uplink, ())) for uplink in uplinks):
         found.append(("networks", (network,)))
     if any(nic and nic.has_prefixes for nic in nics):
         found += [("network_peers", each.identity) for each, _other in document.peers_of(network)]

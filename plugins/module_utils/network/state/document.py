@@ -25,6 +25,8 @@ from .peer import Peer
 from .settings import Settings
 
 Some = TypeVar("Some", bound=Listener)
+# Up to so many NICs are read and proven one by one: the pass takes as long as some hundred questions, in a cloud of 50,000.
+FEW_PORTS = 200
 
 
 @dataclass(frozen=True)

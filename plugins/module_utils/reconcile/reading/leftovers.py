@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import cached_property
 
 from ...errors import Conflict
 from ...model.keys import key_of
@@ -69,10 +70,11 @@ class Leftovers:
 
     def _unwanted(self) -> list[tuple[Table, Existing]]:
         """What the task's scopes hold and its rows do not name."""
-        if not self.scoped:
-            return []
-        wanted = self.have.wanted(self.want)
-        return [(table, each) for table, each in self.scoped if each.uuid not in wanted]
+        return [(table, each) for table, each in self.scoped if each.uuid not in self._wanted]
+
+    @cached_property
+    def _wanted(self) -> set[str]:
+        return self.have.wanted(self.want)
 
     def _refuse_torn(self) -> None:
         """What is wanted, was not there when it was looked for and is there now has come in between: no leftover."""
@@ -82,7 +84,7 @@ class Leftovers:
                    and not self.have.is_ambiguous(row.ref.scope)]
         uuids = {ref.uuid for ref in missing}
         keys = {(ref.table, ref.key) for ref in missing if ref.scope is None and ref.table.key and not ref.pinned}
-        for table, existing in self.scoped:
+        for table, existing in self.scoped if missing else ():
             if existing.uuid in uuids or (table, key_of(table, existing.columns)) in keys:
                 raise Conflict(f"{table} {existing.uuid} came while it was read")
 

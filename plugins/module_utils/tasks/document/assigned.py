@@ -16,6 +16,7 @@ from ...network.state.nic import KIND
 from ...network.state.nic_addressing import Addressing, addressing, former_addressing
 from ...ovsdb.session import Session
 from ...ovsdb.watch import require_library, watch_until
+from ...progress import PROGRESS
 
 TABLE = "Logical_Switch_Port"
 # How many seconds a refusal that stood there before the change may be older than the change: ovn-northd writes within milliseconds.
@@ -111,6 +112,7 @@ def _watch(session: Session, waiting: list[Addressing], texts: dict[str, str], t
         left = [each for each in left if not _is_answered(each, texts, is_new=is_new)]
         return not left
 
+    PROGRESS.begin(f"waiting for ovn-northd to give addresses to {len(waiting)} NICs")
     watch_until(session, {TABLE: ["name", "dynamic_addresses"]}, ready, timeout, {TABLE: _condition(waiting)})
 
 

@@ -78,7 +78,7 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool) -> tuple[d
 
     def beside(plan):
         if plan and seen["last"].is_marked:
-            yield op.mutate(nb.NB_GLOBAL.name, [], [["external_ids", "insert", ["map", [list(MARKED)]]]])
+            yield op.mutate(nb.NB_GLOBAL.name, [], [["external_ids", "delete", MARKED[0]], ["external_ids", "insert", ["map", [list(MARKED)]]]])
 
     result = apply_northbound(options, program, adopt=adopt, beside=beside)
     return result, seen["last"]

@@ -21,6 +21,7 @@ from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...ovsdb.watch import watch_until
 from ..options.network import OPTIONS
+from ...progress import PROGRESS
 
 NETWORK = ["external_ids", "includes", ["map", [[KIND_MARK, "networks"]]]]
 # What OVN binds to the gateway of a router port.
@@ -127,6 +128,7 @@ def await_gateways(connection: Connection, timeout: float, request: Joining | Le
         return
     columns = {"Port_Binding": ["logical_port", "chassis"], "Chassis": ["name"]}
     only = {"Port_Binding": ["type", "==", "chassisredirect"]} if all(port.startswith(REDIRECT) for port in places) else {}
+    PROGRESS.begin(f"waiting for the gateways of {len(places)} routers, {timeout} s at most")
     with connection.southbound() as session:
         if watch_until(session, columns, ready, timeout, only):
             return
