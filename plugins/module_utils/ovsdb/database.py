@@ -25,7 +25,7 @@ class Database(Protocol):
         """The same in several requests."""
 
     def read_each(self, requests: list[list[dict]]) -> Iterator[list[list[dict]]]:
-        """The same for requests that are all sent at once."""
+        """The same for requests that are sent ahead."""
 
     def count(self, change: dict) -> int | None:
         """How many rows a change meets that changes nothing."""

@@ -12,9 +12,10 @@ from __future__ import annotations
 import os
 import ssl
 import time
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from itertools import chain
+from itertools import chain, islice
 
 from ..errors import BrokenRule, Conflict, OutcomeUnknown, Refused, Unreachable
 from . import operations as op
@@ -29,8 +30,11 @@ RETRY_PAUSE = 0.2
 START_GRACE = 2
 # How long one of several servers has to say who it is, before the others are asked; twice as long in each round: seconds.
 FIRST_WORD = 1.0
-# How many short selects make a request: a server answers so many in a tenth of a second, and then hears what else is said to it.
-PIECE = 1000
+# So many short selects are one request, and more go in pieces of so many: in a request of a thousand, each takes a server five times as
+# long as in one of twenty (ovsdb-server 3.1 and 3.5).
+TOGETHER, PIECE = 100, 20
+# So many requests are on their way at once. Their text fits into the buffers of a socket.
+AHEAD = 8
 # What another writer can cause between our read and our write: read again, plan again.
 CONFLICTS = ("timed out", "duplicate uuid")
 RULES = ("referential integrity violation",)
@@ -138,33 +142,36 @@ class Session:
     def read_in_pieces(self, operations: list[dict], most: int | None = None) -> list[list[dict]]:
         """Run selects, at C(most) so many in a request, and return what read() would, though not as of one moment. Unless it is said,
         they are short."""
+        if len(operations) <= (most or TOGETHER):
+            return self.read(operations)
         most = most or PIECE
         pieces = [operations[start:start + most] for start in range(0, len(operations), most)]
-        return [rows for piece in pieces for rows in self.read(piece)]
+        return list(chain.from_iterable(self.read_each(pieces)))
 
     def read_each(self, requests: list[list[dict]]) -> Iterator[list[list[dict]]]:
-        """Run selects that have long answers, in several requests, and return what read() would of each.
+        """Run selects in several requests, and return what read() would of each.
 
-        They are sent at once: the server works on them while the task does something else, and on one while the rows of
-        the last are taken in. All answers are to be taken before anything else is asked. Selects that are long themselves
+        They are sent ahead: the server works on them while the task does something else, and on one while the rows of
+        the last are taken in. All answers are to be taken before anything else is asked. Requests that are long themselves
         may not go this way: a server reads no more while it waits to be read.
         """
-        schema, deadline = self.schema, time.monotonic() + self.timeout
-        transport = self._connected(deadline)
+        schema, transport = self.schema, self._connected(time.monotonic() + self.timeout)
+        sent = (transport.send("transact", [self.database, *operations], time.monotonic() + self.timeout) for operations in requests)
         try:
-            serials = [transport.send("transact", [self.database, *operations], deadline) for operations in requests]
+            serials = deque(islice(sent, AHEAD))
         except OSError:
             self._drop()
-            serials = []
-        return self._answers(schema, requests, transport, serials)
+            serials = deque()
+        return self._answers(schema, requests, transport, serials, sent)
 
-    def _answers(self, schema: Schema, requests: list[list[dict]], transport: Transport,
-                 serials: list[int]) -> Iterator[list[list[dict]]]:
-        """The answers to what was sent; where the connection is lost, it is asked again."""
+    def _answers(self, schema: Schema, requests: list[list[dict]], transport: Transport, serials: deque[int],
+                 sent: Iterator[int]) -> Iterator[list[list[dict]]]:
+        """The answers to C(serials), and to what C(sent) sends for each that comes; where the connection is lost, it is asked again."""
         done = 0
         try:
-            for serial in serials:
-                reply = transport.receive(serial, time.monotonic() + self.timeout)
+            while serials:
+                reply = transport.receive(serials.popleft(), time.monotonic() + self.timeout)
+                serials.extend(islice(sent, 1))
                 done += 1
                 yield self._parsed(schema, requests[done - 1], reply)
         except TIMEOUTS as exc:

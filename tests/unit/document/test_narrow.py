@@ -114,6 +114,7 @@ def test_the_nics_of_a_large_cloud_are_all_read_in_pieces(marked, monkeypatch):
     purge = {"purge": True, "force": True}
     in_one = _answer(marked, {**SITE, "network_nics": []}, purge)
     monkeypatch.setattr(size, "MOST", 1)
+    monkeypatch.setattr(session, "TOGETHER", 2)
     monkeypatch.setattr(session, "PIECE", 2)
     assert in_one[0] is True and _answer(marked, {**SITE, "network_nics": []}, purge) == in_one
 

@@ -26,12 +26,15 @@ class Counting:
     def __init__(self, inner):
         self.inner = inner
         self.requests: list[list[dict]] = []
+        # Requests that are sent ahead are waited for once.
+        self.waits = 0
 
     def __getattr__(self, name):
         return getattr(self.inner, name)
 
     def read(self, operations):
         self.requests += [operations] if operations else []
+        self.waits += bool(operations)
         return self.inner.read(operations)
 
     def read_in_pieces(self, *operations):
@@ -39,6 +42,7 @@ class Counting:
 
     def read_each(self, requests):
         self.requests += requests
+        self.waits += bool(requests)
         return self.inner.read_each(requests)
 
     @property
@@ -70,13 +74,13 @@ def removal(database, count: int) -> Counting:
 def test_what_a_removal_asks_for_does_not_grow_with_its_rows(database):
     few, many = removal(database, 60), removal(database, 180)
     assert sum(many.passes) == sum(few.passes)
-    assert len(many.requests) == len(few.requests)
+    assert many.waits == few.waits
 
 
 def test_a_request_holds_so_many_questions_that_the_server_hears_others_meanwhile(database, monkeypatch):
-    monkeypatch.setattr(sessions, "PIECE", 20)
+    monkeypatch.setattr(sessions, "TOGETHER", sessions.PIECE)
     session = removal(database, 70)
-    assert max(map(len, session.requests)) <= 20
+    assert max(map(len, session.requests)) <= sessions.PIECE
 
 
 def test_a_request_holds_so_few_passes_that_the_server_hears_others_meanwhile(database):

@@ -6,6 +6,8 @@ the list of what to write."""
 
 from __future__ import annotations
 
+from contextlib import closing
+
 from ...errors import Fault, InvalidInput, sure
 from ...model.edits import Edit, Members
 from ...model.keys import canonical, has_key, key_of
@@ -27,7 +29,8 @@ MOST_NAME_GUARDS = 100
 
 def make_plan(want: Want, have: Have, *, owner: str, adopt: bool = False, foresee: bool = False) -> Plan:
     """Raises InvalidInput with every fault of the input at once. With C(foresee), rows that are named and not there are no fault."""
-    return _Planner(want, have, Owner(owner, adopt), foresee=foresee).plan()
+    with closing(_Planner(want, have, Owner(owner, adopt), foresee=foresee)) as planner:
+        return planner.plan()
 
 
 def _alike(table: Table, column: str, new, old) -> bool:
@@ -83,6 +86,11 @@ class _Planner:
         if self.faults:
             raise InvalidInput(list(dict.fromkeys(self.faults)))
         return Plan(changes, self._guards(changes), foreseen=self.resolver.foreseen, partial=self.partial, labels=self.resolver.labels)
+
+    def close(self) -> None:
+        """Caches refer back to those who have them: all that was read would stay until Python searches for cycles, which takes long."""
+        del self.places
+        self.resolver.close()
 
     def _guards(self, changes: list[RowChange]) -> list[Guard]:
         if not changes:

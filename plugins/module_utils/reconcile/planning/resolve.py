@@ -55,6 +55,9 @@ class Resolver:
         for ref in self.pinned.values():
             self.by_key.setdefault(Ref(ref.table, ref.key, ref.scope), []).append(ref)
 
+    def close(self) -> None:
+        del self._converters, self.uuids
+
     def uuid(self, ref: Ref) -> str | None:
         """The UUID of a row that is there and stays, or that this plan makes."""
         hits = self.have.found.get(ref, ())

@@ -48,6 +48,16 @@ class Prefetch:
                 self._keep(query, rows)
         if self.hanging:
             self._read_hanging([link for table in self._many for link in self._places(table)[MANY:]])
+            self._read_by_questions([table for table in self._many if table.name not in self.columns])
+
+    def _read_by_questions(self, tables: list[Table]) -> None:
+        """Of tables that are too large for a pass, what hangs where rows are wanted; unless much of that is not meant."""
+        for table in tables:
+            uuids, columns = sorted({uuid for link in self._places(table) for uuid in self.hanging.get(link, ())}), self._readable(table)
+            if len(uuids) <= 2 * self._hints[table].count:
+                queries = [op.select(table.name, [op.by_uuid(uuid)], columns) for uuid in uuids]
+                for query, rows in zip(queries, self._database.read_in_pieces(queries)):
+                    self._keep(query, rows)
 
     def _ask(self) -> None:
         self._read_hanging([link for table in self._many for link in self._places(table)[:MANY]])
@@ -55,7 +65,7 @@ class Prefetch:
             way = size.way(self._hints[table].count, can_be_marked=True)
             if size.marked and way != "questions":
                 self._requests.append([op.select(table.name, [] if way == "whole" else self._marked, self._readable(table))])
-        if self._requests:
+        if self._requests or self.hanging:
             self._requests.append(self._few())
         self._answers = self._database.read_each(self._requests)
 

@@ -17,7 +17,7 @@ from ...ovsdb.database import Database
 # From this many on, one pass over a table costs the server less than a question for each row.
 MANY = 50
 # What the server does for a question, and for a row that a pass goes by, in terms of a row that it puts into words.
-QUESTION, PASSED = 2, 1 / 30
+QUESTION, PASSED = 1.5, 1 / 15
 # So many passes make a request.
 PASSES = 10
 # So many rows are read for the few among them that are looked for, where that spares a pass: it takes as long as one over 20,000.

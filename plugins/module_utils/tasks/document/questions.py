@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Questions to a database whose answers raise further ones: those of one moment are one request, up to a thousand."""
+"""Questions to a database whose answers raise further ones: those of one moment are one request, up to a hundred."""
 
 from __future__ import annotations
 

@@ -170,6 +170,7 @@ class Recollection:
         if in_pieces and is_large(self.database, nb.LOGICAL_SWITCH_PORT.name):
             self.known.kinds.add(NICS)
             self.questions.ask(nb.LOGICAL_SWITCH_PORT, _with_marks((KIND_MARK, NICS)), ["_uuid"], lambda rows: self._ask_ports(row["_uuid"] for row in rows))
+            self._run()
         for kind in KINDS:
             self._ask_kind(kind)
         self.around.ask_all()
