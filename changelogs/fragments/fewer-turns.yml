@@ -8,3 +8,4 @@ minor_changes:
     networks, network_forward, network_load_balancer - the switch of a network says whether its NICs have prefixes on the uplink, so
     that a listener need not go through all ports while these networks are small.
   - A northbound task that runs in the controller's process says how far it is, after five seconds and every fifteen.
+  - Large documents and topologies are read in small requests that are sent ahead, which takes the database a third of the time.

@@ -9,6 +9,7 @@ import ipaddress
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 
+from ..progress import PROGRESS
 from .packet import NoWay, Service, handed_on, packet
 from .placement import Placement
 from .places import Spot
@@ -16,7 +17,6 @@ from .reasons import NO_WAY, Obstacle, Reasons
 from .trace import Flow, Trace
 from .tracer import Tracer
 from .wiring import LOCALNET, NORMAL, Door, Port, Wiring, address_and_port
-from ..progress import PROGRESS
 
 
 @dataclass(frozen=True)

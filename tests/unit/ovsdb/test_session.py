@@ -23,6 +23,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import (
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import row
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import session as sessions
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import parse_endpoints
 
 from ...support.servers import Server
@@ -327,3 +328,28 @@ def test_the_timeout_is_the_servers_and_not_that_of_those_who_make_a_long_transa
 
     session.commit(slowly(), meanwhile=lambda: time.sleep(0.6))
     assert database.count("Logical_Switch") == 300
+
+
+def _many(database) -> tuple[list[dict], list]:
+    """More questions than are on their way at once, with answers that fill the buffers of a socket; and these."""
+    names = [f"sw{number}" for number in range(3 * sessions.AHEAD * sessions.PIECE)]
+    rows = [row(nb.LOGICAL_SWITCH, (name,), {"other_config": {"of": name * 1000}}) for name in names]
+    database.apply(*rows)
+    return ([op.select("Logical_Switch", [op.by_uuid(each.ref.uuid)], ["other_config"]) for each in rows],
+            [[{"other_config": {"of": name * 1000}}] for name in names])
+
+
+def test_many_questions_go_in_small_requests_and_get_their_own_answers(database, line, connect):
+    """A server takes five times as long for each in a large one."""
+    questions, answers = _many(database)
+    sent: list[bytes] = []
+    line.to_server = lambda number, chunk: sent.append(chunk) or [chunk]
+    assert connect(line.endpoint).read_in_pieces(questions) == answers
+    assert max(request.count(b'"select"') for request in b"".join(sent).split(b'"method"')) == 20
+
+
+def test_what_is_left_of_many_questions_is_asked_again_when_the_line_is_cut(database, line, connect):
+    questions, answers = _many(database)
+    line.to_client = lambda number, chunk: None if number == 1 and b"sw250sw250" in chunk else [chunk]
+    assert connect(line.endpoint).read_in_pieces(questions) == answers
+    assert line.connections == 2

@@ -48,7 +48,7 @@ def test_a_new_row_beside_many_is_the_only_change(busy):
 
 @pytest.mark.parametrize("size, wanted, can_be_marked, way", [
     (Size(100, 100), 100, True, "whole"),
-    (Size(1000, 100), 100, True, "marked"),
+    (Size(500, 100), 100, True, "marked"),
     (Size(1000, 100), 100, False, "questions"),
     (Size(1000, 1000), 100, True, "questions"),
     (Size(100_000, 100), 100, True, "questions"),

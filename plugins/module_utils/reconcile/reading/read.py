@@ -31,9 +31,10 @@ def read(database: Database, tables: Tables, want: Want, *, owner: str, adopt: b
     require_genuine(database.schema, tables)
     have = Have(database.schema, tables, joined=joined_columns(want, database.schema))
     if prefetch:
+        # The server is still at it.
+        uuids = [row.ref.uuid for row in want.rows]
         prefetch.take()
-    if prefetch and not adopt:
-        want, have = skip_unchanged(want, prefetch, have)
+        want, have = (want, have) if adopt else skip_unchanged(want, uuids, prefetch, have)
     refs = [ref for ref in mentioned(want, database.schema) if ref not in have.found]
     rows = Rows(database, tables, want, refs, owner, have.joined)
     finder = Finder(rows, want, have, optimistic=optimistic)

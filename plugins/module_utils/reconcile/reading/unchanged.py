@@ -19,12 +19,12 @@ from ..state.have import Existing, Have
 from .prefetch import Prefetch
 
 
-def skip_unchanged(want: Want, prefetch: Prefetch, have: Have) -> tuple[Want, Have]:
-    """What is left of C(want) without the rows that are unchanged, and C(have) with them."""
+def skip_unchanged(want: Want, uuids: list[str], prefetch: Prefetch, have: Have) -> tuple[Want, Have]:
+    """What is left of C(want) without the rows that are unchanged, and C(have) with them. C(uuids) are those of its rows."""
     if want.may_remove or not prefetch.rows:
         return want, have
     sieve = _Sieve(prefetch)
-    left = [row for row in want.rows if not sieve.passes(row)]
+    left = [row for row, uuid in zip(want.rows, uuids) if not sieve.passes(row, uuid)]
     return replace(want, rows=left), replace(have, found=sieve.found, unchanged=sieve.unchanged, named=sieve.named)
 
 
@@ -37,9 +37,8 @@ class _Sieve:
         # Those that nobody has asked for yet: a row that is given twice is not unchanged.
         self.rows = {uuid: existing for some in prefetch.rows.values() for uuid, existing in some.items()}
 
-    def passes(self, row: Row) -> bool:
+    def passes(self, row: Row, uuid: str) -> bool:
         """Note a row that is as it is wanted."""
-        uuid = row.ref.uuid
         existing = self.rows.pop(uuid, None)
         if not (existing and self._is_plain(row, existing)):
             return False

@@ -20,8 +20,8 @@ from ...network.state.evacuation import evacuated
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...ovsdb.watch import watch_until
-from ..options.network import OPTIONS
 from ...progress import PROGRESS
+from ..options.network import OPTIONS
 
 NETWORK = ["external_ids", "includes", ["map", [[KIND_MARK, "networks"]]]]
 # What OVN binds to the gateway of a router port.
