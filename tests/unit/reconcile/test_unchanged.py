@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile import engine
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state import size
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import NOTHING
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import topology as task
 
@@ -250,7 +251,9 @@ def test_a_value_that_is_held_twice_in_words_only_is_written(database):
     assert database.row(PORT, name="p0")["addresses"] == frozenset(["unknown"])
 
 
-def test_what_is_as_it_is_wanted_is_not_planned_again(database, planned):
+@pytest.mark.parametrize("most", [size.MOST, 0], ids=["by passes", "in tables that are too large for one"])
+def test_what_is_as_it_is_wanted_is_not_planned_again(database, planned, monkeypatch, most):
+    monkeypatch.setattr(size, "MOST", most)
     database.topology(DOCUMENT)
     planned.clear()
     assert database.topology(DOCUMENT) == UNCHANGED
