@@ -20,10 +20,10 @@
   delegate_to: "{{ item[0] }}"
   delegate_facts: true
 
-# One host reads this list for all. A copy for each would cost hosts times instances.
+# The name is that of the roles' list. One host reads it for all: a copy for each would cost hosts times instances.
 - name: Add them to the instances
   ansible.builtin.set_fact:
-    ovn_instances: "{{ __common_extra.lists.ovn_instances }}"
+    ovn_instances: "{{ __common_extra.lists.ovn_instances }}"  # noqa: var-naming[no-role-prefix]
   when: __common_extra.lists.ovn_instances is defined
 
 - name: Refuse to add to a list that -e has set
