@@ -3,7 +3,7 @@
 ---
 minor_changes:
   - networks_info - ``document_only`` returns the document without comparing rows.
-  - site - each host costs the controller a quarter less, and instances in ``ovn_extra`` are added once for all hosts.
+  - site - each host costs the controller less, and instances in ``ovn_extra`` are added once for all hosts.
   - >-
     networks, network_forward, network_load_balancer - the switch of a network says whether its NICs have prefixes on the uplink, so
     that a listener need not go through all ports while these networks are small.

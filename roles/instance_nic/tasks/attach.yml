@@ -8,12 +8,7 @@
 
 # An instance that does not run keeps nobody else from the network: whoever can be served is, then the others are named.
 - name: Attach the NICs to their instances
-  overlay.ovn.nics:
-    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
-    nics: "{{ __instance_nic_whole.here + __instance_nic_whole.going }}"
-    integration_bridge: "{{ ovn_integration_bridge | default(omit) }}"
-    partial: true
-  register: __instance_nic_attached
+  ansible.builtin.include_tasks: host.yml
   when:
     - not __common_host_missing
     - not __instance_nic_bridge_coming

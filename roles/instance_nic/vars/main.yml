@@ -25,7 +25,8 @@ __instance_nic_served: >-
      __instance_nic_here | rejectattr('iface_id', 'in', __instance_nic_left_out | map(attribute='iface_id'))
                          | rejectattr('iface_id', 'in', __instance_nic_settled.busy.values() | flatten) }}
 # Whether there is something to wait for: what was up and was not touched is up.
-__instance_nic_stirred: "{{ __instance_nic_attached is changed or __instance_nic_attached.down | default([]) | length > 0 }}"
+__instance_nic_stirred: >-
+  {{ __instance_nic_attached | default({}) is changed or (__instance_nic_attached | default({})).down | default([]) | length > 0 }}
 __instance_nic_awaited: "{{ ovn_wait | default('sb') != 'none' and __instance_nic_served | length > 0 }}"
 
 # Whether a check run has only foreseen the bridge that NICs are attached to.
