@@ -191,7 +191,8 @@
   tags: [nics]
   gather_facts: false
   tasks:
-    - name: Leave evacuated hosts alone, and all in a whole run, where the play before has named them
+    # In a run without tags the play before has named them.
+    - name: Leave out hosts that are evacuated, or have told already
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated or ansible_run_tags | list == ['all']
 

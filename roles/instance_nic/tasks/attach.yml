@@ -42,7 +42,7 @@
         wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
       register: __instance_nic_let_go
       when:
-        - __instance_nic_moved | length > 0 or __instance_nic_stirred
+        - __instance_nic_moved | length > 0 or __instance_nic_may_be_down
         - __instance_nic_moved | length > 0 or __instance_nic_awaited
         - not __common_host_missing
 

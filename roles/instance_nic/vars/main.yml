@@ -24,8 +24,8 @@ __instance_nic_served: >-
   {{ [] if ansible_check_mode else
      __instance_nic_here | rejectattr('iface_id', 'in', __instance_nic_left_out | map(attribute='iface_id'))
                          | rejectattr('iface_id', 'in', __instance_nic_settled.busy.values() | flatten) }}
-# Whether there is something to wait for: what was up and was not touched is up.
-__instance_nic_stirred: >-
+# What was up and was not touched is up, and need not be waited for.
+__instance_nic_may_be_down: >-
   {{ __instance_nic_attached | default({}) is changed or (__instance_nic_attached | default({})).down | default([]) | length > 0 }}
 __instance_nic_awaited: "{{ ovn_wait | default('sb') != 'none' and __instance_nic_served | length > 0 }}"
 
