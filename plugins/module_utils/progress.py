@@ -20,7 +20,7 @@ class Progress:
     """What a task is at."""
 
     def __init__(self) -> None:
-        self._doing, self._total, self._done = "", 0, 0
+        self._doing, self._total, self._done, self._where = "", 0, 0, ""
 
     def begin(self, doing: str, total: int = 0) -> None:
         """C(doing) is in an operator's words; C(total) is the number of its steps, where they are counted."""
@@ -32,8 +32,17 @@ class Progress:
             yield step
             self._done += 1
 
+    @contextmanager
+    def elsewhere(self, where: str) -> Iterator[None]:
+        """While this lasts, what is done is not done to the databases themselves."""
+        self._where = f"{where}: "
+        try:
+            yield
+        finally:
+            self._where = ""
+
     def __str__(self) -> str:
-        return f"{self._doing} ({self._done} of {self._total})" if self._total else self._doing
+        return self._where + (f"{self._doing} ({self._done} of {self._total})" if self._total else self._doing)
 
     @contextmanager
     def told(self, tell: Callable[[str], None]) -> Iterator[None]:

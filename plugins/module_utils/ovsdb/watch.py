@@ -70,7 +70,7 @@ def wait_for_northbound(nb: Session, sb: Session | None, stage: str, count: int,
     Raises NotReached, naming the chassis that lag when the southbound database can be asked.
     """
     column = f"{stage}_cfg"
-    PROGRESS.begin(f"the rows are written; waiting for {'ovn-northd' if stage == 'sb' else 'all chassis'}, {timeout} s at most")
+    PROGRESS.begin(f"waiting for {'ovn-northd' if stage == 'sb' else 'all chassis'} to follow the rows, {timeout} s at most")
     done = watch_until(nb, {"NB_Global": [column]}, lambda rows: any(
         getattr(row, column) >= count for row in rows["NB_Global"]
     ), timeout)

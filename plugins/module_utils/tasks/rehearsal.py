@@ -15,6 +15,7 @@ from ..ovsdb.endpoint import parse_endpoints
 from ..picture.changes import compared
 from ..picture.formats import drawn
 from ..picture.views import logical
+from ..progress import PROGRESS
 from ..reach.expectations import Finding, turned
 from ..reach.shadow import Shadow
 from ..reach.survey import Survey
@@ -49,7 +50,8 @@ def rehearsed(options: TaskOptions, make: Callable[[TaskOptions], dict], expecta
 def _make(make: Callable[[TaskOptions], dict], options: TaskOptions, copies: Connection) -> dict:
     """The copies are nobody else's, there are no hosts to wait for, and what is left of them is no matter."""
     try:
-        return make(replace(options, connection=copies, waiting=Waiting("sb", options.waiting.timeout), check_mode=False))
+        with PROGRESS.elsewhere("on copies of the databases"):
+            return make(replace(options, connection=copies, waiting=Waiting("sb", options.waiting.timeout), check_mode=False))
     except NotReached:
         raise Refused(f"expectations: on copies of the databases, ovn-northd did not follow the change within {options.waiting.timeout} "
                       "seconds. Raise wait_timeout, or leave expectations out.") from None
