@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import ipaddress
 import re
+import socket
 from collections.abc import Callable, Iterator
 
 MAC = re.compile(r"[0-9a-f]{2}(:[0-9a-f]{2}){5}")
@@ -26,7 +27,23 @@ NUMBER = re.compile(r"[0-9]{1,18}")
 
 def address(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address:
     """An address as such. OVN reads no zone behind one (fe80::1%eth0), as Python does."""
+    family, kind = (socket.AF_INET6, ipaddress.IPv6Address) if ":" in text else (socket.AF_INET, ipaddress.IPv4Address)
+    try:
+        # Most are written as the C library writes them, which reads them in a quarter of the time.
+        packed = socket.inet_pton(family, text)
+        if socket.inet_ntop(family, packed) == text:
+            return kind(packed)
+    except (OSError, ValueError):
+        pass
     return _without_zone(ipaddress.ip_address, text)
+
+
+def spelt(each: ipaddress.IPv4Address | ipaddress.IPv6Address) -> str:
+    """What str() makes of an address, in a fifth of the time."""
+    if each.version == 4:
+        return socket.inet_ntop(socket.AF_INET, each.packed)
+    text = socket.inet_ntop(socket.AF_INET6, each.packed)
+    return str(each) if "." in text else text
 
 
 def _without_zone(parse: Callable, text: str):

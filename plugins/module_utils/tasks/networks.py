@@ -138,8 +138,10 @@ def _entries(params: dict) -> tuple[list[Entry], list[Entry]]:
     faults: list[Fault] = []
     entries: dict[str, list[Entry]] = {"present": [], "absent": []}
     for kind, options in ENTRIES.items():
+        if not params[kind]:
+            continue
         checker = Checker(merge(options, STATE))
-        for index, entry in enumerate(params[kind] or []):
+        for index, entry in enumerate(params[kind]):
             path = f"{kind}[{index}]"
             given, wrong = checker.check(entry)
             faults += [Fault(path, message) for message in wrong]

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from ..arguments import NORTHBOUND, PREVIOUS, STATE, WAIT, merge
+from ..model.values import spelt
 from ..network.base.reading import Reading
 from ..network.document.compiler import Compiled
 from ..network.nic.read import read_nic
@@ -38,7 +39,7 @@ def _removed(options: dict, compiled: Compiled) -> Nic:
 def facts(nic: Nic, compiled: Compiled) -> dict:
     """What the NIC's host needs to attach it, and its addresses as far as they are known; of a check run's network nothing may be."""
     here = addressing(nic, compiled.document) if nic.network in compiled.document.networks else None
-    addresses = {address.version: str(address) for address in (here.known if here else nic.fixed.values())}
+    addresses = {address.version: spelt(address) for address in (here.known if here else nic.fixed.values())}
     return {
         "lsp": nic.port,
         "hwaddr": nic.mac,

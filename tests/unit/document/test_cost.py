@@ -13,6 +13,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.network.listener import uplink_use
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Document
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.transport import Transport
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.reading import find
@@ -152,3 +153,15 @@ def test_the_document_alone_is_the_same_and_reads_no_rules(cloud, passes, chosen
     alone = cloud.info(document_only=True, **chosen)
     assert "ACL" not in passes and "DNS" not in passes
     assert alone == {"changed": False, "document": cloud.info(**chosen)["document"]}
+
+
+def test_the_document_alone_has_no_strangers(cloud):
+    with pytest.raises(InvalidInput, match="strangers: are no part of the document"):
+        cloud.info(document_only=True, strangers=True)
+
+
+def test_a_network_is_gone_through_once_for_all_its_nics_that_publish(cloud, monkeypatch):
+    lists, nics_of = [], Document.nics_of
+    monkeypatch.setattr(Document, "nics_of", lambda document, name: lists.append(name) or nics_of(document, name))
+    cloud.apply({"network_nics": [nic(f"p{number}", 20 + number, ipv4_routes_external=[f"198.18.2.{100 + number}/32"]) for number in range(60)]})
+    assert len(lists) < 30

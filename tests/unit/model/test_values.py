@@ -117,3 +117,14 @@ def test_an_ipv6_address_has_one_spelling_wherever_its_zeros_are():
             texts = [f"{':'.join(groups[:gap])}::{':'.join(groups[gap:])}" for gap in range(length + 1)]
             for text in filter(values.IPV6.fullmatch, texts):
                 assert text == str(ip_address(text))
+
+
+def test_an_address_is_read_and_spelt_as_python_does_it():
+    """Another spelling would be a change of every port that has it."""
+    sixes = [":".join(groups) for groups in product(("0", "1", "ffff"), repeat=8)]
+    for text in [*sixes, *(str(ip_address(each)) for each in sixes), "::1.2.3.4", "::ffff:1.2.3.4", "0.0.0.0", "10.0.0.255", " 10.0.0.1", "FD42::A"]:
+        assert values.address(text) == ip_address(text.strip())
+        assert values.spelt(values.address(text)) == str(ip_address(text.strip()))
+    for text in ("10.0.0.01", "10.1", "fe80::1%eth0", "", "\0", "\ud800", "1::2::3"):
+        with pytest.raises(ValueError):
+            values.address(text)

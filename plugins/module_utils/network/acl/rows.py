@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import lru_cache
 
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
@@ -50,7 +51,8 @@ def _moved(acl: Acl, document: Document) -> list[Row]:
     if former is None or former.groups == acl.groups:
         return []
     nics = [nic for network in document.users_of(acl.name) for nic in document.nics_of(network.name)]
-    return [each for nic in nics if nic.is_known and acl in document.acls_of(nic) for each in nic_group_rows(nic, document)]
+    return [each for nic in nics if nic.is_known and acl in (acls := document.acls_of(nic))
+            for each in nic_group_rows(nic, Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,)), acls, document)]
 
 
 def acl_scopes(acl: Acl, document: Document) -> list[Scope]:
@@ -128,17 +130,19 @@ def _rule_rows(acl: Acl, document: Document, marks: Merge, network: Names | None
     ]
 
 
-def nic_group_rows(nic: Nic, document: Document, acls: Iterable[Acl] | None = None) -> list[Row]:
-    """A NIC's port in the groups of its ACLs, or of those that are given, and in no other that it may have been in."""
-    port = frozenset([Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,))])
-    wanted = list(document.acls_of(nic) if acls is None else acls)
-    defaults = {direction: nic_default(nic, document.networks[nic.network], direction, "action") for direction, *_rest in DEFAULTS}
+def nic_group_rows(nic: Nic, port: Ref, wanted: list[Acl], document: Document) -> list[Row]:
+    """A NIC's port in the groups of these ACLs, and in no other that it may have been in."""
+    network, ports = document.networks[nic.network], frozenset([port])
+    defaults = {direction: nic_default(nic, network, direction, "action") for direction, *_rest in DEFAULTS}
     joined = {group for acl in wanted for group in acl.flavor.joined(acl.group, defaults)}
     known = dict.fromkeys(group for acl in [*wanted, *_former_acls(nic, document)] for group in acl.groups)
-    return [
-        row(nb.PORT_GROUP, (group,), {"ports": Members(add=port) if group in joined else Members(remove=port)})
-        for group in known
-    ]
+    return [Row(_group(group), {"ports": Members(add=ports) if group in joined else Members(remove=ports)}) for group in known]
+
+
+@lru_cache(maxsize=1024)
+def _group(name: str) -> Ref:
+    """Made once for all NICs in it."""
+    return Ref(nb.PORT_GROUP, (name,))
 
 
 def _former_acls(nic: Nic, document: Document) -> list[Acl]:
@@ -146,13 +150,11 @@ def _former_acls(nic: Nic, document: Document) -> list[Acl]:
     network = document.former_network((nic.network,))
     former = document.former_nic(nic.identity)
     names = [*(network.acls if network else ()), *(former.acls if former else ())]
-    return [document.acls[name] for name in names if name in document.acls] if former else []
+    return list(filter(None, map(document.acls.get, names))) if former else []
 
 
-def nic_default_rows(nic: Nic, network: Network, document: Document) -> list[Row]:
-    """What is done with packets of a NIC that its ACLs say nothing about; without any ACL all is allowed."""
-    if not document.acls_of(nic):
-        return []
+def nic_default_rows(nic: Nic, network: Network) -> list[Row]:
+    """What is done with packets of a NIC that has ACLs, and that these say nothing about."""
     group, marks = refs_of(network.names).port_group, nic_marks(network.names, nic.port)
     rows = []
     for direction, priority, side in DEFAULTS:

@@ -72,7 +72,7 @@ def recalled(marks: dict[str, str], shape: dict) -> dict | None:
 
 def has_form(options: dict, shape: dict) -> bool:
     """Whether options are what an argument specification lets through. What it does not know may be of a newer release."""
-    if any(spec.get("required") and options.get(name) is None for name, spec in shape.items()):
+    if any(options.get(name) is None for name, spec in shape.items() if spec.get("required")):
         return False
     return all(_is_of(shape[name], value) for name, value in options.items() if name in shape and value is not None)
 

@@ -25,8 +25,23 @@ def _all(rows: list[Row]) -> Row:
     """By halves: a group may get thousands of members one by one, and each step copies all that it unites."""
     if len(rows) == 1:
         return rows[0]
+    if len(rows) > 2 and _are_members(rows[1:]):
+        return _both(rows[0], _united(rows[1:]))
     middle = len(rows) // 2
     return _both(_all(rows[:middle]), _all(rows[middle:]))
+
+
+def _are_members(rows: list[Row]) -> bool:
+    """Whether all say nothing but who is in one and the same set, as the NICs of a network do."""
+    column = next(iter(rows[0].columns), "")
+    return all(len(row.columns) == 1 and isinstance(row.columns.get(column), Members) and row.state == "present"
+               and not (row.link or row.path or row.note) for row in rows)
+
+
+def _united(rows: list[Row]) -> Row:
+    (column,) = rows[0].columns
+    add = frozenset().union(*[row.columns[column].add for row in rows])
+    return Row(rows[0].ref, {column: Members(add, frozenset().union(*[row.columns[column].remove for row in rows]) - add)})
 
 
 def _both(one: Row, two: Row) -> Row:

@@ -115,8 +115,8 @@ class Guards:
 
     def _references_of(self, address: Address) -> Iterator[Address]:
         kind, identity = address
-        for side in (self.document, self.former):
-            entry = side.entries.get(kind, {}).get(identity)
+        now, before = (side.entries.get(kind, {}).get(identity) for side in (self.document, self.former))
+        for entry in (now,) if now is before else (now, before):
             yield from references_of(kind, entry) if entry else ()
 
     def _same(self, kind: str, of: Address | None) -> Guard:

@@ -15,6 +15,7 @@ from ..state.document import Document
 KINDS = {kind.plural: kind for kind in (UPLINKS, NETWORKS, ADDRESS_SETS, ACLS, FORWARDS, LOAD_BALANCERS, PEERS, NICS)}
 # Those whose entries are in a network.
 INSIDE = tuple(name for name, kind in KINDS.items() if "networks" in kind.references)
+_NAMED = {name: (*kind.references.items(), (PUBLISHED, kind.publishes_on)) for name, kind in KINDS.items()}
 
 
 def place(address: Address) -> Address | None:
@@ -25,9 +26,7 @@ def place(address: Address) -> Address | None:
 
 def references_of(kind: str, entry: object) -> list[Address]:
     """The entries that an entry speaks of, and the uplinks on which it publishes a prefix."""
-    named = KINDS[kind].references.items()
-    found = [(other, each) for other, names in named for each in dict.fromkeys(names(entry))]
-    return found + [(PUBLISHED, each) for each in KINDS[kind].publishes_on(entry)]
+    return list({(other, each): None for other, names in _NAMED[kind] for each in names(entry)})
 
 
 def marked_for(kind: str, entry: object, document: Document) -> list[Address]:

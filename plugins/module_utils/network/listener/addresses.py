@@ -38,8 +38,9 @@ def is_internal(address: Address, network: Network) -> bool:
 
 def reserved(name: str, document: Document) -> set[Address]:
     """The addresses in a network's subnets that instances cannot have: what is listened on, and where probes come from."""
-    network = document.networks[name]
-    own = listeners(name, document)
+    network, own = document.networks[name], listeners(name, document)
+    if not own:
+        return set()
     found = {each.address for each in own if is_internal(each.address, network)}
     sources = {reserved_source(network, each.address.version, document) for each in own if each.is_probed}
     return found | {source for source in sources if source}

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from ...errors import Lack, sure
+from ...model.values import spelt
 from ..acl.acl import check_acls
 from ..base.addresses import Address, Prefix, is_host, lies_in
 from ..base.reading import Reading
@@ -118,7 +119,7 @@ def _fixed(nic: Nic, version: int, address: Address, document: Document) -> None
     if address in reserved(nic.network, document):
         raise ValueError(f"{address} is kept for a forward or a load balancer of network {nic.network}. Choose another.")
     others = neighbours(nic.network, document)
-    holder = others.other(others.addresses, str(address), nic)
+    holder = others.other(others.addresses, spelt(address), nic)
     if holder:
         raise ValueError(f"{address} is in use by NIC {holder.instance} {holder.device}. Choose another.")
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from ...model import northbound as nb
 from ...model.edits import Members, Replace
 from ...model.rows import Row, row
+from ...model.values import spelt
 from ..base.addresses import Address
 from ..base.names import PREFIX
 from ..base.refs import Refs, nic_marks
@@ -41,9 +42,11 @@ def dns_name(nic: Nic, settings: Settings) -> str:
 def _records(name: str, addresses: list[Address]) -> dict[str, str]:
     if not addresses:
         return {}
-    return {name: " ".join(map(str, addresses)), **{_pointer(each): name for each in addresses}}
+    return {name: " ".join(map(spelt, addresses)), **{_pointer(each): name for each in addresses}}
 
 
 def _pointer(address: Address) -> str:
-    """Its name under arpa; of IPv6 in a tenth of the time that ipaddress takes."""
-    return address.reverse_pointer if address.version == 4 else ".".join(address.packed.hex()[::-1]) + ".ip6.arpa"
+    """Its name under arpa, in a tenth of the time that ipaddress takes."""
+    if address.version == 4:
+        return "{3}.{2}.{1}.{0}.in-addr.arpa".format(*address.packed)
+    return ".".join(address.packed.hex()[::-1]) + ".ip6.arpa"

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TypeVar
 
+from ...model.values import spelt
 from ..base.addresses import Prefix
 from ..state.document import Document
 from ..state.nic import Nic
@@ -32,7 +33,7 @@ class Neighbours:
 
     def _enter(self, nic: Nic, document: Document) -> None:
         assigned = document.dynamic.get(nic.port, "").split()[1:]
-        for address in {*map(str, nic.fixed.values()), *assigned}:
+        for address in {*map(spelt, nic.fixed.values()), *assigned}:
             self.addresses.setdefault(address, []).append(nic)
         for prefix in nic.all_routes:
             self.routes.setdefault(prefix, []).append(nic)

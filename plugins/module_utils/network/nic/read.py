@@ -57,6 +57,7 @@ def read_nic(reading: Reading, entries: dict | None = None) -> Nic:
         has_hosts=has_hosts,
         uplink=uplink,
         options=reading.options,
+        text=reading.text,
     )
 
 

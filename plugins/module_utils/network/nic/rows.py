@@ -9,12 +9,11 @@ from collections.abc import Iterable
 
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
-from ...model.marks import NIC_MARK
+from ...model.marks import CONFIG_MARK, KIND_MARK, NIC_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ...model.table import Table
 from ..acl.rows import nic_default_rows, nic_group_rows
 from ..base.addresses import Prefix
-from ..base.memory import remembered
 from ..base.refs import NIC_TABLES, Refs, nic_marks, refs_of
 from ..state.document import Document, Network
 from ..state.nic import KIND, Bandwidth, Nic
@@ -27,15 +26,18 @@ from .neighbours import neighbours
 from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
 
+UNLIMITED = Bandwidth()
+
 
 def nic_rows(nic: Nic, document: Document) -> list[Row]:
     """The rows of a NIC. What needs addresses that OVN has not assigned yet is made when it has."""
     network = document.networks[nic.network]
     refs, here, before = refs_of(nic.names), addressing(nic, document), former_addressing(nic, document)
+    port = _port(nic, here, refs, document)
     return [
-        _port(nic, here, refs, document),
+        port,
         *dns_rows(here, refs, is_new=before is None),
-        *_groups(nic, network, refs, document),
+        *_groups(nic, port.ref, network, refs, document),
         *route_rows(here, refs),
         *source_rows(here.prefixes, _left(before, here.prefixes, document), refs),
         *publication_rows(here, before, refs),
@@ -55,15 +57,16 @@ def _port(nic: Nic, here: Addressing, refs: Refs, document: Document) -> Row:
         # LXD leaves the column unset, which means the same as true.
         "enabled": None if nic.enabled and not nic.is_incus else nic.enabled,
         "options": Merge({"requested-chassis": nic.chassis}),
-        "external_ids": Merge({**nic_marks(nic.names, nic.port).items, **remembered(KIND, nic.options)}),
+        "external_ids": Merge({**nic_marks(nic.names, nic.port).items, KIND_MARK: KIND, CONFIG_MARK: nic.text}),
     }, parent=refs.internal_switch)
 
 
-def _groups(nic: Nic, network: Network, refs: Refs, document: Document) -> list[Row]:
-    port = frozenset([Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,))])
+def _groups(nic: Nic, port: Ref, network: Network, refs: Refs, document: Document) -> list[Row]:
     if not nic.is_known:
-        return [Row(refs.port_group, {"ports": Members(remove=port)}), *nic_group_rows(nic, document, ())]
-    return [Row(refs.port_group, {"ports": Members(add=port)}), *nic_group_rows(nic, document), *nic_default_rows(nic, network, document)]
+        return [Row(refs.port_group, {"ports": Members(remove=frozenset([port]))}), *nic_group_rows(nic, port, [], document)]
+    acls = document.acls_of(nic)
+    defaults = nic_default_rows(nic, network) if acls else []
+    return [Row(refs.port_group, {"ports": Members(add=frozenset([port]))}), *nic_group_rows(nic, port, acls, document), *defaults]
 
 
 def _left(before: Addressing | None, kept: list[Prefix], document: Document) -> list[Prefix]:
@@ -85,9 +88,11 @@ def nic_scopes(nic: Nic, document: Document) -> list[Scope]:
         tables = _tables(before) if before else NIC_TABLES
     elif before is None:
         tables = ()
+    elif before.nic.port != nic.port:
+        tables = NIC_TABLES
     else:
-        moved = before.nic.port != nic.port
-        tables = NIC_TABLES if moved else dict.fromkeys([*_tables(before), *_tables(addressing(nic, document))])
+        here = addressing(nic, document)
+        tables = _tables(here) if here is before else dict.fromkeys([*_tables(before), *_tables(here)])
     was = before.nic if before else nic
     return [Scope(table, ((NIC_MARK, was.port),), refs_of(was.names).nic_places.get(table)) for table in tables]
 
@@ -98,7 +103,7 @@ def _tables(here: Addressing) -> list[Table]:
     return [
         *([nb.STATIC_ROUTE] if nic.has_prefixes else []),
         *([nb.NAT] if may_be_translated(here) else []),
-        *([nb.QOS] if nic.bandwidth != Bandwidth() else []),
+        *([nb.QOS] if nic.bandwidth != UNLIMITED else []),
         *([nb.ACL] if nic.acls or settings.acls else []),
     ]
 

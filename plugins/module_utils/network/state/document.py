@@ -212,7 +212,11 @@ class Document:
 
     def has_publishers(self, network: str) -> bool:
         """Whether the outside has a prefix of a NIC of a network."""
-        return any(nic.published for nic in self.nics_of(network))
+        self.looks.at_users("network_nics", ("networks", (network,)))
+        key = "publishers", network
+        if key not in self.cache:
+            self.cache[key] = any(nic.published for nic in self.nics_of(network))
+        return self.cache[key]
 
     def forwards_of(self, network: str) -> list[Listener]:
         """The forwards of a network."""

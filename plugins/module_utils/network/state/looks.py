@@ -49,11 +49,13 @@ class Looks:
         """While this lasts, looks are not noted: something else proves what they are for; the caller says what."""
         return self.noted(False)
 
-    def at(self, address: Address) -> None:
+    def at(self, address: Address) -> bool:
+        """Returns whether the look is noted."""
         if not self.known.has_entry(address):
             self.missing.entries.add(address)
         if self._noted:
             self.entries[address] = None
+        return self._noted
 
     def at_all(self, kind: str) -> None:
         # Who looks at all since one is not there may find that it is, once it was read.
@@ -92,21 +94,27 @@ class Entries(dict):
         self._kind = kind
         self._looks = looks
         self._by_name = by_name
+        # Another look at these says nothing new, and there are some fifty for each NIC.
+        self._noted: set = set()
 
     def _look(self, key) -> None:
-        self._looks.at((self._kind, (key,) if self._by_name else key))
+        if self._looks.at((self._kind, (key,) if self._by_name else key)):
+            self._noted.add(key)
 
     def __getitem__(self, key):
-        self._look(key)
-        return super().__getitem__(key)
+        if key not in self._noted:
+            self._look(key)
+        return dict.__getitem__(self, key)
 
     def get(self, key, default=None):
-        self._look(key)
-        return super().get(key, default)
+        if key not in self._noted:
+            self._look(key)
+        return dict.get(self, key, default)
 
     def __contains__(self, key) -> bool:
-        self._look(key)
-        return super().__contains__(key)
+        if key not in self._noted:
+            self._look(key)
+        return dict.__contains__(self, key)
 
     def __iter__(self):
         self._looks.at_all(self._kind)

@@ -57,6 +57,8 @@ class Nic:
     # The uplink of its network.
     uplink: str | None = None
     options: dict = field(default_factory=dict, compare=False)
+    # As its row remembers them.
+    text: str = field(default="", compare=False)
     identity: tuple = field(init=False, compare=False)
     port: str = field(init=False, compare=False)
 

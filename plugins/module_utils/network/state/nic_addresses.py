@@ -5,8 +5,7 @@
 
 from __future__ import annotations
 
-import ipaddress
-
+from ...model import values
 from ..base.addresses import Address, Prefix, eui64, last_usable
 from .nic import Nic
 from .settings import Settings, served
@@ -18,7 +17,7 @@ UNKNOWN = "unknown"
 def port_addresses(nic: Nic, settings: Settings) -> list[str]:
     """The column addresses of a NIC's port."""
     chosen = _requested(nic, settings)
-    words = [DYNAMIC] if chosen is None else map(str, chosen)
+    words = [DYNAMIC] if chosen is None else map(values.spelt, chosen)
     entries = [] if nic.unaddressed else [" ".join([nic.mac, *words])]
     return [*entries, UNKNOWN] if nic.promiscuous else entries
 
@@ -94,7 +93,7 @@ def _written(nic: Nic, dynamic: str | None) -> list[Address] | None:
     """The addresses that OVN wrote; None when it has not yet, or for another Ethernet address."""
     mac, *words = (dynamic or "").split() or [""]
     try:
-        return [ipaddress.ip_address(word) for word in words] if mac == nic.mac else None
+        return [values.address(word) for word in words] if mac == nic.mac else None
     except ValueError:
         return None
 

@@ -33,12 +33,14 @@ from ...model.marks import (
 from ...model.rows import Ref
 from ...model.table import Table
 from ...network.base.memory import Remembered, recalled
+from ...network.base.reading import Reading
 from ...network.base.uses import Address, use_mark
 from ...network.document.compiler import Compiled, DocumentChange, compile_change
 from ...network.document.kinds import KINDS, place
 from ...network.document.made import Made
 from ...network.document.takeover import adopted
 from ...network.listener.kinds import LISTENERS
+from ...network.network.options import uplink_of
 from ...network.state.document import Notes, Observed, Switch
 from ...network.state.evacuation import evacuated
 from ...network.state.known import Known, Missing, Needs
@@ -228,8 +230,15 @@ class Recollection:
         if home.kind == NETWORKS:
             self._switches.setdefault(home.options["name"], Switch(home.uuid, row["ports"]))
             self.around.ask(home.options)
+            self._ask_spoken_of(home.options)
         for network in KINDS[home.kind].networks(address[1]):
             self._ask_entry((NETWORKS, (network,)))
+
+    def _ask_spoken_of(self, network: dict) -> None:
+        """A network is never compiled without its uplink and its ACLs: asked for with it, they spare the rounds that would miss them."""
+        uplink = uplink_of(Reading(network))
+        for address in [*([("uplinks", (uplink,))] if uplink else []), *(("network_acls", (name,)) for name in network.get("security_acls") or ())]:
+            self._ask_entry(address)
 
     def _ask_users(self, kind: str, of: Address) -> None:
         if self.known.has_users(kind, of):
