@@ -24,7 +24,7 @@ class Database(Protocol):
     def read_in_pieces(self, operations: list[dict], most: int | None = None) -> list[list[dict]]:
         """The same in several requests."""
 
-    def read_each(self, requests: list[list[dict]]) -> Iterator[list[list[dict]]]:
+    def read_each(self, requests: Iterable[list[dict]]) -> Iterator[list[list[dict]]]:
         """The same for requests that are sent ahead."""
 
     def count(self, change: dict) -> int | None:

@@ -14,10 +14,11 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cached_property
 from operator import itemgetter
-from sys import intern
 
 from ..errors import Refused, Unreachable
 
+# Ansible wraps it in Python for its own kinds of texts, which makes reading maps three times as slow.
+intern = getattr(type(sys.intern), "unpatched_implementation", sys.intern)
 UNLIMITED = float("inf")
 DEFAULTS = {"integer": 0, "real": 0.0, "boolean": False, "string": "", "uuid": "00000000-0000-0000-0000-000000000000"}
 # What the server can hold of them (RFC 7047 section 3.1).

@@ -15,7 +15,7 @@ import time
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from itertools import chain, islice
+from itertools import chain, islice, tee
 
 from ..errors import BrokenRule, Conflict, OutcomeUnknown, Refused, Unreachable
 from . import operations as op
@@ -148,7 +148,7 @@ class Session:
         pieces = [operations[start:start + most] for start in range(0, len(operations), most)]
         return list(chain.from_iterable(self.read_each(pieces)))
 
-    def read_each(self, requests: list[list[dict]]) -> Iterator[list[list[dict]]]:
+    def read_each(self, requests: Iterable[list[dict]]) -> Iterator[list[list[dict]]]:
         """Run selects in several requests, and return what read() would of each.
 
         They are sent ahead: the server works on them while the task does something else, and on one while the rows of
@@ -156,30 +156,29 @@ class Session:
         may not go this way: a server reads no more while it waits to be read.
         """
         schema, transport = self.schema, self._connected(time.monotonic() + self.timeout)
-        sent = (transport.send("transact", [self.database, *operations], time.monotonic() + self.timeout) for operations in requests)
+        unsent, unanswered = tee(requests)
+        sent = (transport.send("transact", [self.database, *operations], time.monotonic() + self.timeout) for operations in unsent)
         try:
             serials = deque(islice(sent, AHEAD))
         except OSError:
             self._drop()
             serials = deque()
-        return self._answers(schema, requests, transport, serials, sent)
+        return self._answers(schema, unanswered, transport, serials, sent)
 
-    def _answers(self, schema: Schema, requests: list[list[dict]], transport: Transport, serials: deque[int],
+    def _answers(self, schema: Schema, requests: Iterator[list[dict]], transport: Transport, serials: deque[int],
                  sent: Iterator[int]) -> Iterator[list[list[dict]]]:
         """The answers to C(serials), and to what C(sent) sends for each that comes; where the connection is lost, it is asked again."""
-        done = 0
         try:
             while serials:
                 reply = transport.receive(serials.popleft(), time.monotonic() + self.timeout)
                 serials.extend(islice(sent, 1))
-                done += 1
-                yield self._parsed(schema, requests[done - 1], reply)
+                yield self._parsed(schema, next(requests), reply)
         except TIMEOUTS as exc:
             self._drop()
             raise self._unreachable([Failure(self._endpoint, exc)]) from exc
         except (OSError, RpcError):
             self._drop()
-        for operations in requests[done:]:
+        for operations in requests:
             yield self.read(operations)
 
     def _parsed(self, schema: Schema, operations: list[dict], reply) -> list[list[dict]]:

@@ -179,7 +179,7 @@ class _Run:
         PROGRESS.begin(f"working out the rows{'' if first else ' again'}")
         want = self.program(database)
         PROGRESS.begin(f"reading what is there of {len(want.rows)} rows")
-        left, have = read(database, self.tables, want, owner=self.owner, adopt=self.adopt, optimistic=first and not self.check_mode, prefetch=prefetch)
+        left, have = read(database, self.tables, want, owner=self.owner, adopt=self.adopt, optimistic=first and not self.check_mode, early=prefetch)
         PROGRESS.begin(f"comparing {len(want.rows)} rows")
         plan = make_plan(left, have, owner=self.owner, adopt=self.adopt, foresee=self.foresee)
         have = with_full_rows(have, plan.to_check(), database)

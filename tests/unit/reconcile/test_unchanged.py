@@ -12,6 +12,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import session
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile import engine
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state import size
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import NOTHING
@@ -269,3 +270,22 @@ def test_of_what_changes_the_diff_has_the_names(database, planned):
     [entry] = database.topology(document, check=True)["diff"]
     assert entry["before"] == {"dhcpv4_options": f"{DHCP} d1"}
     assert planned.count(PORT) == 1
+
+
+def test_a_column_that_was_not_read_ahead_is_read_beside_a_row_that_goes(database):
+    document = deepcopy(DOCUMENT)
+    database.topology(document)
+    document["switches"][0]["ports"][0]["tag_request"] = ""
+    document["switches"][1]["ports"][0]["state"] = "absent"
+    del document["port_groups"][1]["ports"][0]
+    assert database.topology(document)["changed"] and not database.topology(document)["changed"]
+
+
+def test_a_table_that_is_too_large_is_not_read_in_one_piece_wherever_its_rows_hang(database, monkeypatch):
+    """The server would do nothing else meanwhile, and lose its cluster's lead."""
+    document = {"switches": [{"name": f"sw{at}", "ports": [{"name": f"p{at}-{number}"} for number in range(400 if at == 1 else 20)]} for at in range(10)]}
+    database.topology(document)
+    monkeypatch.setattr(size, "MOST", 500)
+    sizes, rows_of = [], session.rows_of
+    monkeypatch.setattr(session, "rows_of", lambda *answer: [sizes.append(len(rows)) or rows for rows in rows_of(*answer)])
+    assert database.topology(document) == UNCHANGED and max(sizes) <= 500

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from ...errors import Fault, path_to, sure
 from ...model.rows import Link, Ref, Row, Want
 from ..state.change import RowChange
@@ -41,14 +43,15 @@ class CrossChecks:
 
     def _check_twice(self) -> None:
         """Each row is given once, by whatever it is named."""
-        first: dict = dict(self.have.unchanged)
+        first: dict = {}
         for row in self.want.rows:
             found = self.have.get(row.ref)
-            who = found.uuid if found else self._name(row.ref)
-            if who in first:
-                self.faults.append(row.fault("", f"{row.ref} is given twice, first at {first[who] or 'the top'}. Keep one."))
+            who: Any = found.uuid if found else self._name(row.ref)
+            other = first.get(who) or self.have.unchanged.get(who)
+            if other:
+                self.faults.append(row.fault("", f"{row.ref} is given twice, first at {other.path or 'the top'}. Keep one."))
             else:
-                first[who] = row.path
+                first[who] = row
 
     @staticmethod
     def _name(ref: Ref) -> Ref:

@@ -51,8 +51,9 @@ class Rows:
         self._columns = self._needed(want, refs)
 
     def _needed(self, want: Want, refs: list[Ref]) -> dict[str, list[str]]:
-        tables = {ref.table for ref in refs} - {row.ref.table for row in want.rows if row.state == "absent"}
-        needed = {table: {*MARKS, *(spec.partition(":")[0] for spec in table.key)} for table in tables}
+        needed = {table: {*MARKS, *(spec.partition(":")[0] for spec in table.key)} for table in {ref.table for ref in refs}}
+        for table in needed.keys() & {row.ref.table for row in want.rows if row.state == "absent"}:
+            needed[table].update(self.schema[table.name].columns)
         for row in want.rows:
             needed.get(row.ref.table, set()).update(row.columns)
         for table, columns in needed.items():
@@ -80,9 +81,9 @@ class Rows:
             each.columns.update(found[0])
 
     def take_in(self, rows: dict[str, dict[str, Existing]], columns: dict[str, list[str]]) -> None:
-        """Rows that were read before, by their tables, of which these columns are enough."""
+        """Rows that were read before, by their tables, where these columns are enough: as they are of a table that is not spoken of any more."""
         for table, some in rows.items():
-            if set(self.columns(table)) <= set(columns[table]):
+            if set(self._columns.setdefault(table, columns[table])) <= set(columns[table]):
                 self.known.update(some)
 
     def fetch(self, places: Iterable[tuple[str, str]], sizes: dict[str, Size] | None = None) -> list[Existing]:

@@ -248,7 +248,7 @@ class Finder:
     def read_if_few(self, links: dict[Link, Table], searches: int = 1) -> bool:
         """Read all that is at these places, of these tables, for so many searches, unless passes cost less. Returns whether it was read."""
         self.load(links)
-        unread = [(table.name, uuid) for link, table in links.items() for uuid in self.hanging[link] if uuid not in self.rows.known]
+        unread = [(table.name, uuid) for link, table in links.items() for uuid in self.open_at(link) if uuid not in self.rows.known]
         if len(unread) > BESIDE + FOUND * searches:
             return False
         if len(unread) > BESIDE:
@@ -256,6 +256,11 @@ class Finder:
         else:
             self.rows.ask(unread)
         return True
+
+    def open_at(self, link: Link) -> list[str]:
+        """What hangs at a place and is not known to be as it is wanted."""
+        unchanged = self.have.unchanged
+        return [uuid for uuid in self.hanging[link] if uuid not in unchanged]
 
     def beside(self, want: Want, have: Have) -> Have:
         """With the whole of what hangs beside rows that must differ from it, or were looked for by their keys."""

@@ -12,12 +12,12 @@ from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...ovsdb.schema import Schema
 from ..state.have import Have
-from ..state.size import MANY
+from ..state.size import MANY, is_large_task
 
 
 def joined_columns(want: Want, schema: Schema) -> dict[str, set[str]]:
     """Their columns, by table. Of rows that may go, and of what a topology names, all is read."""
-    if not want.closed or len(want.rows) > 10 * MANY:
+    if not want.closed or is_large_task(len(want.rows)):
         return {}
     whole = {scope.table.name for scope in want.scopes} | {row.ref.table.name for row in want.rows if row.state == "absent"}
     wishes: dict[tuple[str, str], list] = {}

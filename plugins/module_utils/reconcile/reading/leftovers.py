@@ -57,7 +57,7 @@ class Leftovers:
         self.rows.fetch((table.name, uuid) for link, table in exact.items() for uuid in self.finder.hanging[link])
         for link, table in exact.items():
             self.scoped += [(table, each) for each in self.rows.read(self.finder.hanging[link])]
-        self.scoped = [(table, each) for table, each in self.scoped if not self._is_spared(each)]
+        self.scoped = [(table, each) for table, each in self.scoped if not (each.uuid in self.have.unchanged or self._is_spared(each))]
 
     def _is_spared(self, existing: Existing | None) -> bool:
         return existing is not None and not self.want.spared.marks.isdisjoint(existing.columns.get("external_ids", ()))

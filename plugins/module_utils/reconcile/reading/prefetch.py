@@ -1,82 +1,82 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reading ahead: the server puts the rows of a large topology into words while the task still reads the topology.
-
-It is a guess at what will be asked, and no more: what it does not bring is read as if it had not been.
-"""
+"""Reading ahead: the server puts the rows of a large topology into words while the task still reads the topology."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from ...model.hint import Hint
-from ...model.rows import Link
+from ...model.rows import Link, Row, Want
 from ...model.table import Table, Tables
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
-from ..state.have import Existing, members
-from ..state.size import MANY, Size, guess, is_many, sizes_of
-from .fetch import MARKS, marked_by, readable
+from ...ovsdb.session import PIECE
+from ..state.have import Existing, Have
+from ..state.size import Size, is_many, sizes_of, total_of
+from .early import Early, what_hangs
+from .fetch import marked_by
+from .unchanged import Sieve
+
+# From about so many places it is told whether the task has run before.
+SAMPLE = 5
 
 
-class Prefetch:
+class Prefetch(Early):
     """Asks for the rows of the tables of which an outline has many entries, or for those of C(owner) in them; and where
     there are such, for the few that it names in other tables."""
 
     def __init__(self, database: Database, tables: Tables, hints: dict[Table, Hint], owner: str):
-        self._database = database
-        self._schema = database.schema
-        self._tables = tables
+        super().__init__(database, tables)
         self._hints = hints
         self._marked = marked_by(owner)
+        # The places that are not in the sample, as they are asked for together.
+        self._unread: list[list[Link]] = []
         self._requests: list[list[dict]] = []
         self._answers: Iterator[list[list[dict]]] = iter(())
-        # What hangs at the places that are named.
-        self.hanging: dict[Link, frozenset] = {}
-        # The rows that were read, by their tables and UUIDs, and which columns of them.
-        self.rows: dict[str, dict[str, Existing]] = {}
-        self.columns: dict[str, list[str]] = {}
         self._many = [table for table, some in hints.items() if is_many(some.count) and self._can_be_marked(table)]
         if self._many:
             self._ask()
 
-    def take(self) -> None:
-        """Take in the answers. Nothing else may be asked before."""
+    def left(self, want: Want, have: Have) -> tuple[Want, Have]:
+        if not self._requests:
+            return want, have
+        plain, sieve = {} if want.may_remove else self._plain(want), Sieve(self.hanging)
+        # Made up while the server is still at the first table.
+        uuids = {table.name: [(row.ref.uuid, row) for row in rows] for table, rows in plain.items()}
+        for places in self._unread:
+            self._take_hanging(places, next(self._answers))
         for queries, answers in zip(self._requests, self._answers):
-            for query, rows in zip(queries, answers):
-                self._keep(query, rows)
-        if self.hanging:
-            self._read_hanging([link for table in self._many for link in self._places(table)[MANY:]])
-            self._read_by_questions([table for table in self._many if table.name not in self.columns])
+            for query, found in zip(queries, answers):
+                self._keep(query, found)
+            for name in uuids.keys() & self.rows.keys():
+                _look(uuids.pop(name), self.rows[name], sieve)
+        for table, rows in plain.items():
+            if table.name in uuids and table in self._many and 2 * self._count_hanging(table) > len(rows):
+                self._sift(table, rows, sieve)
+        return sieve.left(want, have)
 
-    def _read_by_questions(self, tables: list[Table]) -> None:
-        """Of tables that are too large for a pass, what hangs where rows are wanted; unless much of that is not meant."""
-        for table in tables:
-            uuids, columns = sorted({uuid for link in self._places(table) for uuid in self.hanging.get(link, ())}), self._readable(table)
-            if len(uuids) <= 2 * self._hints[table].count:
-                queries = [op.select(table.name, [op.by_uuid(uuid)], columns) for uuid in uuids]
-                for query, rows in zip(queries, self._database.read_in_pieces(queries)):
-                    self._keep(query, rows)
+    def _count_hanging(self, table: Table) -> int:
+        return sum(len(self.hanging.get(link, ())) for link in self._places(table))
 
     def _ask(self) -> None:
-        self._read_hanging([link for table in self._many for link in self._places(table)[:MANY]])
-        for table, size in self._sizes().items():
-            way = size.way(self._hints[table].count, can_be_marked=True)
-            if size.marked and way != "questions":
-                self._requests.append([op.select(table.name, [] if way == "whole" else self._marked, self._readable(table))])
+        self._read_hanging([link for places in map(self._places, self._many) for link in places[::1 + len(places) // SAMPLE]])
+        self._requests = [[op.select(table.name, where, self._columns(table))] for table, where in self._passes().items()]
         if self._requests or self.hanging:
             self._requests.append(self._few())
-        self._answers = self._database.read_each(self._requests)
+            unread = [link for table in self._many for link in self._places(table) if link not in self.hanging]
+            self._unread = [unread[start:start + PIECE] for start in range(0, len(unread), PIECE)]
+            self._answers = self._database.read_each([*(list(map(what_hangs, places)) for places in self._unread), *self._requests])
 
     def _few(self) -> list[dict]:
         """Of tables with few entries, those rows that are named."""
         few = [table for table, some in self._hints.items() if not is_many(some.count) and table.name in self._schema.tables]
         return [op.select(table.name, [op.by_uuid(ref.uuid)], columns)
-                for table in few for columns in [self._readable(table)] for ref in self._hints[table].refs]
+                for table in few for columns in [self._columns(table)] for ref in self._hints[table].refs]
 
-    def _readable(self, table: Table) -> list[str]:
-        return readable(self._schema, self._tables, table.name, {*MARKS, *self._hints[table].columns(table)})
+    def _columns(self, table: Table) -> list[str]:
+        return self._readable(table, self._hints[table].columns(table))
 
     def _keep(self, query: dict, rows: list[dict]) -> None:
         table = query["table"]
@@ -90,19 +90,22 @@ class Prefetch:
         return self._schema.column(table.name, "external_ids") is not None
 
     def _places(self, table: Table) -> list[Link]:
-        return [link for link in self._hints[table].places if self._schema.column(link.parent.table.name, link.column)]
+        return self._known(self._hints[table].places)
 
-    def _read_hanging(self, places: list[Link]) -> None:
-        """What hangs at places, if their rows are there under the UUIDs that follow from their names."""
-        queries = [op.select(link.parent.table.name, [op.by_uuid(link.parent.uuid)], [link.column]) for link in places]
-        self.hanging |= {link: members(rows[0][link.column]) for link, rows in zip(places, self._database.read_in_pieces(queries)) if rows}
+    def _passes(self) -> dict[Table, list]:
+        """The tables that have rows of the task and are worth a pass, each with its condition."""
+        roots = [table for table in self._many if not self._hints[table].places]
+        sizes = sizes_of(self._database, [table.name for table in roots], self._marked)
+        found = {table: sizes[table.name] for table in roots if sizes[table.name].marked}
+        for table in self._many:
+            if self._count_hanging(table):
+                total = total_of(self._database, table.name)
+                found[table] = Size(total, total)
+        ways = {table: size.way(self._hints[table].count, can_be_marked=True) for table, size in found.items()}
+        return {table: [] if way == "whole" else self._marked for table, way in ways.items() if way != "questions"}
 
-    def _sizes(self) -> dict[Table, Size]:
-        """About the sizes of tables: of those whose rows hang at others, by what hangs at some of the rows that are named."""
-        there = {link: table for table in self._many for link in self._places(table)[:MANY] if link in self.hanging}
-        sizes = guess(there, self.hanging, self._count)
-        sizes |= self._count([table.name for table in self._many if not self._hints[table].places])
-        return {table: sizes[table.name] for table in self._many if table.name in sizes}
 
-    def _count(self, tables: Iterable[str]) -> dict[str, Size]:
-        return sizes_of(self._database, tables, self._marked)
+def _look(rows: list[tuple[str, Row]], there: dict[str, Existing], sieve: Sieve) -> None:
+    for uuid, row in rows:
+        if uuid in there:
+            sieve.look(row, there[uuid])

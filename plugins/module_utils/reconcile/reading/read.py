@@ -13,34 +13,42 @@ from ...model.table import Tables
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ..state.have import Have, mentioned
+from ..state.size import is_large_task
+from .early import Early
 from .fetch import Rows
 from .find import Finder
 from .genuine import require_genuine
 from .gone import without_gone
 from .joined import joined_columns, read_joined
 from .leftovers import Leftovers
-from .prefetch import Prefetch
-from .unchanged import skip_unchanged
+from .sift import Sift
+from .unchanged import is_borne_out
 
 
-def read(database: Database, tables: Tables, want: Want, *, owner: str, adopt: bool, optimistic: bool, prefetch: Prefetch | None) -> tuple[Want, Have]:
+def read(database: Database, tables: Tables, want: Want, *, owner: str, adopt: bool, optimistic: bool, early: Early | None) -> tuple[Want, Have]:
     """What is left to plan of C(want), and what the database has of it. C(owner) is for whom, C(optimistic) is Finder's.
 
-    C(prefetch) may show that rows are as they are wanted, but not with C(adopt), whether they have the mark.
+    What is read C(early) may show that rows are as they are wanted, but not with C(adopt), whether they have the mark.
     """
     require_genuine(database.schema, tables)
-    have = Have(database.schema, tables, joined=joined_columns(want, database.schema))
-    if prefetch:
-        # The server is still at it.
-        uuids = [row.ref.uuid for row in want.rows]
-        prefetch.take()
-        want, have = (want, have) if adopt else skip_unchanged(want, uuids, prefetch, have)
-    refs = [ref for ref in mentioned(want, database.schema) if ref not in have.found]
-    rows = Rows(database, tables, want, refs, owner, have.joined)
+    nothing = Have(database.schema, tables, joined=joined_columns(want, database.schema))
+    if not (early or adopt) and want.closed and is_large_task(len(want.rows)):
+        early = Sift(database, tables)
+    left, have = early.left(want, nothing) if early else (want, nothing)
+    if have.unchanged and not adopt:
+        left, have = _read(database, left, have, early, owner, optimistic=optimistic)
+        if is_borne_out(have):
+            return left, have
+    return _read(database, want, nothing, early, owner, optimistic=optimistic)
+
+
+def _read(database: Database, want: Want, have: Have, early: Early | None, owner: str, *, optimistic: bool) -> tuple[Want, Have]:
+    refs = [ref for ref in dict.fromkeys([*mentioned(want, database.schema), *have.named.values()]) if ref not in have.found]
+    rows = Rows(database, have.tables, want, refs, owner, have.joined)
     finder = Finder(rows, want, have, optimistic=optimistic)
-    if prefetch:
-        rows.take_in(prefetch.rows, prefetch.columns)
-        finder.hanging.update(prefetch.hanging)
+    if early:
+        rows.take_in(early.rows, early.columns)
+        finder.hanging.update(early.hanging)
     have = finder.find(refs)
     read_joined(want, have, database)
     have = Leftovers(rows, finder, want, have).find()

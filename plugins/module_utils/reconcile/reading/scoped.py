@@ -50,11 +50,13 @@ def _has_other_places(scope: Scope, finder: Finder, bearers: Bearers) -> bool:
     """Whether a row that it does not name as a place bears its mark. Or one that it names has a twin; or is missing, and may have another
     name by now without being found by that mark."""
     have, mark = finder.have, scope.marks[0]
-    parents = [link.parent for link in scope.at or ()]
-    if any(have.is_ambiguous(each) or not have.get(each) and (each.table.name, mark) not in bearers for each in parents):
-        return True
-    named = {existing.uuid for existing in map(have.get, parents) if existing}
-    return any(bearers.get((parent.table, mark), set()) - named for parent in scope.table.parents)
+    named: set[str] = set()
+    for link in scope.at or ():
+        there = have.found.get(link.parent, ())
+        if len(there) > 1 or not there and (link.parent.table.name, mark) not in bearers:
+            return True
+        named.update(each.uuid for each in there)
+    return any(not named.issuperset(bearers.get((parent.table, mark), ())) for parent in scope.table.parents)
 
 
 def _at_places(finder: Finder, scopes: list[Scope]) -> Iterator[tuple[Table, Existing]]:
@@ -65,8 +67,9 @@ def _at_places(finder: Finder, scopes: list[Scope]) -> Iterator[tuple[Table, Exi
     if not finder.read_if_few({link: some[0].table for link, some in places.items()}, len(scopes)):
         _anywhere(finder.rows, scopes)
     for link, some in places.items():
-        is_held = _holding(some)
-        yield from ((some[0].table, each) for each in finder.rows.read(sorted(finder.hanging[link])) if is_held(each.columns["external_ids"]))
+        if uuids := finder.open_at(link):
+            is_held = _holding(some)
+            yield from ((some[0].table, each) for each in finder.rows.read(sorted(uuids)) if is_held(each.columns["external_ids"]))
 
 
 def _anywhere(rows: Rows, scopes: list[Scope]) -> list[tuple[Table, Existing]]:

@@ -6,71 +6,92 @@
 A row is unchanged that is there under the UUID that follows from its identity, hangs where it is wanted, has its key and
 holds what is wanted in every column. Nothing is left to find, to check or to plan of it. What takes more than a look is
 for those who do that: a row may be passed over here, but none may be taken for unchanged that they would change or refuse.
+That the rows at which it hangs and to which it refers are those which their names mean, and stay, is seen afterwards (is_borne_out).
 """
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
-from ...model.edits import Merge
+from ...model.edits import Members, Merge, Replace
 from ...model.keys import has_key
-from ...model.rows import Ref, Row, Want
+from ...model.rows import Link, Ref, Row, Want
 from ..state.have import Existing, Have
-from .prefetch import Prefetch
 
 
-def skip_unchanged(want: Want, uuids: list[str], prefetch: Prefetch, have: Have) -> tuple[Want, Have]:
-    """What is left of C(want) without the rows that are unchanged, and C(have) with them. C(uuids) are those of its rows."""
-    if want.may_remove or not prefetch.rows:
-        return want, have
-    sieve = _Sieve(prefetch)
-    left = [row for row, uuid in zip(want.rows, uuids) if not sieve.passes(row, uuid)]
-    return replace(want, rows=left), replace(have, found=sieve.found, unchanged=sieve.unchanged, named=sieve.named)
+def may_be_plain(row: Row) -> bool:
+    """Whether a look at it alone can be enough."""
+    ref = row.ref
+    return row.state == "present" and not (ref.table.ambiguous or ref.table.conflicts or ref.pinned or row.note)
 
 
-class _Sieve:
-    def __init__(self, prefetch: Prefetch):
-        self.prefetch = prefetch
-        self.found: dict[Ref, list[Existing]] = {}
-        self.unchanged: dict[str, str] = {}
-        self.named: dict[str, Ref] = {}
-        # Those that nobody has asked for yet: a row that is given twice is not unchanged.
-        self.rows = {uuid: existing for some in prefetch.rows.values() for uuid, existing in some.items()}
+class Sieve:
+    """Tells the rows that are unchanged from the rest. C(hanging) is what hangs at places."""
 
-    def passes(self, row: Row, uuid: str) -> bool:
-        """Note a row that is as it is wanted."""
-        existing = self.rows.pop(uuid, None)
-        if not (existing and self._is_plain(row, existing)):
-            return False
-        self.found[row.ref] = [existing]
-        self.unchanged[uuid] = row.path
-        return True
+    def __init__(self, hanging: Mapping[Link, frozenset]):
+        self._hanging = hanging
+        self._found: dict[Ref, list[Existing]] = {}
+        self._unchanged: dict[str, Row] = {}
+        self._named: dict[str, Ref] = {}
+        # What the row names that is being looked at.
+        self._naming: dict[str, Ref] = {}
+
+    def look(self, row: Row, existing: Existing) -> None:
+        """Note a row if it is as it is wanted. Of one that is given twice, the second is not."""
+        self._naming.clear()
+        if existing.uuid not in self._unchanged and self._is_plain(row, existing):
+            self._named |= self._naming
+            self._found[row.ref] = [existing]
+            self._unchanged[existing.uuid] = row
+
+    def left(self, want: Want, have: Have) -> tuple[Want, Have]:
+        """What is left of C(want) without the rows that are unchanged, and C(have) with them."""
+        unchanged = self._unchanged
+        if not unchanged:
+            return want, have
+        passed = set(map(id, unchanged.values()))
+        named = {link.parent.uuid: link.parent for link in self._hanging} | self._named
+        return (replace(want, rows=[row for row in want.rows if id(row) not in passed]),
+                replace(have, found=self._found, unchanged=unchanged, named={uuid: named[uuid] for uuid in named if uuid not in unchanged}))
 
     def _is_plain(self, row: Row, existing: Existing) -> bool:
-        table, held = row.ref.table, existing.columns
-        if table.ambiguous or table.conflicts or row.ref.pinned or row.note:
-            return False
-        if row.link and existing.uuid not in self.prefetch.hanging.get(row.link, ()):
+        held = existing.columns
+        if row.link and existing.uuid not in self._hanging.get(row.link, ()):
             return False
         for name, value in row.columns.items():
             if name not in held or not self._holds(held[name], value):
                 return False
-        return has_key(table, held, row.ref.key)
+        return has_key(row.ref.table, held, row.ref.key)
 
     def _holds(self, old, value) -> bool:
         """Whether a column holds what is wanted of it."""
-        if type(value) is type(old):
-            return value == old
-        if isinstance(value, Ref):
+        kind = type(value)
+        if kind is type(old) and value == old:
+            return True
+        if kind is Merge:
+            return value.items.items() <= old.items() or value.apply(old) == old
+        if kind is Ref:
             return self._uuid(value) == old
-        if isinstance(value, list):
-            return frozenset(map(self._uuid, value) if value and isinstance(value[0], Ref) else value) == old
-        return isinstance(value, Merge) and value.items.items() <= old.items()
+        if kind is list or kind is frozenset:
+            return self._members(value) == old
+        if kind is Members:
+            return not value.remove and self._members(value.add) <= old
+        return kind is Replace and value.apply(old) == old
 
-    def _uuid(self, ref: Ref) -> str:
-        """The UUID that a column holds for a row, if no other row may have its name. Held, it says that the row is there."""
-        if ref.table.ambiguous:
-            return ""
-        uuid = ref.uuid
-        self.named[uuid] = ref
+    def _members(self, values) -> frozenset:
+        return frozenset(map(self._uuid, values) if Ref in map(type, values) else values)
+
+    def _uuid(self, value: Ref | str) -> str:
+        if isinstance(value, str):
+            return value
+        uuid = value.uuid
+        self._naming[uuid] = value
         return uuid
+
+
+def is_borne_out(have: Have) -> bool:
+    """Whether what was taken for granted of unchanged rows is so, now that all else is read."""
+    going = {*have.descendants, *(each.uuid for below in have.descendants.values() for each in below)}
+    return (all([each.uuid for each in have.found.get(ref, ())] == [uuid] for uuid, ref in have.named.items())
+            and not any(uuid in have.named or uuid in have.unchanged for uuid in going))

@@ -48,8 +48,8 @@ class Have:
     found: Mapping[Ref, list[Existing]] = field(default_factory=dict)
     # Rows that were made as one that shall go, and are another by now.
     renamed: Mapping[Ref, Existing] = field(default_factory=dict)
-    # Where the rows stand in the input that are as they are wanted, and what else the columns of these name; by UUID.
-    unchanged: Mapping[str, str] = field(default_factory=dict)
+    # The rows that are as they are wanted, and the others that these name or hang at; by UUID.
+    unchanged: Mapping[str, Row] = field(default_factory=dict)
     named: Mapping[str, Ref] = field(default_factory=dict)
     # Rows that hang elsewhere than the task wants them, or that go without the task saying where they hang.
     holders: Mapping[str, tuple[Existing, str]] = field(default_factory=dict)
@@ -86,12 +86,12 @@ class Have:
         return self.get(row.link.parent) if row.link else None
 
     def wanted(self, want: Want) -> set[str]:
-        """The UUIDs of the rows that a task names."""
+        """The UUIDs of the rows that a task names, but for those that are unchanged."""
         return {hit.uuid for row in want.rows for hit in self.found.get(row.ref, ())}
 
     def labels(self) -> dict[str, Ref]:
         """What the rows that are there are called, by UUID."""
-        return {**self.named, **{rows[0].uuid: ref for ref, rows in self.found.items() if len(rows) == 1}}
+        return {rows[0].uuid: ref for ref, rows in self.found.items() if len(rows) == 1}
 
 
 def child_columns(schema: Schema, table: TableSchema) -> list[str]:

@@ -54,6 +54,11 @@ def is_many(count: int) -> bool:
     return count > MANY
 
 
+def is_large_task(rows: int) -> bool:
+    """Whether a task has more rows than are asked for, and proven, one by one."""
+    return rows > 10 * MANY
+
+
 class Lookup(Enum):
     """How it is found out which rows of a table a task means."""
 
@@ -84,6 +89,11 @@ def sizes_of(database: Database, tables: Iterable[str], marked: list) -> dict[st
     """Counted, with the rows that meet the condition C(marked) where a table's rows can."""
     return {table: Size(_counted(database, table, []), _counted(database, table, marks)) for table in tables
             for marks in [marked if database.schema.column(table, "external_ids") else []]}
+
+
+def total_of(database: Database, table: str) -> int:
+    """How many rows a table has."""
+    return _counted(database, table, [])
 
 
 def _counted(database: Database, table: str, where: list) -> int:

@@ -1,0 +1,74 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reading before it is asked, for a large task that runs again. It only spares work: what it does not bring is read as if it had not been."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from itertools import chain
+
+from ...model.rows import Link, Row, Want
+from ...model.table import Table, Tables
+from ...ovsdb import operations as op
+from ...ovsdb.database import Database
+from ...ovsdb.session import PIECE
+from ..state.have import Existing, Have, members
+from .fetch import MARKS, readable
+from .unchanged import Sieve, may_be_plain
+
+
+class Early:
+    """What was read so: prefetch.py does it for a topology, sift.py for what is compiled."""
+
+    def __init__(self, database: Database, tables: Tables):
+        self._database = database
+        self._schema = database.schema
+        self._tables = tables
+        # What hangs at places.
+        self.hanging: dict[Link, frozenset] = {}
+        # The rows, by their tables and UUIDs, and which columns of them.
+        self.rows: dict[str, dict[str, Existing]] = {}
+        self.columns: dict[str, list[str]] = {}
+
+    def left(self, want: Want, have: Have) -> tuple[Want, Have]:
+        """What is left of C(want) without the rows that are unchanged, and C(have) with them."""
+        raise NotImplementedError
+
+    def _readable(self, table: Table, columns: Iterable[str]) -> list[str]:
+        return readable(self._schema, self._tables, table.name, {*MARKS, *columns})
+
+    def _known(self, places: Iterable[Link]) -> list[Link]:
+        """Those that this server has columns for."""
+        return [link for link in places if self._schema.column(link.parent.table.name, link.column)]
+
+    def _plain(self, want: Want) -> dict[Table, list[Row]]:
+        """The rows at which a look can be enough."""
+        found: dict[Table, list[Row]] = {}
+        for row in filter(may_be_plain, want.rows):
+            found.setdefault(row.ref.table, []).append(row)
+        return {table: rows for table, rows in found.items() if table.name in self._schema.tables}
+
+    def _read_hanging(self, places: list[Link]) -> None:
+        self._take_hanging(places, self._database.read_in_pieces(list(map(what_hangs, places))))
+
+    def _take_hanging(self, places: list[Link], answers: list[list[dict]]) -> None:
+        self.hanging |= {link: members(rows[0][link.column]) for link, rows in zip(places, answers) if rows}
+
+    def _sift(self, table: Table, rows: list[Row], sieve: Sieve) -> None:
+        """Ask for these rows, and look at each while the server says the next."""
+        name, named = table.name, set().union(*(row.columns for row in rows))
+        _uuid, *columns = self.columns[name] = self._readable(table, named.union(column for column, _name in table.key_parts))
+        pieces = (rows[start:start + PIECE] for start in range(0, len(rows), PIECE))
+        answers = self._database.read_each([op.select(name, [op.by_uuid(row.ref.uuid)], columns) for row in piece] for piece in pieces)
+        kept = self.rows[name] = {}
+        for found, row in zip(chain.from_iterable(answers), rows):
+            if found:
+                uuid = row.ref.uuid
+                existing = kept[uuid] = Existing(name, uuid, found[0])
+                sieve.look(row, existing)
+
+
+def what_hangs(link: Link) -> dict:
+    """The question for what hangs at a place, if its row is there under the UUID that follows from its name."""
+    return op.select(link.parent.table.name, [op.by_uuid(link.parent.uuid)], [link.column])
