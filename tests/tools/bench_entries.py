@@ -8,13 +8,13 @@ The floor is what the same server takes for the same writes, sent by somebody wh
 
 from __future__ import annotations
 
+import json
+import sys
 from collections.abc import Callable
 from contextlib import ExitStack
 from dataclasses import dataclass
 
-from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import nic
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks.networks import run_networks
 
 from ..support.servers import Server
 from . import bench_cloud as cloud
@@ -31,6 +31,25 @@ MORE = {
     "network_peers": [{"network": "n2", "target_network": "n3"}],
 }
 MOST_BEYOND, MOST_TIMES, MOST_MEMORY = 0.040, 2, 1.2
+PROGRAM = """
+import json, resource, sys, time
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.{task} import run_{task} as run
+
+def noted(self, operations, meanwhile=None, commit=Session.commit):
+    operations = list(operations)
+    writes.append([each for each in operations if each["op"] != "wait"])
+    return commit(self, operations, meanwhile)
+
+def held():
+    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+
+params, writes, Session.commit = json.load(sys.stdin), [], noted
+begun, started = held(), time.perf_counter()
+changed = run(params, False)["changed"]
+seconds = time.perf_counter() - started
+json.dump(dict(seconds=seconds, kilobytes=held() - begun, writes=writes, changed=changed), sys.stdout)
+"""
 
 
 def _rules(*ports: str) -> dict:
@@ -64,23 +83,9 @@ class Took:
     changed: bool
 
 
-def timed(work: Callable[[], dict]) -> Took:
-    """In a process of its own."""
-    return kit.in_fork(lambda: _timed(work))
-
-
-def _timed(work: Callable[[], dict]) -> Took:
-    writes, commit, result = [], Session.commit, {}
-
-    def noted(self, operations, meanwhile=None):
-        operations = list(operations)
-        writes.append([each for each in operations if each["op"] != "wait"])
-        return commit(self, operations, meanwhile)
-
-    Session.commit = noted
-    begun = kit.kilobytes()
-    seconds = kit.clock(lambda: result.update(work()))
-    return Took(seconds, kit.kilobytes() - begun, writes, result["changed"])
+def timed(task: str, params: dict) -> Took:
+    """In a process that has loaded the engine and done nothing yet, as a module's has."""
+    return Took(**json.loads(kit.process([sys.executable, "-c", PROGRAM.format(task=task)], json.dumps(params)).output))
 
 
 def floor(private: Server, took: Took) -> float:
@@ -130,7 +135,7 @@ def _measured() -> list[dict[tuple[int, str], list[tuple[Took, float]]]]:
 
 
 def _works() -> dict[str, Callable[[Server, Server], list[tuple[Took, float]]]]:
-    by_networks = {name: lambda one, two, steps=steps: [_step(one, two, number, lambda e=entries: run_networks(cloud.params(one, e), False))
+    by_networks = {name: lambda one, two, steps=steps: [_step(two, number, "networks", cloud.params(one, entries))
                                                         for number, entries in enumerate(steps)] for name, steps in ENTRIES.items()}
     return {**by_networks, "NIC by network_nic": _by_network_nic}
 
@@ -139,10 +144,10 @@ def _by_network_nic(one: Server, two: Server) -> list[tuple[Took, float]]:
     defaults = {name: spec.get("default") for name, spec in nic.ARGUMENTS.items()}
     entries = [next(iter(entries["network_nics"])) for entries in ENTRIES["NIC"]]
     given = [{**defaults, "nb_connection": [one.endpoint], "timeout": kit.TIMEOUT, **entry} for entry in entries]
-    return [_step(one, two, number, lambda p=params: nic.run_nic(p, False)) for number, params in enumerate(given)]
+    return [_step(two, number, "nic", params) for number, params in enumerate(given)]
 
 
-def _step(one: Server, two: Server, number: int, work: Callable[[], dict]) -> tuple[Took, float]:
-    took = timed(work)
+def _step(twin: Server, number: int, task: str, params: dict) -> tuple[Took, float]:
+    took = timed(task, params)
     assert took.changed is (STEPS[number] != "unchanged"), (STEPS[number], took.writes)
-    return took, floor(two, took)
+    return took, floor(twin, took)

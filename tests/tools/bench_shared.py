@@ -8,8 +8,6 @@ from __future__ import annotations
 
 from contextlib import ExitStack
 
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks.networks import run_networks
-
 from ..support.servers import Server
 from . import bench_cloud as cloud
 from . import bench_kit as kit
@@ -76,6 +74,6 @@ def _measured() -> list[dict[tuple[int, str], tuple[Took, float]]]:
 
 
 def _one(one: Server, two: Server, entries: dict) -> tuple[Took, float]:
-    took = timed(lambda: run_networks(cloud.params(one, entries), False))
+    took = timed("networks", cloud.params(one, entries))
     assert took.changed
     return took, floor(two, took)
