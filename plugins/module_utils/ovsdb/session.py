@@ -172,7 +172,7 @@ class Session:
             while serials:
                 reply = transport.receive(serials.popleft(), time.monotonic() + self.timeout)
                 serials.extend(islice(sent, 1))
-                yield self._parsed(schema, next(requests), reply)
+                yield self._parsed(schema, next(requests, []), reply)
         except TIMEOUTS as exc:
             self._drop()
             raise self._unreachable([Failure(self._endpoint, exc)]) from exc

@@ -9,16 +9,19 @@ import json
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.model.edits import Members
+from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import Ref
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rows import (
     acl_network_scopes,
     acl_rows,
     acl_scopes,
     network_acl_rows,
-    nic_default_rows,
     nic_group_rows,
 )
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.refs import refs_of
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.combine import combine
+from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.rows import group_rows
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Network
 
 from .worlds import make_nic, make_settings, make_world
@@ -88,8 +91,13 @@ def test_what_a_network_makes_of_its_acls_is_what_the_acls_make_of_it():
     assert {scope.marks for scope in acl_network_scopes(network, world)} == {(("overlay_acl_network", "overlay-net1"),)}
 
 
-def places(rows) -> dict[str, str]:
+def port_of(nic) -> Ref:
+    return Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,))
+
+
+def places(nic, world, acls=None) -> dict[str, str]:
     """Whether the port joins or leaves each group."""
+    rows = nic_group_rows(nic, port_of(nic), world.acls_of(nic) if acls is None else acls, world)
     edits = {row.ref.key[0]: row.columns["ports"] for row in rows}
     assert all(isinstance(edit, Members) and len(edit.add | edit.remove) == 1 for edit in edits.values())
     return {name: "in" if edit.add else "out" for name, edit in edits.items()}
@@ -98,7 +106,7 @@ def places(rows) -> dict[str, str]:
 def test_a_nic_is_in_the_groups_of_its_acls_and_of_its_networks():
     nic = make_nic("c1", ["db"])
     world = make_world(acls=[{"name": "web"}, {"name": "db"}, {"name": "other"}], networks={"net1": ["web"]}, nics=[nic])
-    assert places(nic_group_rows(nic, world)) == {"overlay_acl_web": "in", "overlay_acl_db": "in"}
+    assert places(nic, world) == {"overlay_acl_web": "in", "overlay_acl_db": "in"}
 
 
 def test_a_nic_leaves_what_it_or_its_network_no_longer_names():
@@ -108,8 +116,8 @@ def test_a_nic_leaves_what_it_or_its_network_no_longer_names():
         "networks": {("net1",): make_settings("net1", ["web", "gone"])},
         "network_nics": {nic.identity: make_nic("c1", ["db", "old"])},
     }
-    assert places(nic_group_rows(nic, world)) == {"overlay_acl_db": "in", "overlay_acl_web": "out", "overlay_acl_old": "out"}
-    assert places(nic_group_rows(nic, world, acls=())) == {"overlay_acl_web": "out", "overlay_acl_db": "out", "overlay_acl_old": "out"}
+    assert places(nic, world) == {"overlay_acl_db": "in", "overlay_acl_web": "out", "overlay_acl_old": "out"}
+    assert places(nic, world, acls=[]) == {"overlay_acl_web": "out", "overlay_acl_db": "out", "overlay_acl_old": "out"}
 
 
 @pytest.mark.parametrize(("ingress", "egress"), [("reject", "reject"), ("drop", "allow"), ("allow", "drop"), ("allow", "allow")])
@@ -118,15 +126,19 @@ def test_incus_puts_a_nic_where_the_precedence_suits_its_defaults(ingress, egres
     world = make_world(acls=[{"name": "web", "flavor": "incus"}], networks=["net1"], nics=[nic])
     chosen = {f"ingress{'_reversed' * (ingress == 'allow')}", f"egress{'_reversed' * (egress == 'allow')}", "all"}
     expected = {f"overlay_acl_web_{each}": "in" if each in chosen else "out" for each in INCUS_GROUPS}
-    assert places(nic_group_rows(nic, world)) == expected
+    assert places(nic, world) == expected
+
+
+def default_rows(nic, settings=None) -> list:
+    world = make_world(acls=[{"name": "web"}], networks=["net1"], nics=[nic])
+    network = Network(settings) if settings else world.networks["net1"]
+    return [row for row in group_rows(nic, port_of(nic), network, refs_of(network.names), world) if row.ref.table is nb.ACL]
 
 
 def defaults(nic, settings=None) -> list[tuple]:
-    world = make_world(acls=[{"name": "web"}], networks=["net1"], nics=[nic])
-    network = Network(settings) if settings else world.networks["net1"]
     return [
         (row.link.parent.key[0], *row.ref.key[1:3], row.columns["action"], row.columns["name"], row.columns["log"])
-        for row in nic_default_rows(nic, network, world)
+        for row in default_rows(nic, settings)
     ]
 
 
@@ -152,9 +164,7 @@ def test_a_nics_defaults_go_before_its_networks():
 
 def test_the_rows_of_defaults_are_the_nics():
     nic = make_nic("c1", ["web"])
-    world = make_world(acls=[{"name": "web"}], networks=["net1"], nics=[nic])
-    for row in nic_default_rows(nic, world.networks["net1"], world):
-        assert row.columns["external_ids"].items == {"overlay_nic_network": "overlay-net1", "overlay_nic": nic.port}
+    assert [row.columns["external_ids"].items for row in default_rows(nic)] == 2 * [{"overlay_nic_network": "overlay-net1", "overlay_nic": nic.port}]
 
 
 def test_who_names_whom():

@@ -94,7 +94,9 @@ def flows(southbound) -> dict[str, dict]:
 def test_no_chassis_gets_another_flow(renamed, southbound):
     """Not one row changes of which chassis make flows, so packets go on as they went."""
     site = {"wait": "sb", "wait_timeout": 30}
-    renamed.apply({"network_nics": [nic("c9", 99)]}, **site)
+    # Twice: what ovn-northd writes to the northbound database in its first round, it takes up in the next.
+    for number in (98, 99):
+        renamed.apply({"network_nics": [nic(f"c{number}", number)]}, **site)
     before = flows(southbound)
     assert renamed.apply({"networks": [NEW]}, **site)["changed"]
     assert before and flows(southbound) == before

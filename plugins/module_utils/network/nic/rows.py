@@ -37,7 +37,7 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
     return [
         port,
         *dns_rows(here, refs, is_new=before is None),
-        *_groups(nic, port.ref, network, refs, document),
+        *group_rows(nic, port.ref, network, refs, document),
         *route_rows(here, refs),
         *source_rows(here.prefixes, _left(before, here.prefixes, document), refs),
         *publication_rows(here, before, refs),
@@ -61,7 +61,8 @@ def _port(nic: Nic, here: Addressing, refs: Refs, document: Document) -> Row:
     }, parent=refs.internal_switch)
 
 
-def _groups(nic: Nic, port: Ref, network: Network, refs: Refs, document: Document) -> list[Row]:
+def group_rows(nic: Nic, port: Ref, network: Network, refs: Refs, document: Document) -> list[Row]:
+    """Its place in the groups of its network and of its ACLs; without any ACL all is allowed."""
     if not nic.is_known:
         return [Row(refs.port_group, {"ports": Members(remove=frozenset([port]))}), *nic_group_rows(nic, port, [], document)]
     acls = document.acls_of(nic)
