@@ -17,12 +17,15 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.transport import Transport
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.reading import find
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
 
 from .conftest import UPLINK, network, nic
 
 LARGE = ("ACL", "DNS", "Logical_Switch_Port")
 PORT = "overlay-net1-instance-c1-eth0"
 FORWARD = {"network_forwards": [{"network": "net1", "listen_address": "198.18.2.9"}]}
+PEER = {"network_peers": [{"network": "net1", "target_network": "net2"}]}
+GONE = {"network_nics": [{"network": "net1", "instance": "c1", "state": "absent"}]}
 PUBLISHER = {"network_nics": [nic("c2", 12, "net2", ipv4_routes_external=["198.18.2.8/30"])]}
 
 
@@ -60,7 +63,7 @@ def passes(cloud, monkeypatch) -> Counter:
     {"network_nics": [nic("c2", 12)]},
     {"network_nics": [nic("c1", 11)]},
     {"network_nics": [nic("c1", 13)]},
-    {"network_nics": [{"network": "net1", "instance": "c1", "state": "absent"}]},
+    GONE,
     {"networks": [network(security_acls=["web"], dns_domain="other")]},
     web("443"),
     FORWARD,
@@ -83,10 +86,37 @@ def test_a_forward_finds_the_nic_that_publishes_its_address(cloud, passes, monke
     assert cloud.rows() == before and cloud.apply(FORWARD)["changed"]
 
 
-@pytest.mark.parametrize("document", [FORWARD, {"network_peers": [{"network": "net1", "target_network": "net2"}]}], ids=["forward", "peer"])
+@pytest.mark.parametrize("document", [FORWARD, PEER], ids=["forward", "peer"])
 def test_routes_that_are_left_are_looked_for_at_their_routers(cloud, passes, document):
     cloud.apply(document)
     assert "Logical_Router_Static_Route" not in passes
+
+
+@pytest.mark.parametrize(("document", "table", "names"), [(GONE, "Logical_Switch", 1), (PEER, "Logical_Router", 2)], ids=["NIC", "peer"])
+def test_rows_that_go_are_taken_from_where_they_are_expected(cloud, passes, document, table, names):
+    """What is left are the passes for a second row of a name."""
+    cloud.apply(PEER)
+    passes.clear()
+    assert cloud.apply(document, state="absent")["changed"]
+    assert passes[table] == names
+
+
+@pytest.mark.parametrize("check", [True, False], ids=["checked", "done"])
+def test_a_port_that_hangs_at_a_second_switch_too_stays(cloud, check):
+    port = cloud.row("Logical_Switch_Port", PORT)["_uuid"]
+    cloud.write([op.insert("Logical_Switch", str(uuid.uuid4()), {"name": "theirs", "ports": ["uuid", port]})])
+    before = cloud.rows()
+    with pytest.raises(InvalidInput, match="Logical_Switch (theirs|overlay-net1-ls-int)"):
+        cloud.apply(GONE, check)
+    assert cloud.rows() == before
+
+
+@pytest.mark.parametrize("document", [{"network_nics": [nic("c2", 12)]}, PEER], ids=["NIC", "peer"])
+def test_what_is_beside_an_entry_is_asked_for_with_it(cloud, monkeypatch, document):
+    """One round for it and its networks, one for the names that are new, and the one that counts."""
+    rounds, compile_change = [], recollection.compile_change
+    monkeypatch.setattr(recollection, "compile_change", lambda *arguments: rounds.append(1) or compile_change(*arguments))
+    assert cloud.apply(document)["changed"] and len(rounds) == 3
 
 
 def test_more_networks_take_no_more_passes(cloud, passes):
@@ -114,7 +144,7 @@ def test_a_rule_that_is_left_of_a_nic_goes(cloud, monkeypatch, beside):
 
 def test_rules_go_with_their_nic_from_a_group_that_was_renamed(cloud):
     cloud.write([op.update("Port_Group", [["name", "==", "overlay_net1"]], {"name": "by_hand"})])
-    cloud.apply({"network_nics": [{"network": "net1", "instance": "c1", "state": "absent"}]})
+    cloud.apply(GONE)
     assert not [rule for rule in cloud.rows("ACL")["ACL"].values() if PORT in rule["match"]]
 
 
@@ -125,7 +155,7 @@ def test_routes_go_with_their_nic_from_a_router_of_another_maker_that_was_rename
     held = {column: ["set", [["uuid", each] for each in router[column]]] for column in ("ports", "static_routes", "nat", "policies")}
     cloud.write([op.delete("Logical_Router", [op.by_uuid(router["_uuid"])]), op.insert("Logical_Router", str(uuid.uuid4()), {"name": "by-hand", **held})])
     assert "10.20.0.0/24" in str(cloud.rows("Logical_Router_Static_Route"))
-    cloud.apply({"network_nics": [{"network": "net1", "instance": "c1", "state": "absent"}]})
+    cloud.apply(GONE)
     assert "10.20.0.0/24" not in str(cloud.rows("Logical_Router_Static_Route"))
 
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from functools import partial
-from itertools import chain
+from itertools import chain, product
 from typing import Any
 
 from ...errors import Fault, InvalidInput, first_few
@@ -178,6 +178,9 @@ class _Compiler:
             self.looks.at((kind, KINDS[kind].identity(options)))
             if options.get(RENAMED_FROM):
                 self.looks.at((kind, (options[RENAMED_FROM],)))
+        for kind, options, _path in () if self.looks.known.whole else self.change.present:
+            for network, neighbour in product(KINDS[kind].networks(KINDS[kind].identity(options)), KINDS[kind].neighbours):
+                self.looks.at_users(neighbour, ("networks", (network,)))
         for kind in KINDS if self.renames or self.change.purge is not None else ():
             self.looks.at_all(kind)
         for kind, options, _path in self.change.absent if self.change.force else ():

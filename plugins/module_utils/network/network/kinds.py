@@ -117,6 +117,7 @@ PEERS = Kind(
     scopes=peer_scopes,
     absent=peer_absent,
     networks=lambda identity: identity,
+    neighbours=("network_peers", "network_nics"),
     as_user="the peering of {} and {}".format,
     references={"networks": lambda peer: [(name,) for name in peer.identity]},
 )

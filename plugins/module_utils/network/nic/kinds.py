@@ -77,6 +77,7 @@ NICS = Kind(
     absent=nic_absent,
     followers=_of_nic,
     networks=its_network,
+    neighbours=tuple(LISTENERS),
     publishes_on=_published_by_nic,
     as_user="NIC {1} {2} of network {0}".format,
     references={"networks": network_of, "network_acls": acls_of, "network_nics": _nic_around},

@@ -57,6 +57,8 @@ class Kind:
     guards: Callable[[Any, Document], list[Guard]] = lambda entry, document: []
     # The networks that it is in, and with which it goes.
     networks: Callable[[tuple], tuple[str, ...]] = lambda identity: ()
+    # The kinds that it cannot be made without a look at, in each of these networks: asked for at once, they spare rounds of reading.
+    neighbours: tuple[str, ...] = ()
     copies: tuple[Table, ...] = ()
     # Its main row, where that follows from its options, or from as many of them as are known.
     found_at: Callable[[dict], Ref] | None = None

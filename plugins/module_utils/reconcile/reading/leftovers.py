@@ -94,10 +94,24 @@ class Leftovers:
         in_place = self.finder.hang_in_place([(row.link, uuid) for row, uuid in there if row.link])
         lost = [(row.ref.table, uuid) for row, uuid in there if uuid not in in_place]
         lost += [(table, each.uuid) for table, each in self._unwanted() if table.parents]
+        staying = {uuid for row, uuid in there if row.state != "absent"} if lost else ()
+        near = self._holders_at_hand([(table, uuid) for table, uuid in lost if uuid not in staying]) if self.finder.optimistic else {}
+        lost = [(table, uuid) for table, uuid in lost if uuid not in near]
         # Of two places at which one row hangs, the same is taken however they are read.
-        found = sorted(self._holders_in_one_pass(lost) if is_many(len(lost)) else self._holders_of_each(lost))
+        found = sorted([*near.items(), *(self._holders_in_one_pass(lost) if is_many(len(lost)) else self._holders_of_each(lost))])
         holders = {each.uuid: each for each in self.rows.fetch({place[:2] for _uuid, place in found})}
         self.holders = {uuid: (holders[at], column) for uuid, (_table, at, column) in found if at in holders}
+
+    def _holders_at_hand(self, going: list[tuple[Table, str]]) -> dict[str, Place]:
+        """Of a few rows that go, those that hang at a row which the task names. Should one hang elsewhere too, the server refuses to remove it."""
+        tables = {parent.table for table, _uuid in going for parent in table.parents}
+        named = [each for some in self.have.found.values() for each in some if each.table in tables] if going else []
+        if is_many(len(going)) or is_many(len(named)):
+            return {}
+        places = sorted((uuid, (each.table, each.uuid, parent.column))
+                        for table, uuid in going for parent in table.parents for each in named if each.table == parent.table)
+        queries = [self.finder.who_holds(table, column, uuid, [op.by_uuid(at)]) for uuid, (table, at, column) in places]
+        return dict(place for place, rows in zip(places, self.database.read_in_pieces(queries)) if rows)
 
     def _holders_of_each(self, lost: list[tuple[Table, str]]) -> list[tuple[str, Place]]:
         places = [(uuid, parent) for table, uuid in lost for parent in table.parents]
