@@ -165,7 +165,7 @@
   tasks:
     - name: Leave evacuated hosts alone, and gateways where nobody could join in this run
       ansible.builtin.meta: end_host
-      when: inventory_hostname in __common_evacuated or ansible_run_tags | intersect(['uplinks', 'networks']) | length == 1
+      when: inventory_hostname in __common_evacuated or __common_run_tags | intersect(['uplinks', 'networks']) | length == 1
 
     - name: Let them leave
       block:
@@ -194,7 +194,7 @@
     # In a run without tags the play before has named them.
     - name: Leave out hosts that are evacuated, or have told already
       ansible.builtin.meta: end_host
-      when: inventory_hostname in __common_evacuated or ansible_run_tags | list == ['all']
+      when: inventory_hostname in __common_evacuated or __common_run_tags == ['all']
 
     - name: Name their NICs
       ansible.builtin.import_role:

@@ -16,7 +16,7 @@
       connects them again; for evacuated ones restore.yml does. Nothing was changed.
     quiet: true
   vars:
-    __central_tells: "{{ 'chassis' in ansible_run_tags or 'central' not in ansible_run_tags }}"
+    __central_tells: "{{ 'chassis' in __common_run_tags or 'central' not in __common_run_tags }}"
     __central_left: >-
       {{ __central_chassis.chassis
          | overlay.ovn.chassis_left(__common_identities, ansible_play_hosts_all if __central_tells else []) }}

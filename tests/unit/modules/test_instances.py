@@ -72,6 +72,16 @@ def test_a_nic_leaves_its_network_when_it_gets_to_another_one(cloud):
 
 
 @pytest.mark.long
+def test_a_tag_beside_all_leaves_nothing_out(cloud):
+    """A job template's own tag and that of who launches it, say."""
+    cloud.variables["ovn_networks"].append({"name": "net9", "network": "none", "ipv4_address": "10.99.0.1/24"})
+    assert cloud.play("site.yml", *ROWS).status == 0
+    cloud.variables["ovn_instances"][0]["nics"][0] = {"network": "net9", "netns": "c0"}
+    run = cloud.play("site.yml", "--tags", "all,networks")
+    assert run.status == 0 and networks_of(cloud, "c0") == {"net9"}, run.text
+
+
+@pytest.mark.long
 def test_a_network_is_renamed_again_and_back(cloud):
     """Its rows keep their names, and so do the ports in it."""
     assert cloud.play("site.yml", *ROWS).status == 0

@@ -42,8 +42,9 @@ def test_tls_is_refused_where_chassis_would_not_hear_of_it(cloud):
     assert "chassis: h1 (left out of this run)." in said and "listen on ptcp:6642:198.18.0.1 no longer" in said
 
 
-def test_a_run_that_tells_all_chassis_is_not_refused(cloud):
-    run = cloud.play("site.yml", *TLS, "--tags", "central,chassis")
+@pytest.mark.parametrize("tags", ["central,chassis", pytest.param("all,central", marks=pytest.mark.long)])
+def test_a_run_that_tells_all_chassis_is_not_refused(cloud, tags):
+    run = cloud.play("site.yml", *TLS, "--tags", tags)
     assert run.status == 0 and set(run.on("chassis")) == {"h0", "h1"}, run.text
 
 

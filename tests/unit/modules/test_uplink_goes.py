@@ -51,6 +51,15 @@ def test_an_uplink_goes_with_its_last_network(cloud):
     assert again.status == 0 and "changed: [" not in again.text, again.text
 
 
+@pytest.mark.parametrize("tags", ["all,networks", "tagged,uplinks"])
+def test_an_uplink_goes_in_a_whole_run_that_names_one_part_too(cloud, tags):
+    assert cloud.play("site.yml", *STAGES).status == 0
+    cloud.variables["ovn_uplinks"][1]["state"] = "absent"
+    cloud.variables["ovn_networks"][1]["network"] = "UPLINK"
+    gone = cloud.play("site.yml", "--tags", tags)
+    assert gone.status == 0 and remembered(cloud) == {"overlay-uplink-UPLINK"}, gone.text
+
+
 def test_an_uplink_stays_for_a_network_that_the_inventory_does_not_have(cloud):
     """The check run says so too, and no host is taken off it."""
     assert cloud.play("site.yml", *STAGES).status == 0

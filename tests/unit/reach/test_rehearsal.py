@@ -16,6 +16,7 @@ from xml.etree import ElementTree
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.progress import PROGRESS
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import tracer
 
 from .conftest import SITE
@@ -54,6 +55,15 @@ def test_who_comes_with_a_change_is_judged_with_it(site):
     expected = [{**SERVED, "from": ["c9"]}]
     result = site.networks(check=True, network_nics=[nic], expectations=expected)
     assert result["changed"] and result["expectations"][0]["met"] and result["expectations"][0]["checked"] == 2
+
+
+def test_a_check_run_says_that_it_writes_to_copies(site, monkeypatch):
+    """Who reads "writing" in the log of a check run would stop it."""
+    lines, begin = [], PROGRESS.begin
+    monkeypatch.setattr(PROGRESS, "begin", lambda *doing: (begin(*doing), lines.append(str(PROGRESS))))
+    site.networks(check=True, **CLOSED, expectations=[SERVED], unmet="warn")
+    assert {line.partition("writing")[0] for line in lines if "writing" in line} == {"on copies of the databases: "}
+    assert lines[-1].startswith("comparing")
 
 
 def test_nothing_of_the_shadow_remains(site, tmp_path_factory, monkeypatch):

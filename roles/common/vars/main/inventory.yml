@@ -103,8 +103,10 @@ __common_gateways_left: >-
   {{ (hostvars | overlay.ovn.system_ids(__common_chassis_hosts | difference(__common_gateway_hosts)
        | select('in', ansible_play_hosts_all))).values() | select('in', __common_gateway_members) }}
 
+# The tags that choose parts of this run: none does beside one that selects them all.
+__common_run_tags: "{{ ['all'] if ansible_run_tags | intersect(['all', 'tagged']) else ansible_run_tags | list }}"
 # Whether this run gives instances their NICs. With the networks alone, none leaves its network for another one: it would have neither.
-__common_nics_come: "{{ 'nics' in ansible_run_tags or 'networks' not in ansible_run_tags }}"
+__common_nics_come: "{{ 'nics' in __common_run_tags or 'networks' not in __common_run_tags }}"
 # The chassis that ports ask for by now, by port.
 __common_nic_places: "{{ __common_remembered | default({}) | overlay.ovn.nic_places(ovn_networks | default([])) }}"
 
