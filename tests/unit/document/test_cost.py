@@ -111,6 +111,16 @@ def test_a_port_that_hangs_at_a_second_switch_too_stays(cloud, check):
     assert cloud.rows() == before
 
 
+@pytest.mark.parametrize("check", [True, False], ids=["checked", "done"])
+def test_a_rule_without_an_owner_is_judged_by_the_same_of_its_two_places(cloud, check):
+    rule = _hang(cloud, "overlay_net1", {"overlay_nic": PORT})
+    disowned = [["external_ids", "delete", ["set", ["overlay_owner"]]], ["external_ids", "insert", ["map", [["neutron:id", "1"]]]]]
+    cloud.write([op.mutate("Port_Group", [["name", "==", "overlay_net1"]], disowned),
+                 op.insert("Port_Group", "ffffffff-ffff-4fff-bfff-ffffffffffff", {"name": "second", "acls": ["uuid", rule]})])
+    with pytest.raises(InvalidInput, match="is in use by Port_Group overlay_net1"):
+        cloud.apply(GONE, check)
+
+
 @pytest.mark.parametrize("document", [{"network_nics": [nic("c2", 12)]}, PEER], ids=["NIC", "peer"])
 def test_what_is_beside_an_entry_is_asked_for_with_it(cloud, monkeypatch, document):
     """One round for it and its networks, one for the names that are new, and the one that counts."""

@@ -10,6 +10,7 @@ from functools import cached_property
 
 from ...errors import Conflict
 from ...model.keys import key_of
+from ...model.marks import OWNER_MARK
 from ...model.rows import Scope, Want
 from ...model.table import Table
 from ...ovsdb import operations as op
@@ -44,8 +45,7 @@ class Leftovers:
         self._spare()
         self._refuse_torn_places()
         have = replace(self.have, scoped=list({each.uuid: each for _table, each in self.scoped}.values()), pools=self.pools, holders=self.holders)
-        doomed = [hit for row in self.want.rows if row.state == "absent" for hit in have.found.get(row.ref, ())]
-        doomed += [each for _table, each in self._unwanted()]
+        doomed = [each for _table, each in self._doomed()]
         return Descendants(self.rows, optimistic=self.finder.optimistic).find(doomed, have) if doomed else have
 
     def _scopes(self) -> None:
@@ -72,6 +72,10 @@ class Leftovers:
         """What the task's scopes hold and its rows do not name."""
         return [(table, each) for table, each in self.scoped if each.uuid not in self._wanted]
 
+    def _doomed(self) -> list[tuple[Table, Existing]]:
+        named = [(row.ref.table, hit) for row in self.want.rows if row.state == "absent" for hit in self.have.found.get(row.ref, ())]
+        return named + self._unwanted()
+
     @cached_property
     def _wanted(self) -> set[str]:
         return self.have.wanted(self.want)
@@ -94,22 +98,24 @@ class Leftovers:
         in_place = self.finder.hang_in_place([(row.link, uuid) for row, uuid in there if row.link])
         lost = [(row.ref.table, uuid) for row, uuid in there if uuid not in in_place]
         lost += [(table, each.uuid) for table, each in self._unwanted() if table.parents]
-        staying = {uuid for row, uuid in there if row.state != "absent"} if lost else ()
-        near = self._holders_at_hand([(table, uuid) for table, uuid in lost if uuid not in staying]) if self.finder.optimistic else {}
+        near = self._holders_at_hand({uuid for _table, uuid in lost}) if lost and self.finder.optimistic and self.want.closed else {}
         lost = [(table, uuid) for table, uuid in lost if uuid not in near]
         # Of two places at which one row hangs, the same is taken however they are read.
         found = sorted([*near.items(), *(self._holders_in_one_pass(lost) if is_many(len(lost)) else self._holders_of_each(lost))])
         holders = {each.uuid: each for each in self.rows.fetch({place[:2] for _uuid, place in found})}
         self.holders = {uuid: (holders[at], column) for uuid, (_table, at, column) in found if at in holders}
 
-    def _holders_at_hand(self, going: list[tuple[Table, str]]) -> dict[str, Place]:
-        """Of a few rows that go, those that hang at a row which the task names. Should one hang elsewhere too, the server refuses to remove it."""
-        tables = {parent.table for table, _uuid in going for parent in table.parents}
-        named = [each for some in self.have.found.values() for each in some if each.table in tables] if going else []
-        if is_many(len(going)) or is_many(len(named)):
+    def _holders_at_hand(self, lost: set[str]) -> dict[str, Place]:
+        """Of a few rows that go, those that hang at a row which the task names. Should one hang elsewhere too, the server refuses to remove
+        it; unless that place goes too. And of a row without an owner its place says whether it goes at all."""
+        doomed = list({each.uuid: (table, each) for table, each in self._doomed()}.values())
+        tables = {parent.table for table, _each in doomed for parent in table.parents}
+        named = [each for some in self.have.found.values() for each in some if each.table in tables]
+        if is_many(len(doomed) * len(named)) or any(table.name in tables for table, _each in doomed):
             return {}
-        places = sorted((uuid, (each.table, each.uuid, parent.column))
-                        for table, uuid in going for parent in table.parents for each in named if each.table == parent.table)
+        owned = {each.uuid: table for table, each in doomed if each.uuid in lost and OWNER_MARK in each.columns.get("external_ids", ())}
+        places = sorted((uuid, (at.table, at.uuid, parent.column))
+                        for uuid, table in owned.items() for parent in table.parents for at in named if at.table == parent.table)
         queries = [self.finder.who_holds(table, column, uuid, [op.by_uuid(at)]) for uuid, (table, at, column) in places]
         return dict(place for place, rows in zip(places, self.database.read_in_pieces(queries)) if rows)
 
