@@ -86,7 +86,7 @@ class WantBuilder:
         self.want.may_have_gone = True
         for index, entry in enumerate(entries if isinstance(entries, (list, tuple)) else ()):
             if isinstance(entry, dict) and entry.get("uuid") is None:
-                self._fault(f"{path}[{index}].uuid", f"must be given: it says which {table} is meant.")
+                self._fault(f"{path}[{index}].uuid", f"is required to identify the {table} row.")
         self._entries(table, entries, path, None, state=EXISTING)
 
     def entry(self, table: Table, entry: dict, path: str, link: Link | None, state: str = "present") -> Ref | None:
@@ -130,7 +130,7 @@ class WantBuilder:
 
     def _is_well_formed(self, table: Table, form: EntrySchema, entry, path: str) -> bool:
         if not isinstance(entry, dict):
-            self._fault(path, f"must be a map with the options of one {table}, not {kind(entry)}.")
+            self._fault(path, f"must be a dictionary with the options of one {table} row, not {kind(entry)}.")
             return False
         for key in () if form.known.issuperset(entry) else entry:
             if key not in form.known:
@@ -157,7 +157,7 @@ class WantBuilder:
         """What the user calls a row of a table that has no names."""
         value = entry.get("id")
         if isinstance(value, (list, tuple, dict)):
-            self._fault(path_to(path, "id"), f"must be one value, not {kind(value)}.")
+            self._fault(path_to(path, "id"), f"must be a single value, not {kind(value)}.")
             return None
         return None if value is None else str(value) or None
 
@@ -172,7 +172,7 @@ class WantBuilder:
         missing = [name for name in form.required
                    if (value := entry.get(name)) is None or value == "" and not form.may_be_empty(name)]
         for name in missing:
-            self._fault(path_to(path, name), f"must be given: it says which {table} is meant.")
+            self._fault(path_to(path, name), f"is required to identify the {table} row.")
         return not missing
 
     def _key_value(self, option: Option | None, name: str, entry: dict, path: str):
@@ -184,7 +184,7 @@ class WantBuilder:
         if value.__class__ is option.plain and not option.check:
             return value or None
         if not isinstance(value, str) and isinstance(value, (list, tuple, dict)):
-            self._fault(path_to(path, name), f"must be one value, not {kind(value)}.")
+            self._fault(path_to(path, name), f"must be a single value, not {kind(value)}.")
             return None
         return key_value(option, value)
 
@@ -224,7 +224,9 @@ class WantBuilder:
         elif given is UNSET:
             columns.pop(column, None)
         elif str(given) != str(wanted):
-            self._fault(path_to(path, column), f"{given} is not {wanted}, the {source}, which OVN copies. Give one of the two.")
+            self._fault(path_to(path, column), (
+                f"{given} differs from {source} ({wanted}), which OVN copies to this column. Set only one of them."
+            ))
 
     def _wanted(self, option: Option, value, path: str):
         if option.inline:
@@ -240,7 +242,7 @@ class WantBuilder:
             members = values_of(value)
             return Members(add=frozenset(members)) if option.appends and self.append else members
         if isinstance(value, (list, tuple, dict)):
-            raise ValueError(f"must be one value, not {kind(value)}.")
+            raise ValueError(f"must be a single value, not {kind(value)}.")
         return value
 
     def _members(self, option: Option, members: dict) -> Members:
@@ -270,7 +272,10 @@ class WantBuilder:
             if known is row:
                 self.want.rows.append(row)
             elif known.columns != row.columns:
-                self._fault(path, f"{row.ref} is described otherwise at {known.path}. Describe it alike, or give it another key.")
+                self._fault(path, (
+                    f"{row.ref} is also defined at {known.path}, with different values. "
+                    "Make both definitions identical, or give them different keys."
+                ))
         return ref
 
     def _references(self, table: Table, option: Option, value):
@@ -294,5 +299,5 @@ def _with(edit, key: str, value: str):
 
 def _unknown(key, known) -> str:
     near = difflib.get_close_matches(str(key), known, 1)
-    hint = f"Did you mean {near[0]}?" if near else f"Known are: {', '.join(sorted(known))}."
-    return f"there is no such key. {hint}"
+    hint = f"Did you mean {near[0]}?" if near else f"Supported options: {', '.join(sorted(known))}."
+    return f"unknown option. {hint}"

@@ -49,21 +49,21 @@ def values_of(value, *, maps: bool = False) -> list:
         if isinstance(each, str):
             continue
         if each is None or isinstance(each, (list, tuple)) or (isinstance(each, dict) and not maps):
-            raise ValueError(f"entry {index} must be one value, not {kind(each)}.")
+            raise ValueError(f"item {index} must be a single value, not {kind(each)}.")
     return values
 
 
 def items_of(value, option: Option) -> dict:
     """A map of texts."""
     if not isinstance(value, dict):
-        raise ValueError(f"must be a map of keys and values, not {kind(value)}.")
+        raise ValueError(f"must be a dictionary, not {kind(value)}.")
     if option.entry is None and _TEXTS.issuperset(map(type, (*value, *value.values()))):
         return dict(value)
     if option.several:
         value = {key: _as_one(option.several, key, item) if isinstance(item, (list, tuple)) else item for key, item in value.items()}
     for key, item in value.items():
         if not isinstance(item, str) and isinstance(item, (list, tuple, dict)):
-            raise ValueError(f"key {key!r}: must be one value, not {kind(item)}.")
+            raise ValueError(f"key {key!r}: must be a single value, not {kind(item)}.")
     items = {key if isinstance(key, str) else scalar(None, key): item for key, item in value.items()}
     _refuse_two_spellings(option, value)
     if option.entry is None:
@@ -86,7 +86,7 @@ def _refuse_two_spellings(option: Option, items: dict) -> None:
     for key in items:
         other = seen.setdefault(form(scalar(None, key)), key)
         if other is not key:
-            raise ValueError(f"{other!r} and {key!r} are two ways to write one key. Keep one.")
+            raise ValueError(f"{other!r} and {key!r} are two spellings of the same key. Remove one of them.")
 
 
 def reference(table: Table, value) -> Ref:
@@ -99,13 +99,13 @@ def reference(table: Table, value) -> Ref:
     if isinstance(value, str) and UUID.fullmatch(value):
         return Ref(table, (), None, value)
     if not isinstance(value, dict) or not set(table.key) >= value.keys():
-        raise ValueError(f"{value!r} does not name a {table}. Write a map with {' and '.join(table.key)}.")
+        raise ValueError(f"{value!r} does not identify a {table} row. Use a dictionary with {' and '.join(table.key)}.")
     return Ref(table, tuple(_given_key(table.by_column[name], value.get(name)) for name in table.key))
 
 
 def _given_key(option: Option, value):
     if value is None or isinstance(value, (list, tuple, dict)):
-        raise ValueError(f"{option.name} must be given, as one value.")
+        raise ValueError(f"{option.name} is required and must be a single value.")
     return key_value(option, value)
 
 
@@ -116,5 +116,5 @@ def is_nothing(value) -> bool:
 
 def kind(value) -> str:
     """What an operator calls it."""
-    names = {dict: "a map", list: "a list", tuple: "a list", type(None): "nothing", str: f"the text {value!r}"}
+    names = {dict: "a dictionary", list: "a list", tuple: "a list", type(None): "null", str: f"the string {value!r}"}
     return names.get(type(value), repr(value))

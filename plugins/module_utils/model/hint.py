@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What is known of a task before its rows are made up: of which tables it speaks, for these to be read meanwhile."""
+"""Prefetch hints: the tables that a task uses, so that they can be read while its desired rows are still being built."""
 
 from __future__ import annotations
 
@@ -13,8 +13,7 @@ from .table import Table
 
 @dataclass
 class Hint:
-    """What a topology says of one table: how many entries it has, with which keys, which rows they are as far as a name
-    says that, and at which named rows they hang."""
+    """A topology's use of one table: the number of entries, the options they set, their named rows and their named parents."""
 
     count: int = 0
     keys: set[str] = field(default_factory=set)
@@ -22,6 +21,6 @@ class Hint:
     places: list[Link] = field(default_factory=list)
 
     def columns(self, table: Table) -> set[str]:
-        """The columns that these entries set, and those that say who they are."""
+        """Return the columns that the entries set, plus the columns that identify their rows."""
         named = {option.target for option in table.options if option.name in self.keys}
         return named | {column for column, _name in table.key_parts} | (set(table.by_column) if table.conflicts else set())

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""All keys that this collection writes into external_ids, where each stands, and what it says."""
+"""The external_ids keys that this collection writes, grouped by the rows that carry them."""
 
 from __future__ import annotations
 

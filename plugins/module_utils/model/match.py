@@ -90,7 +90,7 @@ def read_whole(match: str) -> Match:
     """The same, in one piece."""
     reader = _Reader(words(match))
     reader.expression()
-    reader.require("end", "", "&& or || would go on, and nothing else")
+    reader.require("end", "", "expected &&, || or the end of the expression")
     return reader.match
 
 
@@ -163,7 +163,7 @@ class _Reader:
             while self.takes(sign):
                 self.operand()
             if self.word.kind == "sign" and self.word.text in ("&&", "||"):
-                raise self.word.error("&& and || do not stand side by side. Put brackets around what belongs together.")
+                raise self.word.error("&& and || cannot be mixed without parentheses. Add parentheses to set the precedence.")
 
     def operand(self) -> None:
         if not self.takes("!"):
@@ -172,7 +172,7 @@ class _Reader:
         self.negated = not self.negated
         first = self.word
         if not self.primary():
-            raise first.error("what follows a ! stands in brackets.")
+            raise first.error("a comparison after ! must be enclosed in parentheses.")
         self.negated = not self.negated
 
     def primary(self) -> bool:
@@ -187,18 +187,18 @@ class _Reader:
     def brackets(self) -> None:
         self.depth += 1
         if self.depth > DEEPEST:
-            raise self.word.error("brackets are nested too deeply.")
+            raise self.word.error("parentheses are nested too deeply.")
         self.expression()
         self.depth -= 1
-        self.require("sign", ")", "a closing bracket would be here")
+        self.require("sign", ")", "expected a closing parenthesis")
 
     def residence(self) -> bool:
         name = self.next()
         if name.text != "is_chassis_resident":
-            raise name.error("only is_chassis_resident(\"PORT\") is asked like that.")
-        self.require("sign", "(", "a bracket would be here")
-        self.match.ports.append(text(self.require("text", "", "the name of a port in double quotes would be here")))
-        self.require("sign", ")", "a closing bracket would be here")
+            raise name.error("unknown function. The only function is is_chassis_resident(\"PORT\").")
+        self.require("sign", "(", "expected an opening parenthesis")
+        self.match.ports.append(text(self.require("text", "", "expected a port name in double quotes")))
+        self.require("sign", ")", "expected a closing parenthesis")
         return True
 
     def field_first(self) -> bool:
@@ -208,9 +208,9 @@ class _Reader:
             self.compare(word, symbol, relation, self.constants())
             return False
         if symbol is not UNKNOWN and not width:
-            raise self.word.error(f"{word.text} is compared with the name of a port: {word.text} == \"PORT\".")
+            raise self.word.error(f"{word.text} must be compared with a port name, as in {word.text} == \"PORT\".")
         if width > 1 and not self.negated:
-            raise word.error(f"{word.text} has {width} bits. Write what it is compared with.")
+            raise word.error(f"{word.text} has {width} bits, so it cannot be used as a boolean. Compare it with a value.")
         self.check_nominal(word, symbol, "!=", [0])
         return True
 
@@ -225,7 +225,7 @@ class _Reader:
         if self.is_relation():
             relation = self.relation()
             if turned[0] != relation[0] or turned[0] not in "<>":
-                raise word.error("a range is 1 < field < 2 or 2 > field > 1, with or without =.")
+                raise word.error("a range must have the form 1 < field < 2 or 2 > field > 1; <= and >= are also allowed.")
             self.compare(word, symbol, relation, self.constants())
         return False
 
@@ -234,12 +234,12 @@ class _Reader:
 
     def relation(self) -> str:
         if not self.is_relation():
-            raise self.word.error(f"one of {' '.join(RELATIONS)} would be here.")
+            raise self.word.error(f"expected one of the operators {' '.join(RELATIONS)}.")
         return self.next().text
 
     def field(self) -> tuple[Word, Field, int]:
         """A field, and how many of its bits are meant."""
-        word = self.require("name", "", "the name of a field would be here")
+        word = self.require("name", "", "expected a field name")
         self.match.fields.add(word.text)
         symbol = FIELDS.get(word.text, UNKNOWN)
         if not self.takes("["):
@@ -247,12 +247,12 @@ class _Reader:
         low = high = self.bit()
         if self.takes(".."):
             high = self.bit()
-        self.require("sign", "]", "a closing bracket would be here")
+        self.require("sign", "]", "expected a closing bracket")
         self.check_bits(word, symbol, low, high)
         return word, symbol, high - low + 1
 
     def bit(self) -> int:
-        return number(self.require("number", "", "the number of a bit would be here")).value
+        return number(self.require("number", "", "expected a bit number")).value
 
     def constants(self) -> Constants:
         """One, or some in braces."""
@@ -275,10 +275,10 @@ class _Reader:
         elif word.kind == "set":
             self.match.sets.append(word.text[1:])
         else:
-            raise word.error("a constant would be here: a number, an address, a port in double quotes, $SET or @GROUP.")
+            raise word.error("expected a constant: a number, an address, a port name in double quotes, $SET or @GROUP.")
         some.words.append(self.next())
         if some.are_texts != (word.kind in TEXTS):
-            raise word.error("numbers and texts do not stand in one set.")
+            raise word.error("a set cannot contain both numbers and strings.")
 
     # What goes together.
 
@@ -287,9 +287,9 @@ class _Reader:
         if symbol is UNKNOWN:
             return
         if not symbol.width or symbol.nominal and (low, high) != (0, symbol.width - 1):
-            raise word.error(f"{word.text} has no bits to choose from.")
+            raise word.error(f"the field {word.text} does not support selecting individual bits.")
         if not low <= high < symbol.width:
-            raise word.error(f"{word.text} has no bits {low} to {high}; it has {symbol.width}.")
+            raise word.error(f"bits {low} to {high} are not a valid range of {word.text}, which has {symbol.width} bits.")
 
     def compare(self, word: Word, symbol: Field, relation: str, some: Constants) -> None:
         self.match.values.setdefault(word.text, set()).update([each.text for each in some.words])
@@ -299,16 +299,18 @@ class _Reader:
             return
         self.check_kinds(word, symbol, some)
         if relation not in ("==", "!=") and (not symbol.is_ordered or some.braces or any(each.masked for each in some.numbers)):
-            raise word.error(f"{relation} compares an ordered field with one number. Write == here, or !=.")
+            raise word.error(f"the operator {relation} requires an ordinal field and a single unmasked number. Use == or != instead.")
         self.check_nominal(word, symbol, relation, [each.value for each in some.numbers])
 
     @staticmethod
     def check_kinds(word: Word, symbol: Field, some: Constants) -> None:
         if some.are_texts == bool(symbol.width):
-            raise some.words[0].error(f"{word.text} is {'a number' if symbol.width else 'the name of a port, in double quotes'}.")
+            raise some.words[0].error(
+                f"{word.text} must be compared with {'a number or address' if symbol.width else 'a port name in double quotes'}."
+            )
         for each in some.numbers:
             if each.width > symbol.width:
-                raise each.word.error(f"{word.text} has {symbol.width} bits, and this takes {each.width}.")
+                raise each.word.error(f"{word.text} has {symbol.width} bits, but this value needs {each.width}.")
 
     def check_nominal(self, word: Word, symbol: Field, relation: str, values: list[int]) -> None:
         """Of some fields OVN can only tell that they are something, not that they are not."""
@@ -318,4 +320,4 @@ class _Reader:
         if symbol.predicate:
             negative = any((value & 1 == 0) != negative for value in values)
         if negative:
-            raise word.error(f"OVN can tell that {word.text} is something, not that it is not. Write the rule without ! and !=.")
+            raise word.error(f"OVN can test the field {word.text} only for equality. Rewrite the match without ! and != on this field.")

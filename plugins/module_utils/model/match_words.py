@@ -33,8 +33,8 @@ class Word(NamedTuple):
     at: int
 
     def error(self, rule: str) -> ValueError:
-        where = f"{self.text!r} (character {self.at + 1})" if self.kind != "end" else "its end"
-        return ValueError(f"OVN cannot read this match at {where}: {rule}")
+        where = f"{self.text!r} (character {self.at + 1})" if self.kind != "end" else "the end"
+        return ValueError(f"invalid match expression at {where}: {rule}")
 
 
 class Number(NamedTuple):
@@ -59,11 +59,11 @@ def words(match: str) -> list[Word]:
 
 def _misfit(rest: str) -> str:
     remedies = {
-        "=": "to compare, write ==.", "&": "write && for and.", "|": "write || for or.", '"': "this text has no end. Close it with \".",
-        "'": "texts stand in double quotes.", "$": "the name of an address set follows a $.", "@": "the name of a port group follows an @.",
-        "/": "a comment is // or /* */ in one line, and a mask follows its number at once.",
+        "=": "use == to compare values.", "&": "use && for logical AND.", "|": "use || for logical OR.", '"': "the string has no closing quote.",
+        "'": "strings need double quotes.", "$": "expected an address set name after $.", "@": "expected a port group name after @.",
+        "/": "a mask must follow its value without a space, and a comment must use // or /* */ on a single line.",
     }
-    return remedies.get(rest[0], "no such character belongs into a match, outside of a text in double quotes.")
+    return remedies.get(rest[0], "this character is allowed only inside a double-quoted string.")
 
 
 def text(word: Word) -> str:
@@ -71,7 +71,7 @@ def text(word: Word) -> str:
     try:
         return json.loads(word.text)
     except ValueError:
-        raise word.error("this text has an escape that is none.") from None
+        raise word.error("invalid escape sequence in string.") from None
 
 
 def number(word: Word) -> Number:
@@ -85,7 +85,7 @@ def number(word: Word) -> Number:
     is_length = kind in ("IPv4", "IPv6") and mask_kind == "decimal" and bits <= width
     is_alike = mask_kind == kind or (kind, amount, mask_kind) == ("decimal", 0, "hexadecimal")
     if not (is_length or is_alike):
-        raise word.error(f"{mask!r} is no mask for {value!r}. Write a prefix length, or a mask in the same form.")
+        raise word.error(f"{mask!r} is not a valid mask for {value!r}. Use a prefix length, or a mask in the same format as the value.")
     return Number(word, WIDTHS.get(kind, (amount & bits).bit_length()), True, amount)
 
 
@@ -106,7 +106,7 @@ def _amount(word: Word, digits: str) -> tuple[str, int]:
 
 def _decimal(word: Word, digits: str) -> int:
     if digits[0] == "0" and len(digits) > 1:
-        raise word.error("a decimal number has no zeros before it.")
+        raise word.error("a decimal number must not have leading zeros.")
     if int(digits) >= 2**64:
         raise word.error("this number is too large. Write it in hexadecimal.")
     return int(digits)
@@ -114,5 +114,5 @@ def _decimal(word: Word, digits: str) -> int:
 
 def _hexadecimal(word: Word, digits: str) -> int:
     if not re.fullmatch(r"[0-9A-Fa-f]+", digits) or int(digits, 16) >= 2**128:
-        raise word.error("this is no hexadecimal number of 128 bits at most.")
+        raise word.error("expected a hexadecimal number of at most 128 bits.")
     return int(digits, 16)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The options of tasks that remove what is not named, and the limits that they set."""
+"""Options that limit which unlisted rows a task may delete, and how many."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ PURGE = {
 
 @dataclass(frozen=True)
 class PurgeLimits:
-    """What removing leftovers may not do: take rows that C(ignore) names (patterns of what the diff calls a row), or more
-    than C(most), a number or a share of what the task's scopes hold ("20%")."""
+    """Limits of a purge. Rows whose name in the diff matches a pattern in C(ignore) are kept. C(most) is the maximum
+    number of deletions, or a percentage of the rows in the task's scope ("20%")."""
 
     ignore: tuple[str, ...] = ()
     most: str | None = None
 
     def allowed(self, pool: int) -> int | None:
-        """How many of a pool may go; None when there is no limit."""
+        """Return how many of C(pool) rows may be deleted, or None if there is no limit."""
         if self.most is None:
             return None
         return pool * int(self.most[:-1]) // 100 if self.most.endswith("%") else int(self.most)
@@ -39,4 +39,4 @@ def read_purge_limits(params: dict) -> PurgeLimits:
 def _most(text: str | None) -> str | None:
     if text is None or re.fullmatch(r"[0-9]{1,9}%?", text.strip()):
         return text and text.strip()
-    raise InvalidInput([Fault("max_deletes", f"{text!r} is neither a number nor a share. Write for example 10, or 20%.")])
+    raise InvalidInput([Fault("max_deletes", f"{text!r} is neither a number nor a percentage. Use a value such as 10 or 20%.")])

@@ -57,8 +57,8 @@ class Keys:
         for key, _value in _coming(new, old):
             if key not in self.forms and not key.startswith((MARK_PREFIX, *self.others)):
                 near = difflib.get_close_matches(key, self.forms, 1)
-                hint = f"Did you mean {near[0]}?" if near else "Correct it, or leave it out."
-                yield f"key {key!r}: OVN reads no such key here. {hint}"
+                hint = f"Did you mean {near[0]}?" if near else "Correct or remove the key."
+                yield f"key {key!r}: OVN does not recognize this key and ignores it. {hint}"
 
 
 def _coming(new: dict, old: dict) -> list[tuple]:
@@ -106,7 +106,7 @@ class Number:
     def __call__(self, value: str) -> str:
         if not INTEGER.fullmatch(value) or not (self.least <= int(value) <= self.most or self.zero and not int(value)):
             scope = f"{'0, or ' if self.zero else ''}a number from {self.least} to {self.most}"
-            raise ValueError(f"{value!r} is not {scope}. Correct it, or leave the key out.")
+            raise ValueError(f"{value!r} is not {scope}. Correct the value or remove the key.")
         return str(int(value))
 
 
@@ -118,14 +118,14 @@ class Word:
 
     def __call__(self, value: str) -> str:
         if value not in self.choices:
-            raise ValueError(f"{value!r} is none of {', '.join(self.choices)}. Write one of these, or leave the key out.")
+            raise ValueError(f"{value!r} is not one of {', '.join(self.choices)}. Correct the value or remove the key.")
         return value
 
 
 def flag(value: str) -> str:
     """The form of what is true or false."""
     if value.lower() not in ("true", "false"):
-        raise ValueError(f"{value!r} is neither true nor false. Write one of these, or leave the key out.")
+        raise ValueError(f"{value!r} is neither true nor false. Correct the value or remove the key.")
     return value.lower()
 
 

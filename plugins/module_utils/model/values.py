@@ -48,7 +48,7 @@ def spelt(each: ipaddress.IPv4Address | ipaddress.IPv6Address) -> str:
 
 def _without_zone(parse: Callable, text: str):
     if "%" in text:
-        raise ValueError("OVN reads no zone")
+        raise ValueError("OVN does not support IPv6 zone identifiers")
     return parse(text.strip())
 
 
@@ -56,7 +56,7 @@ def mac(value: str) -> str:
     """An Ethernet address, in lower case."""
     text = value.strip().lower()
     if not MAC.fullmatch(text):
-        raise ValueError(f"{value!r} is not an Ethernet address. Write six pairs of hex digits, for example 00:16:3e:01:02:03.")
+        raise ValueError(f"{value!r} is not a MAC address. Use six pairs of hex digits, for example 00:16:3e:01:02:03.")
     return text
 
 
@@ -64,7 +64,7 @@ def unicast_mac(value: str) -> str:
     """An Ethernet address that one interface can have."""
     text = mac(value)
     if int(text[:2], 16) & 1 or text == "00:00:00:00:00:00":
-        raise ValueError(f"{value!r} is not the address of one interface (multicast, or all zero).")
+        raise ValueError(f"{value!r} is a multicast or all-zero MAC address. Use a unicast MAC address.")
     return text
 
 
@@ -77,15 +77,15 @@ def ip_address(value: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address:
     """The address that a text is; the error is for its writer."""
     try:
         return address(value)
-    except ValueError as exc:
-        raise ValueError(f"{value!r} is not an IP address{_remedy(value, exc)}") from None
+    except ValueError:
+        raise ValueError(f"{value!r} is not an IP address{_remedy(value)}") from None
 
 
 def ipv4(value: str) -> str:
     """An IPv4 address without a prefix."""
     text = ip(value)
     if ":" in text:
-        raise ValueError(f"{value!r} is not an IPv4 address, and OVN has nothing else here.")
+        raise ValueError(f"{value!r} is not an IPv4 address. OVN supports only IPv4 in this option.")
     return text
 
 
@@ -93,7 +93,7 @@ def ipv6(value: str) -> str:
     """An IPv6 address without a prefix."""
     text = ip(value)
     if ":" not in text:
-        raise ValueError(f"{value!r} is not an IPv6 address, and OVN has nothing else here.")
+        raise ValueError(f"{value!r} is not an IPv6 address. OVN supports only IPv6 in this option.")
     return text
 
 
@@ -101,18 +101,18 @@ def network(value: str) -> str:
     """A network in CIDR form whose host bits are zero."""
     try:
         return str(_without_zone(ipaddress.ip_network, value))
-    except ValueError as exc:
-        raise ValueError(f"{value!r} is not a network in CIDR form{_remedy(value, exc)}") from None
+    except ValueError:
+        raise ValueError(f"{value!r} is not a network in CIDR form{_remedy(value, is_network=True)}") from None
 
 
 def interface(value: str) -> str:
     """An address with its prefix length, as a router port has it."""
     try:
         parsed = _without_zone(ipaddress.ip_interface, value)
-    except ValueError as exc:
-        raise ValueError(f"{value!r} is not an address with a prefix length, such as 10.0.0.1/24{_remedy(value, exc)}") from None
+    except ValueError:
+        raise ValueError(f"{value!r} is not an address with a prefix length, such as 10.0.0.1/24{_remedy(value)}") from None
     if "/" not in value:
-        raise ValueError(f"{value!r} lacks its prefix length. Write for example {parsed.ip}/24.")
+        raise ValueError(f"{value!r} has no prefix length. Use a value such as {parsed.ip}/24.")
     return str(parsed)
 
 
@@ -139,7 +139,7 @@ def port_range(value: str) -> str:
         return value
     ends = value.strip().split("-")
     if not all(map(NUMBER.fullmatch, ends)) or not (len(ends) <= 2 and 0 < int(ends[0]) <= int(ends[-1]) <= 65535):
-        raise ValueError(f"{value!r} is not a range of ports. Write for example 1024-65535.")
+        raise ValueError(f"{value!r} is not a port range. Use a value such as 1024-65535.")
     return "-".join(str(int(end)) for end in ends)
 
 
@@ -159,7 +159,7 @@ def lexable(value: str) -> str:
     """A name that a match can hold after a $ or an @ (ovn-sb(5), Logical_Flow: symbols)."""
     if not LEXABLE.fullmatch(value):
         raise ValueError(
-            f"{value!r} cannot stand in a match. Use letters, digits, _ and . only, and begin with a letter, _ or ."
+            f"{value!r} cannot be referenced in a match expression. Use letters, digits, _ and . only, and begin with a letter, _ or ."
         )
     return value
 
@@ -213,7 +213,7 @@ def port_security(value: str) -> str:
 def _virtual_router(value: str, words: list[str]) -> list[str]:
     """The address of the port itself, those of virtual routers, and the IP addresses that these may use."""
     if not words:
-        raise ValueError(f"{value!r} lacks the Ethernet address of the port. Write VRRPv3 and that.")
+        raise ValueError(f"{value!r} has no MAC address. Add the MAC address of the port after VRRPv3.")
     return [unicast_mac(words[0]), *(_virtual_mac(word) if MAC.match(word.lower()) else _masked(word) for word in words[1:])]
 
 
@@ -221,9 +221,9 @@ def _virtual_mac(value: str) -> str:
     address, slash, length = value.partition("/")
     text = mac(address)
     if not text.startswith(("00:00:5e:00:01:", "00:00:5e:00:02:")):
-        raise ValueError(f"{value!r} is not an Ethernet address of VRRP. These begin with 00:00:5e:00:01 or 00:00:5e:00:02.")
+        raise ValueError(f"{value!r} is not a VRRP MAC address, which must begin with 00:00:5e:00:01 or 00:00:5e:00:02.")
     if slash and not (NUMBER.fullmatch(length) and 40 <= int(length) <= 48):
-        raise ValueError(f"{value!r} has a prefix length that OVN does not take here. Write 40 to 48.")
+        raise ValueError(f"{value!r} has an unsupported prefix length. Use a length from 40 to 48.")
     return f"{text}{slash}{length}"
 
 
@@ -251,12 +251,12 @@ def _networks(port: dict) -> list[ipaddress.IPv4Network | ipaddress.IPv6Network]
     return parsed
 
 
-def _remedy(value: str, exc: ValueError) -> str:
-    if "zone" in str(exc):
-        return ": OVN reads no zone behind one. Leave out the % and what follows it."
-    if "host bits" not in str(exc):
-        return "."
-    return f": it has host bits set. Write {ipaddress.ip_interface(value.strip()).network}."
+def _remedy(value: str, is_network: bool = False) -> str:
+    if "%" in value:
+        return ": OVN does not support IPv6 zone identifiers. Remove the % and the text after it."
+    if is_network and _is_interface(value):
+        return f": it has host bits set. Use {ipaddress.ip_interface(value.strip()).network}."
+    return "."
 
 
 # Texts inside of maps such as options. What OVN does not understand there it ignores, mostly without a word.
@@ -269,7 +269,7 @@ def list_of(*words: str) -> Callable[[str], str]:
         value = value.strip()
         for word in filter(None, value.split(",")):
             if word not in words:
-                raise ValueError(f"{word!r} is not one of {', '.join(words)}, separated by commas without blanks.")
+                raise ValueError(f"{word!r} is not one of {', '.join(words)}. Separate values with commas and no spaces.")
         return value
 
     return check
@@ -282,7 +282,7 @@ def ipv4_pool(value: str) -> str:
     except ValueError:
         raise ValueError(f"{value!r} is not an IPv4 network in CIDR form, such as 10.0.0.0/24.") from None
     if pool.network.prefixlen == 32:
-        raise ValueError(f"{value!r} has no addresses to give out. Write the network with its prefix length.")
+        raise ValueError(f"{value!r} has no addresses to allocate. Use a subnet with a prefix length, such as 10.0.0.0/24.")
     return str(pool)
 
 
@@ -290,10 +290,10 @@ def ipv6_pool(value: str) -> str:
     """The IPv6 prefix that addresses are given out of, with or without its length, which is 64."""
     try:
         pool = _without_zone(ipaddress.IPv6Interface, value)
-    except ValueError as exc:
-        raise ValueError(f"{value!r} is not an IPv6 prefix, such as fd42::{_remedy(value, exc)}") from None
+    except ValueError:
+        raise ValueError(f"{value!r} is not an IPv6 prefix, such as fd42::{_remedy(value)}") from None
     if "/" in value and pool.network.prefixlen != 64:
-        raise ValueError(f"{value!r} is not a prefix of 64 bits, and OVN gives out addresses of no other. Write for example {pool.ip}/64.")
+        raise ValueError(f"{value!r} is not a /64 prefix, which OVN needs to allocate addresses. Use a value such as {pool.ip}/64.")
     return str(pool if "/" in value else pool.ip)
 
 
@@ -301,7 +301,7 @@ def ipv4_ranges(value: str) -> str:
     """IPv4 addresses and ranges of them, separated by blanks."""
     for low, high in each_range(value):
         if low > high:
-            raise ValueError(f"{low}..{high} ends before it begins. Write {high}..{low}.")
+            raise ValueError(f"the range {low}..{high} ends before it begins. Use {high}..{low}.")
     return " ".join(re.sub(r"\s*\.\.\s*", "..", value).split())
 
 
@@ -311,7 +311,7 @@ def each_range(value: str) -> Iterator[tuple[ipaddress.IPv4Address, ipaddress.IP
         first, dots, last = word.partition("..")
         for end in (first, last) if dots else (first,):
             if not IPV4.fullmatch(end):
-                raise ValueError(f"{end!r} is not an IPv4 address. Write for example 10.0.0.1 10.0.0.100..10.0.0.199.")
+                raise ValueError(f"{end!r} is not an IPv4 address. Use a value such as 10.0.0.1 10.0.0.100..10.0.0.199.")
         yield ipaddress.IPv4Address(first), ipaddress.IPv4Address(last or first)
 
 
@@ -319,7 +319,7 @@ def source_addresses(value: str) -> str:
     """One address of each family, separated by a blank."""
     addresses = [ip(word) for word in value.split()]
     if len(addresses) != len({":" in each for each in addresses}):
-        raise ValueError(f"{value!r} has two addresses of one family. OVN takes one IPv4 and one IPv6 address at most.")
+        raise ValueError(f"{value!r} has two addresses of the same family. Use at most one IPv4 and one IPv6 address.")
     return " ".join(addresses)
 
 
@@ -331,7 +331,7 @@ def link_names(value: str) -> str:
     """Names of links of a host, separated by commas."""
     for name in value.split(","):
         if not LINK.fullmatch(name):
-            raise ValueError(f"{name!r} is not the name of a link: 1 to 15 characters without blanks and slashes.")
+            raise ValueError(f"{name!r} is not a valid interface name. Use 1 to 15 characters, without spaces or slashes.")
     return value
 
 
@@ -341,7 +341,7 @@ def announced(value: str) -> str:
     if words == ["router"]:
         return "router"
     if len(words) < 2:
-        raise ValueError(f"{value!r} is neither router nor an Ethernet address and IP addresses, with blanks between them.")
+        raise ValueError(f"{value!r} must be either 'router' or a MAC address followed by space-separated IP addresses.")
     return " ".join([unicast_mac(words[0]), *map(_masked, words[1:])])
 
 
@@ -350,7 +350,7 @@ def proxied(value: str) -> str:
     words = value.split()
     first = [unicast_mac(words.pop(0))] if words and MAC.match(words[0].lower()) else []
     if not words:
-        raise ValueError(f"{value!r} names no IP address. Write for example 169.254.239.254 169.254.238.0/24.")
+        raise ValueError(f"{value!r} contains no IP address. Use a value such as 169.254.239.254 169.254.238.0/24.")
     return " ".join([*first, *map(_masked, words)])
 
 
@@ -359,7 +359,7 @@ def advertised_routes(value: str) -> str:
     for word in value.split(","):
         preference, _dash, prefix_ = word.partition("-")
         if preference not in ("HIGH", "MEDIUM", "LOW") or "/" not in prefix_ or ":" not in prefix_ or not _is_interface(prefix_):
-            raise ValueError(f"{word!r} is no advertised route. Write for example HIGH-fd42:1::/48,LOW-fd42:2::/48.")
+            raise ValueError(f"{word!r} is not a route in the form PREFERENCE-PREFIX. Use a value such as HIGH-fd42:1::/48,LOW-fd42:2::/48.")
     return value
 
 
@@ -368,7 +368,7 @@ def ages(value: str) -> str:
     for entry in value.strip().split(";"):
         cidr, _colon, seconds = entry.rpartition(":")
         if not (NUMBER.fullmatch(seconds) and (not cidr or _is_interface(cidr))):
-            raise ValueError(f"{entry!r} is neither SECONDS nor CIDR:SECONDS. Write for example 10.0.0.0/8:300;1200.")
+            raise ValueError(f"{entry!r} is neither SECONDS nor CIDR:SECONDS. Use a value such as 10.0.0.0/8:300;1200.")
     return value.strip()
 
 
@@ -383,7 +383,7 @@ def domain_names(value: str) -> str:
     """Domain names, separated by commas."""
     for name in re.split(r"\s*,\s*", value):
         if len(name) > 255 or not DOMAIN.fullmatch(name):
-            raise ValueError(f"{name!r} is not a domain name. Write names separated by commas, such as a.example,b.example.")
+            raise ValueError(f"{name!r} is not a domain name. Use names separated by commas, such as a.example,b.example.")
     return value
 
 
@@ -395,5 +395,5 @@ def dns_answer(name: str, value: str) -> str:
         try:
             _masked(word)
         except ValueError:
-            raise ValueError(f"{word!r} is not an IP address, and only names under arpa stand for a name.") from None
+            raise ValueError(f"{word!r} is not an IP address. Only reverse DNS records (names under .arpa) can point to a host name.") from None
     return value

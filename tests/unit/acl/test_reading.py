@@ -70,7 +70,7 @@ def test_a_name_that_could_be_an_address_or_stands_in_no_rule_is_refused(name):
 
 def test_a_base_name_must_stand_in_a_match():
     _acl, faults = read(base_name="lxd-acl1")
-    assert faults == ["acl.base_name: 'lxd-acl1' cannot stand in a match. Use letters, digits, _ and . only, and begin with a "
+    assert faults == ["acl.base_name: 'lxd-acl1' cannot be referenced in a match expression. Use letters, digits, _ and . only, and begin with a "
                       "letter, _ or ."]
 
 

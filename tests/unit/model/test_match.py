@@ -62,7 +62,7 @@ def test_a_match_is_read(match):
 
 @pytest.mark.parametrize("match", BAD)
 def test_what_ovn_cannot_read_is_refused(match):
-    with pytest.raises(ValueError, match="^OVN cannot read this match at "):
+    with pytest.raises(ValueError, match="^invalid match expression at "):
         read(match)
 
 

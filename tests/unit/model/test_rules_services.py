@@ -27,12 +27,12 @@ FUNCTION = {"inport": "a", "outport": "b"}
 
 
 @pytest.mark.parametrize("change, option, message", [
-    ({"label": 7, "action": "drop"}, "label", "the action drop tracks no connections"),
+    ({"label": 7, "action": "drop"}, "label", "the action drop"),
     ({"label": 7, "action": "allow-stateless"}, "label", "allow or allow-related"),
     ({"direction": "to-lport", "options": {"apply-after-lb": "true"}}, "options", "apply-after-lb has no effect"),
     ({"log": True, "options": {"log-related": "true"}}, "options", "without a label"),
     ({"action": "allow", "options": {"persist-established": "true"}}, "options", "Use allow-related"),
-    ({"action": "drop", "network_function_group": "x"}, "network_function_group", "the action drop leads packets nowhere"),
+    ({"action": "drop", "network_function_group": "x"}, "network_function_group", "the action drop"),
     ({"options": {"log-related": "yes"}}, "options", "key 'log-related': 'yes' is neither true nor false"),
 ])
 def test_access_rules(change, option, message):
@@ -62,7 +62,7 @@ def test_access_rules_on_a_server_without_the_newer_columns():
 
 @pytest.mark.parametrize("members", [{"10.0.0.1", "fd42::1"}, {"10.0.0.1", "00:16:3e:00:00:01"}, {"fd42::1", "00:16:3e:00:00:01"}])
 def test_an_address_set_of_two_kinds(members):
-    assert_one_fault(nb.ADDRESS_SET, {"addresses": frozenset(members)}, "addresses", "of different kinds")
+    assert_one_fault(nb.ADDRESS_SET, {"addresses": frozenset(members)}, "addresses", "different types")
 
 
 @pytest.mark.parametrize("members", [set(), {"10.0.0.1", "10.0.0.0/8"}, {"fd42::1"}, {"00:16:3e:00:00:01", "00:16:3e:00:00:02"}])
@@ -71,20 +71,20 @@ def test_an_address_set_of_one_kind(members):
 
 
 def test_a_sample_needs_a_collector():
-    assert_one_fault(nb.SAMPLE, {"metadata": 1, "collectors": frozenset()}, "collectors", "Name one collector at least")
+    assert_one_fault(nb.SAMPLE, {"metadata": 1, "collectors": frozenset()}, "collectors", "at least one collector")
     assert not faults(nb.SAMPLE, {"metadata": 1, "collectors": SET})
 
 
 def test_kinds_of_packets_that_can_be_limited():
-    assert_one_fault(nb.COPP, {"meters": {"arp": "m", "tcp": "m"}}, "meters", "key 'tcp': OVN knows no such kind")
-    assert_one_fault(nb.COPP, {"meters": {"arp": ""}}, "meters", "key 'arp': the name of a meter must not be empty")
+    assert_one_fault(nb.COPP, {"meters": {"arp": "m", "tcp": "m"}}, "meters", "key 'tcp': unknown")
+    assert_one_fault(nb.COPP, {"meters": {"arp": ""}}, "meters", "key 'arp': the meter name must not be empty")
     assert not faults(nb.COPP, {"meters": dict.fromkeys(meter.PROTOCOLS, "m")})
 
 
 @pytest.mark.parametrize("change, option, message", [
     ({"sink": "host1"}, "sink", "'host1' is not an IP address"),
-    ({"type": "erspan", "sink": "host1"}, "sink", "a mirror of the type erspan"),
-    ({"mirror_rules": SET}, "mirror_rules", "rules have no effect with the type gre"),
+    ({"type": "erspan", "sink": "host1"}, "sink", "type erspan"),
+    ({"mirror_rules": SET}, "mirror_rules", "type gre"),
 ])
 def test_mirrors(change, option, message):
     assert_one_fault(nb.MIRROR, {**MIRROR, **change}, option, message)
@@ -97,37 +97,37 @@ def test_mirrors_that_ovn_uses():
 
 
 @pytest.mark.parametrize("change, option, message", [
-    ({"vips": {"10.0.0.1:80": "10.0.0.2:80, 10.0.0.3:80"}}, "vips", "' 10.0.0.3:80' is neither an address"),
-    ({"vips": {"web:80": "10.0.0.2:80"}}, "vips", "key 'web:80': 'web:80' is neither an address"),
-    ({"vips": {"10.0.0.1:80": "fd42::2"}}, "vips", "the backend fd42::2 is IPv6, and the virtual address is IPv4"),
-    ({"vips": {"10.0.0.1:80": "10.0.0.2"}}, "vips", "the virtual address has a port, and the backend has none"),
-    ({"vips": {"10.0.0.1": "10.0.0.2:80"}}, "vips", "the backend has a port, and the virtual address has none"),
+    ({"vips": {"10.0.0.1:80": "10.0.0.2:80, 10.0.0.3:80"}}, "vips", "' 10.0.0.3:80' is neither an IP address"),
+    ({"vips": {"web:80": "10.0.0.2:80"}}, "vips", "key 'web:80': 'web:80' is neither an IP address"),
+    ({"vips": {"10.0.0.1:80": "fd42::2"}}, "vips", "the backend fd42::2 is IPv6, but the VIP is IPv4"),
+    ({"vips": {"10.0.0.1:80": "10.0.0.2"}}, "vips", "the backend has none"),
+    ({"vips": {"10.0.0.1": "10.0.0.2:80"}}, "vips", "the VIP has none"),
     ({"vips": {"10.0.0.1:65536": ""}}, "vips", "not an address with a port from 1 to 65535"),
-    ({"vips": {"10.0.0.1:80": "[10.0.0.2]:80"}}, "vips", "Only IPv6 addresses stand in brackets"),
-    ({"vips": {"10.0.0.1:80": "10.0.0.2:80,,10.0.0.3:80"}}, "vips", "'' is neither an address"),
-    ({"vips": {"^VIP:80": "^BACKENDS"}}, "vips", "Set template to true"),
+    ({"vips": {"10.0.0.1:80": "[10.0.0.2]:80"}}, "vips", "Remove the brackets"),
+    ({"vips": {"10.0.0.1:80": "10.0.0.2:80,,10.0.0.3:80"}}, "vips", "'' is neither an IP address"),
+    ({"vips": {"^VIP:80": "^BACKENDS"}}, "vips", "options.template"),
     ({"vips": {"^VIP:^PORT:80": ""}, "options": {"template": "true"}}, "vips", "^NAME, ^NAME:^NAME or ^NAME:PORT"),
     ({"vips": {"^VIP:80": "^A:^B:^C"}, "options": {"template": "true"}}, "vips", "the backend ^A:^B:^C of a template"),
-    ({"vips": {"^VIP:80": "web"}, "options": {"template": "true"}}, "vips", "'web' is neither an address"),
-    ({"vips": {"10.0.0.1": "10.0.0.2"}, "protocol": "udp"}, "protocol", "none of the virtual addresses has a port"),
-    ({"vips": {"^VIP": "^B"}, "protocol": "udp", "options": {"template": "true"}}, "protocol", "none of the virtual addresses"),
-    ({"ip_port_mappings": {"fd42::2": "p:[fd42::1]"}}, "ip_port_mappings", "OVN looks for [fd42::2]"),
-    ({"ip_port_mappings": {"[fd42:0::2]": "p:[fd42::1]"}}, "ip_port_mappings", "OVN looks for [fd42::2]"),
+    ({"vips": {"^VIP:80": "web"}, "options": {"template": "true"}}, "vips", "'web' is neither an IP address"),
+    ({"vips": {"10.0.0.1": "10.0.0.2"}, "protocol": "udp"}, "protocol", "no VIP has a port"),
+    ({"vips": {"^VIP": "^B"}, "protocol": "udp", "options": {"template": "true"}}, "protocol", "no VIP has a port"),
+    ({"ip_port_mappings": {"fd42::2": "p:[fd42::1]"}}, "ip_port_mappings", "form [fd42::2]"),
+    ({"ip_port_mappings": {"[fd42:0::2]": "p:[fd42::1]"}}, "ip_port_mappings", "form [fd42::2]"),
     ({"ip_port_mappings": {"10.0.0.2:80": "p:10.0.0.1"}}, "ip_port_mappings", "'10.0.0.2:80' is not an IP address"),
-    ({"ip_port_mappings": {"10.0.0.2": ":10.0.0.1"}}, "ip_port_mappings", "names no logical switch port"),
+    ({"ip_port_mappings": {"10.0.0.2": ":10.0.0.1"}}, "ip_port_mappings", "logical switch port"),
     ({"ip_port_mappings": {"10.0.0.2": "p"}}, "ip_port_mappings", "has no source address"),
-    ({"ip_port_mappings": {"10.0.0.2": "p:fd42::1"}}, "ip_port_mappings", "stand in brackets"),
+    ({"ip_port_mappings": {"10.0.0.2": "p:fd42::1"}}, "ip_port_mappings", "in brackets"),
     ({"ip_port_mappings": {"10.0.0.2": "p:10.0.0.1:"}}, "ip_port_mappings", "PORT:ADDRESS:ZONE"),
     ({"ip_port_mappings": {"10.0.0.2": "p"}, "options": {"distributed": "true"}, "health_check": SET}, "ip_port_mappings", "source"),
-    ({"options": {"distributed": "true"}}, "ip_port_mappings", "must be given for a distributed balancer"),
-    ({"options": {"reject": "true", "event": "true"}}, "options", "reject and event exclude each other"),
+    ({"options": {"distributed": "true"}}, "ip_port_mappings", "distributed"),
+    ({"options": {"reject": "true", "event": "true"}}, "options", "reject and event"),
     ({"vips": {"^V:80": "^B"}, "options": {"template": "true", "add_route": "true"}}, "options", "add_route has no effect"),
     ({"vips": {"^V:80": "^B"}, "options": {"template": "true", "neighbor_responder": "reachable"}}, "options", "all or none"),
-    ({"vips": {"^V:80": "^B"}, "options": {"template": "true"}, "health_check": SET}, "options", "no backends of templates"),
-    ({"protocol": "sctp", "health_check": SET}, "protocol", "OVN checks no backends by sctp"),
+    ({"vips": {"^V:80": "^B"}, "options": {"template": "true"}, "health_check": SET}, "options", "health checks on template"),
+    ({"protocol": "sctp", "health_check": SET}, "protocol", "health checks with sctp"),
     ({"options": {"affinity_timeout": "65536"}}, "options", "key 'affinity_timeout': '65536' is not a number from 0 to 65535"),
-    ({"options": {"neighbor_responder": "some"}}, "options", "'some' is none of all, reachable, none"),
-    ({"options": {"address-family": "inet"}}, "options", "'inet' is none of ipv4, ipv6"),
+    ({"options": {"neighbor_responder": "some"}}, "options", "'some' is not one of all, reachable, none"),
+    ({"options": {"address-family": "inet"}}, "options", "'inet' is not one of ipv4, ipv6"),
     ({"options": {"hairpin_snat_ip": "10.0.0.1 10.0.0.2"}}, "options", "one IPv4 address, one IPv6 address, or one of each"),
 ])
 def test_load_balancers(change, option, message):
@@ -162,7 +162,7 @@ def test_health_checks_have_numbers(table, key, value):
 
 
 def test_a_network_function_has_two_ports():
-    assert_one_fault(nb.NETWORK_FUNCTION, {**FUNCTION, "outport": "a"}, "outport", "another port than inport")
+    assert_one_fault(nb.NETWORK_FUNCTION, {**FUNCTION, "outport": "a"}, "outport", "differ from inport")
     assert not faults(nb.NETWORK_FUNCTION, FUNCTION)
 
 
@@ -171,8 +171,8 @@ def test_a_network_function_has_two_ports():
     ("northd_probe_interval", "5s", "is not a number from 0"),
     ("nbctl_probe_interval", "never", "is not a number from -"),
     ("debug_drop_domain_id", "256", "is not a number from 0 to 255"),
-    ("mac_prefix", "00:16", "Write three pairs of hex digits"),
-    ("svc_monitor_mac", "00:16", "is not an Ethernet address"),
+    ("mac_prefix", "00:16", "three pairs of hex digits"),
+    ("svc_monitor_mac", "00:16", "is not a MAC address"),
     ("svc_monitor_ip", "10.0.0.0/24", "is not an IP address"),
 ])
 def test_settings_of_the_deployment(key, value, message):
@@ -221,20 +221,20 @@ def test_equal_meanings_have_one_form(check, given, canonical):
 
 
 @pytest.mark.parametrize("check, given, message", [
-    (access.set_member, "10.0.0.1/255.0.255.0", "bits set that its mask does not cover"),
-    (access.set_member, "10.0.0.0/ffff::", "the mask is of another kind"),
-    (access.set_member, "10.0.0.1/24", "Write 10.0.0.0/24"),
+    (access.set_member, "10.0.0.1/255.0.255.0", "outside its mask"),
+    (access.set_member, "10.0.0.0/ffff::", "same address family"),
+    (access.set_member, "10.0.0.1/24", "Use 10.0.0.0/24"),
     (endpoints.monitored, "10.0.0.1", "has no port"),
-    (endpoints.monitored, "^VIP:80", "has a variable"),
-    (endpoints.monitored, "web:80", "is neither an address"),
+    (endpoints.monitored, "^VIP:80", "template variable"),
+    (endpoints.monitored, "web:80", "is neither an IP address"),
     (meter.meter_name, "__log", "two underscores"),
     (meter.meter_name, "", "must not be empty"),
-    (server.target, "tcp:fd42::1:6641", "is no connection"),
-    (server.target, "tcp:", "is no connection"),
-    (server.target, "http:10.0.0.1", "is no connection"),
-    (server.target, "ptcp:70000", "70000 is not a port"),
-    (server.target, "tcp:[db1]:6641", "db1 is not an IPv6 address"),
-    (server.tls_protocols, "TLS1.2", "names no versions of TLS"),
+    (server.target, "tcp:fd42::1:6641", "not a valid connection target"),
+    (server.target, "tcp:", "not a valid connection target"),
+    (server.target, "http:10.0.0.1", "not a valid connection target"),
+    (server.target, "ptcp:70000", "70000 is not a valid port"),
+    (server.target, "tcp:[db1]:6641", "db1 is not an IP address"),
+    (server.tls_protocols, "TLS1.2", "TLS versions"),
 ])
 def test_what_ovn_would_not_understand(check, given, message):
     with pytest.raises(ValueError) as caught:

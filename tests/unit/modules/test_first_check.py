@@ -58,7 +58,7 @@ def test_strictness_is_for_what_is_given(database, run):
     connection = {"nb_connection": [database.server.endpoint]}
     assert run(name, check=True, strict=True, **options, **connection)["changed"]
     result = run(name, check=True, strict=True, **{**options, "match": "outport == @web && ("}, **connection)
-    assert result["failed"] and "cannot read this match" in result["msg"]
+    assert result["failed"] and "invalid match expression" in result["msg"]
 
 
 def test_a_nic_whose_network_is_not_there_yet(database, run_action):

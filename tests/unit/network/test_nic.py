@@ -94,7 +94,7 @@ def test_a_network_in_use_is_not_removed_unless_forced(tasks):
     ({"ipv4_address": "10.10.1.1"}, "ipv4_address", "is the router's"),
     ({"ipv4_address": "10.10.1.255"}, "ipv4_address", "broadcast"),
     ({"ipv4_address": "10.10.1"}, "ipv4_address", "is not an IP address"),
-    ({"hwaddr": "00:16:3e:zz"}, "hwaddr", "is not an Ethernet address"),
+    ({"hwaddr": "00:16:3e:zz"}, "hwaddr", "is not a MAC address"),
     ({"ipv4_address": "10.10.1.9", "ipv6_address": "fd42:10:1::9"}, "ipv6_address", "set the network's ipv6_dhcp_stateful"),
     ({"ipv6_address": "fd42:10:1::9"}, "ipv6_address", "needs ipv4_address too"),
     ({"instance": "c2", "ipv4_address": "10.10.1.50"}, "ipv4_address", "is in use by NIC c1 eth0"),

@@ -18,23 +18,23 @@ ROUTE = {"router": "r0", "ip_prefix": "0.0.0.0/0", "nexthop": "10.0.0.1"}
 RULE = {"router": "r0", "type": "snat", "external_ip": "198.18.1.1", "logical_ip": "10.0.0.0/24"}
 POLICY = {"router": "r0", "priority": 1, "match": "ip4", "action": "drop"}
 BAD = [
-    (nb.LOGICAL_SWITCH, {"name": ""}, "name: must be given"),
-    (nb.LOGICAL_SWITCH_PORT, {**LSP, "addresses": ["00:16:3e:00:00"]}, "addresses: '00:16:3e:00:00' is not an Ethernet address"),
+    (nb.LOGICAL_SWITCH, {"name": ""}, "name: is required"),
+    (nb.LOGICAL_SWITCH_PORT, {**LSP, "addresses": ["00:16:3e:00:00"]}, "addresses: '00:16:3e:00:00' is not a MAC address"),
     (nb.LOGICAL_SWITCH_PORT, {**LSP, "addresses": [f"{MAC} 10.0.0.300"]}, "addresses: '10.0.0.300' is not an IP address"),
-    (nb.LOGICAL_SWITCH_PORT, {**LSP, "addresses": ["01:00:5e:00:00:01"]}, r"addresses: .*\(multicast"),
-    (nb.LOGICAL_SWITCH_PORT, {**LSP, "port_security": ["unknown"]}, "port_security: 'unknown' is not an Ethernet address"),
-    (nb.LOGICAL_ROUTER_PORT, {**LRP, "mac": "zz:16:3e:00:00:01"}, "mac: 'zz:16:3e:00:00:01' is not an Ethernet address"),
-    (nb.LOGICAL_ROUTER_PORT, {**LRP, "networks": ["10.0.0.1"]}, "networks: '10.0.0.1' lacks its prefix length"),
+    (nb.LOGICAL_SWITCH_PORT, {**LSP, "addresses": ["01:00:5e:00:00:01"]}, r"addresses: .*multicast"),
+    (nb.LOGICAL_SWITCH_PORT, {**LSP, "port_security": ["unknown"]}, "port_security: 'unknown' is not a MAC address"),
+    (nb.LOGICAL_ROUTER_PORT, {**LRP, "mac": "zz:16:3e:00:00:01"}, "mac: 'zz:16:3e:00:00:01' is not a MAC address"),
+    (nb.LOGICAL_ROUTER_PORT, {**LRP, "networks": ["10.0.0.1"]}, "networks: '10.0.0.1' has no prefix length"),
     (nb.LOGICAL_ROUTER_PORT, {**LRP, "networks": ["10.0.0.1/33"]}, "networks: '10.0.0.1/33' is not an address with a prefix"),
     (nb.STATIC_ROUTE, {**ROUTE, "ip_prefix": "10.0.0.1/24"}, "ip_prefix: .*host bits"),
     (nb.STATIC_ROUTE, {**ROUTE, "nexthop": "drop"}, "nexthop: 'drop' is not an IP address"),
     (nb.NAT, {**RULE, "external_ip": "198.18.1"}, "external_ip: '198.18.1' is not an IP address"),
-    (nb.NAT, {**RULE, "external_port_range": "9-1"}, "external_port_range: '9-1' is not a range"),
+    (nb.NAT, {**RULE, "external_port_range": "9-1"}, "external_port_range: '9-1' is not a port range"),
     (nb.ROUTER_POLICY, {**POLICY, "priority": 40000}, "priority: 40000 is out of range"),
     (nb.ROUTER_POLICY, {**POLICY, "nexthops": ["10.0.0.0/24"]}, "nexthops: '10.0.0.0/24' is not an IP address"),
     (nb.DHCP_OPTIONS, {"name": "d", "cidr": "10.0.0.1/24"}, "cidr: .*host bits"),
-    (nb.PORT_GROUP, {"name": "a-b"}, "name: 'a-b' cannot stand in a match"),
-    (nb.ADDRESS_SET, {"name": "7up"}, "name: '7up' cannot stand in a match"),
+    (nb.PORT_GROUP, {"name": "a-b"}, "name: 'a-b' cannot be referenced in a match expression"),
+    (nb.ADDRESS_SET, {"name": "7up"}, "name: '7up' cannot be referenced in a match expression"),
     (nb.ADDRESS_SET, {"name": "as", "addresses": ["10.0.0.0/99"]}, "addresses: '10.0.0.0/99' is not a network"),
 ]
 # What an earlier task may have made, or the rest of it, when this is a check run.

@@ -87,7 +87,7 @@ def test_the_southbound_database_listens_where_it_is_told(southbound, free_port,
     assert "does not listen there" in task(target=f"ptcp:{taken_port}:127.0.0.1")["warnings"][0]
     assert task(target=wanted["target"], role="")["diff"][0]["after"] == {"role": ""}
     assert task(target=wanted["target"], state="absent")["changed"] and not task(target=wanted["target"], state="absent")["changed"]
-    with pytest.raises(InvalidInput, match="no connection"):
+    with pytest.raises(InvalidInput, match="not a valid connection target"):
         task(target="everywhere")
 
 

@@ -32,7 +32,7 @@ def test_a_list_is_written_as_ovn_reads_it(database, four_steps, case):
 
 
 def test_other_keys_take_one_value(database):
-    with pytest.raises(InvalidInput, match="external_ids: key 'note': must be one value, not a list"):
+    with pytest.raises(InvalidInput, match="external_ids: key 'note': must be a single value, not a list"):
         database.task(nb.LOAD_BALANCER, name="x", external_ids={"note": ["a", "b"]})
-    with pytest.raises(InvalidInput, match="vips: key '198.18.0.1': entry 0 must be one value, not a map"):
+    with pytest.raises(InvalidInput, match="vips: key '198.18.0.1': item 0 must be a single value, not a dictionary"):
         database.task(nb.LOAD_BALANCER, name="x", vips={"198.18.0.1": [{"a": 1}]})

@@ -134,7 +134,7 @@ def test_variables_and_ports_of_ovn_itself_are_known(bare):
     lambda database: database.topology({"switches": [{"name": "sw0", "acls": [{**RULE, "match": "ip4 and tcp"}]}]}),
 ], ids=["acl", "policy", "qos", "bypass", "topology"])
 def test_a_match_that_ovn_cannot_read_is_refused(bare, task):
-    refused(lambda: task(bare), "OVN cannot read this match at 'and' (character 5)")
+    refused(lambda: task(bare), "invalid match expression at 'and' (character 5)")
 
 
 def test_a_rule_that_ovn_cannot_read_can_be_removed(bare):
@@ -143,9 +143,9 @@ def test_a_rule_that_ovn_cannot_read_can_be_removed(bare):
 
 
 @pytest.mark.parametrize("match, direction, words", [
-    ("tcp.sport == 80", "to-lport", "tcp.sport is no field that is known here. Did you mean"),
-    ("foo", "to-lport", "foo is no field"),
-    ('outport == "p0"', "from-lport", "outport is not known yet where direction is from-lport"),
+    ("tcp.sport == 80", "to-lport", "tcp.sport is not a known match field. Did you mean"),
+    ("foo", "to-lport", "foo is not a known"),
+    ('outport == "p0"', "from-lport", "outport never matches"),
 ])
 def test_what_ovn_may_not_mean_is_a_warning(bare, match, direction, words):
     result = bare.task(nb.ACL, **{**ACL, "direction": direction}, match=match)

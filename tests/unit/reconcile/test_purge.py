@@ -122,7 +122,7 @@ def test_as_many_as_max_deletes_may_go(world, limit):
 
 @pytest.mark.parametrize("text", ["many", "-1", "10 %%", "1.5", "\u0663"])
 def test_a_max_deletes_that_is_no_number_is_an_error(world, text):
-    with pytest.raises(InvalidInput, match="max_deletes: .* is neither a number nor a share"):
+    with pytest.raises(InvalidInput, match="max_deletes: .* is neither a number nor a percentage"):
         world.topology(SMALL, owner=OURS, state="overridden", max_deletes=text)
 
 

@@ -32,14 +32,14 @@ def router(database):
 ])
 def test_a_second_translation_of_one_address_names_the_first(router, rule, option):
     before = router.dump("NAT")
-    with pytest.raises(InvalidInput, match=f"^{option}: {rule[option]} is translated already, .* by NAT [0-9a-f-]+[.] Remove that first"):
+    with pytest.raises(InvalidInput, match=f"^{option}: {rule[option]} is already used by NAT [0-9a-f-]+, .*Delete"):
         router.task(nb.NAT, router="r0", **rule)
     assert router.dump("NAT") == before
 
 
 def test_two_of_one_document_are_rivals_too(router):
     twice = [FLOATING, {**FLOATING, "logical_ip": "10.0.0.12"}]
-    with pytest.raises(InvalidInput, match=r"routers\[0\]\.nat\[1\]\.external_ip: 203.0.113.50 is translated already"):
+    with pytest.raises(InvalidInput, match=r"routers\[0\]\.nat\[1\]\.external_ip: 203.0.113.50 is already used"):
         router.topology({"routers": [{"name": "r1", "nat": twice}]})
 
 
@@ -63,7 +63,7 @@ def test_a_match_tells_two_translations_apart(router):
 
 
 def test_a_stateless_address_is_shared_with_nothing(router):
-    with pytest.raises(InvalidInput, match="^external_ip: 203.0.113.50 is shared with NAT .*stateless"):
+    with pytest.raises(InvalidInput, match="^external_ip: 203.0.113.50 is also used by NAT .*stateless"):
         router.task(nb.NAT, router="r0", **FLOATING, options={"stateless": True})
         router.task(nb.NAT, router="r0", **{**FLOATING, "type": "dnat", "logical_ip": "10.0.0.13"})
 
@@ -78,4 +78,4 @@ def test_many_are_looked_for_in_one_pass(router):
     rules = [{"type": "dnat_and_snat", "external_ip": f"203.0.113.{50 + number}", "logical_ip": f"10.0.1.{number}"} for number in range(60)]
     with pytest.raises(InvalidInput) as caught:
         router.topology({"routers": [{"name": "r0", "nat": rules}]})
-    assert re.search(r"nat\[0\]\.external_ip: 203\.0\.113\.50 is translated already", str(caught.value)) and len(caught.value.faults) == 1
+    assert re.search(r"nat\[0\]\.external_ip: 203\.0\.113\.50 is already used", str(caught.value)) and len(caught.value.faults) == 1

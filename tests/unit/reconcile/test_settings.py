@@ -84,9 +84,9 @@ def web(database):
 
 
 @pytest.mark.parametrize("options, rest, words", [
-    ({"dns_server": "{8.8.8.8}"}, {"replace": True}, "Give server_id, server_mac, lease_time too"),
-    ({"lease_time": None}, {}, "Give lease_time too"),
-    ({"server_mac": ""}, {}, "Give server_mac too"),
+    ({"dns_server": "{8.8.8.8}"}, {"replace": True}, "Add server_id, server_mac, lease_time"),
+    ({"lease_time": None}, {}, "Add lease_time"),
+    ({"server_mac": ""}, {}, "Add server_mac"),
 ])
 def test_a_set_of_dhcp_options_stays_whole(web, options, rest, words):
     before = web.dump()
@@ -100,7 +100,7 @@ def test_a_set_of_dhcp_options_stays_whole(web, options, rest, words):
     (V6, {"dns_server": "fd42::1"}, "DHCPv6 needs server_id"),
 ])
 def test_a_new_set_of_dhcp_options_has_what_ovn_needs(database, cidr, options, needs):
-    with pytest.raises(InvalidInput, match=f"^options: {needs}, and OVN answers nobody"):
+    with pytest.raises(InvalidInput, match=f"^options: {needs};"):
         database.task(nb.DHCP_OPTIONS, name="bare", **cidr, options=options)
 
 
@@ -137,13 +137,13 @@ def test_dhcpv6_is_read_by_its_own_forms(database, options):
     (nb.LOGICAL_ROUTER, "options", {"always_learn_from_arp": "true"}, "Did you mean always_learn_from_arp_request?"),
     (nb.NB_GLOBAL, "options", {"northd-probe-interval": "60000"}, "Did you mean northd_probe_interval?"),
     (nb.DHCP_OPTIONS, "options", {**LEASE, "dnsserver": "1.1.1.1"}, "Did you mean dns_server?"),
-    (nb.LOAD_BALANCER, "options", {"zzz": "1"}, "Correct it, or leave it out."),
+    (nb.LOAD_BALANCER, "options", {"zzz": "1"}, "remove the key"),
 ])
 def test_a_key_that_ovn_does_not_know_is_doubted(database, table, column, given, hint):
     database.insert("NB_Global")
     row = {**({} if table is nb.NB_GLOBAL else {"name": "x"}), **(V4 if table is nb.DHCP_OPTIONS else {}), column: given}
     (warning,) = database.task(table, check=True, **row)["warnings"]
-    assert warning.startswith(f"{column}: key {min(given.keys() - LEASE.keys())!r}: OVN reads no such key") and hint in warning
+    assert warning.startswith(f"{column}: key {min(given.keys() - LEASE.keys())!r}: OVN does not recognize") and hint in warning
     with pytest.raises(InvalidInput, match=hint.replace("?", "[?]")):
         database.task(table, strict=True, **row)
 
@@ -192,14 +192,14 @@ def test_numbers_have_the_bounds_of_ovn(port, column, key, value):
 
 @pytest.mark.parametrize("rest, words", [
     ({"options": {"gateway-mtu": "1442"}}, "Did you mean gateway_mtu?"),
-    ({"options": {"gateway_mtu": "1000"}}, "less than IPv6 can do with"),
-    ({"ipv6_ra_configs": {"max_interval": "8", "min_interval": "7"}}, "OVN takes 6 for 7"),
+    ({"options": {"gateway_mtu": "1000"}}, "1280 or more"),
+    ({"ipv6_ra_configs": {"max_interval": "8", "min_interval": "7"}}, "6 instead of 7"),
 ])
 def test_a_router_port_is_doubted(port, rest, words):
     assert words in port(**rest)["warnings"][0]
 
 
-@pytest.mark.parametrize("interval, words", [("0", "a connection that died is never noticed"), ("500", "less than a second")])
+@pytest.mark.parametrize("interval, words", [("0", "0 disables probes"), ("500", "minimum of 1000")])
 def test_probes_that_do_not_do_what_they_say_are_doubted(database, interval, words):
     database.insert("NB_Global")
     assert words in database.task(nb.NB_GLOBAL, options={"northd_probe_interval": interval})["warnings"][0]
@@ -207,7 +207,7 @@ def test_probes_that_do_not_do_what_they_say_are_doubted(database, interval, wor
 
 def test_a_template_says_of_which_family_it_is(database):
     template = {"name": "t", "vips": {"^vip:80": "^backends"}, "protocol": "tcp"}
-    assert "without address-family is one of IPv4" in database.task(nb.LOAD_BALANCER, **template, options={"template": True})["warnings"][0]
+    assert "without address-family defaults to IPv4" in database.task(nb.LOAD_BALANCER, **template, options={"template": True})["warnings"][0]
     with pytest.raises(InvalidInput, match=r"^vips: the backend \[fd42::2\]:80 is not IPv4"):
         database.task(nb.LOAD_BALANCER, **{**template, "vips": {"^vip:80": "[fd42::2]:80"}}, options={"template": True})
 
@@ -218,7 +218,7 @@ def test_a_route_of_two_families_needs_a_newer_ovn(database):
     if "selection_fields" in database.server.session().schema["Logical_Router_Static_Route"].columns:
         assert database.task(nb.STATIC_ROUTE, **route)["changed"]
     else:
-        with pytest.raises(InvalidInput, match="^nexthop: fd42::9 is of another family"):
+        with pytest.raises(InvalidInput, match="^nexthop: .*fd42::9 .*25.03"):
             database.task(nb.STATIC_ROUTE, **route)
 
 

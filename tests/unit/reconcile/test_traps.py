@@ -34,7 +34,7 @@ def test_numbers_and_truths_in_a_map_are_stored_as_text(database):
 
 
 def test_a_list_in_a_map_is_an_error_and_not_dropped(database):
-    with pytest.raises(InvalidInput, match="external_ids: key 'a': must be one value, not a list"):
+    with pytest.raises(InvalidInput, match="external_ids: key 'a': must be a single value, not a list"):
         database.task(nb.LOGICAL_SWITCH, name="sw0", external_ids={"a": ["x"]})
     assert database.count("Logical_Switch") == 0
 
@@ -251,11 +251,11 @@ def test_the_identity_of_rows_with_an_unset_key_is_the_one_it_always_was():
 
 def test_two_ways_to_write_one_key_are_refused(database):
     twice = {"[fd42::1]:80": "[fd42::2]:80", "[fd42::0001]:80": "[fd42::3]:80"}
-    with pytest.raises(InvalidInput, match=r"vips: '\[fd42::1\]:80' and '\[fd42::0001\]:80' are two ways to write one key. Keep one"):
+    with pytest.raises(InvalidInput, match=r"vips: '\[fd42::1\]:80' and '\[fd42::0001\]:80' are two spellings"):
         database.task(nb.LOAD_BALANCER, name="lb", vips=twice)
-    with pytest.raises(InvalidInput, match="records: 'c1.ovn' and 'C1.OVN ' are two ways to write one key"):
+    with pytest.raises(InvalidInput, match="records: 'c1.ovn' and 'C1.OVN ' are two spellings"):
         database.task(nb.DNS, name="d", records={"c1.ovn": "10.0.0.1", "C1.OVN ": "10.0.0.2"})
-    with pytest.raises(InvalidInput, match="external_ids: 1 and '1' are two ways to write one key"):
+    with pytest.raises(InvalidInput, match="external_ids: 1 and '1' are two spellings"):
         database.topology({"switches": [{"name": "s", "external_ids": {1: "a", "1": "b"}}]})
     assert database.count("Load_Balancer") == database.count("DNS") == 0
 

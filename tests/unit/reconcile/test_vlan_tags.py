@@ -67,5 +67,5 @@ def test_an_export_names_the_request_and_not_its_copy(switch):
 
 
 def test_a_tag_beside_another_request_is_refused(switch):
-    with pytest.raises(InvalidInput, match=r"^tag: 6 is not 5, the tag_request, which OVN copies\. Give one of the two\."):
+    with pytest.raises(InvalidInput, match=r"^tag: 6 differs from tag_request \(5\)"):
         switch.task(nb.LOGICAL_SWITCH_PORT, **PORT, tag_request=5, tag=6)

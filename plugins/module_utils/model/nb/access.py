@@ -23,8 +23,8 @@ def label_applies(acl: dict) -> tuple[str, str] | None:
     sampled = acl.get("sample_new") or acl.get("sample_est")
     if acl["label"] and acl["action"] not in TRACKED and not sampled:
         return "label", (
-            f"{acl['label']} has no effect: the action {acl['action']} tracks no connections. "
-            "Use the action allow or allow-related, or leave the label out (0)."
+            f"the label {acl['label']} has no effect because the action {acl['action']} does not track connections. "
+            "Use the action allow or allow-related, or set label to 0."
         )
     return None
 
@@ -32,21 +32,21 @@ def label_applies(acl: dict) -> tuple[str, str] | None:
 def after_lb_applies(acl: dict) -> tuple[str, str] | None:
     """Load balancing comes before the rules of one direction only."""
     if is_on(acl, "options", "apply-after-lb") and acl["direction"] != "from-lport":
-        return "options", "apply-after-lb has no effect with the direction to-lport. Leave it out, or use from-lport."
+        return "options", "apply-after-lb has no effect with the direction to-lport. Remove the key, or use the direction from-lport."
     return None
 
 
 def log_related_applies(acl: dict) -> tuple[str, str] | None:
     """Replies are known by the label alone."""
     if acl["log"] and is_on(acl, "options", "log-related") and not acl["label"]:
-        return "options", "log-related has no effect without a label. Give the rule a label that no other rule has."
+        return "options", "log-related has no effect without a label. Set a unique label on the ACL."
     return None
 
 
 def persist_applies(acl: dict) -> tuple[str, str] | None:
     """Only one action remembers connections by the rule that let them in."""
     if is_on(acl, "options", "persist-established") and acl["action"] != "allow-related":
-        return "options", f"persist-established has no effect with the action {acl['action']}. Use allow-related, or leave it out."
+        return "options", f"persist-established has no effect with the action {acl['action']}. Use allow-related, or remove the key."
     return None
 
 
@@ -54,7 +54,8 @@ def network_function_applies(acl: dict) -> tuple[str, str] | None:
     """OVN leaves a rule out altogether that leads packets somewhere which it does not let through."""
     if acl.get("network_function_group") and acl["action"] not in TRACKED:
         return "network_function_group", (
-            f"a rule with the action {acl['action']} leads packets nowhere. Use the action allow or allow-related, or leave it out."
+            f"an ACL with the action {acl['action']} cannot redirect packets to a network function. "
+            "Use the action allow or allow-related, or remove network_function_group."
         )
     return None
 
@@ -67,9 +68,9 @@ def set_member(value: str) -> str:
     kind = values.mac if values.MAC.fullmatch(address.lower()) else values.ip
     address, mask = kind(address), kind(mask)
     if (":" in address) != (":" in mask):
-        raise ValueError(f"{value!r}: the mask is of another kind than the address.")
+        raise ValueError(f"{value!r}: the mask and the address must belong to the same address family.")
     if _number(address) & ~_number(mask):
-        raise ValueError(f"{value!r} has bits set that its mask does not cover. Clear them, or correct the mask.")
+        raise ValueError(f"{value!r} has bits set outside its mask. Correct the address or the mask.")
     return values.set_member(value) if kind is values.ip and _is_prefix(mask) else f"{address}/{mask}"
 
 
@@ -88,8 +89,8 @@ def one_kind(address_set: dict) -> tuple[str, str] | None:
         kinds.setdefault(_kind(member), member)
     if len(kinds) > 1:
         return "addresses", (
-            f"{' and '.join(kinds.values())} are of different kinds ({', '.join(kinds)}). "
-            "Make one set for each kind: a match on IPv4 addresses that meets another kind is in error as a whole."
+            f"{' and '.join(kinds.values())} are different types of address ({', '.join(kinds)}). "
+            "Create one address set per type, because OVN rejects a whole IPv4 match if its set contains another type."
         )
     return None
 
@@ -134,9 +135,9 @@ ACL = Table(
     ),
     doubts=(is_known("match"), outport_is_known),
     mentions=(
-        by_sets_and_groups("match", "leaves the rule out"),
-        by_ports("match", "finds no packet that the rule is for"),
-        by_name("meter", "Meter", "logs every packet, without a limit"),
+        by_sets_and_groups("match", "ignores the ACL"),
+        by_ports("match", "matches no packets for that port"),
+        by_name("meter", "Meter", "logs every packet without a rate limit"),
     ),
 )
 

@@ -51,7 +51,7 @@ def protocol_applies(balancer: dict) -> tuple[str, str] | None:
     by_port = {"tp_src", "tp_dst"} & set(balancer["selection_fields"])
     if protocol in (None, "tcp") or not vips or by_port or any(has_port(key) for key in vips):
         return None
-    return "protocol", f"{protocol} has no effect: none of the virtual addresses has a port. Write ports, or tcp."
+    return "protocol", f"the protocol {protocol} has no effect because no VIP has a port. Add ports to the VIPs, or use tcp."
 
 
 def mappings_are_read(balancer: dict) -> tuple[str, str] | None:
@@ -70,14 +70,14 @@ def mappings_are_read(balancer: dict) -> tuple[str, str] | None:
 def distributed_knows_ports(balancer: dict) -> tuple[str, str] | None:
     """Which backends are local is found out by their ports."""
     if is_on(balancer, "options", "distributed") and any(balancer["vips"].values()) and not balancer["ip_port_mappings"]:
-        return "ip_port_mappings", "must be given for a distributed balancer: OVN uses no backend whose port it does not know."
+        return "ip_port_mappings", "is required for a distributed load balancer: OVN ignores backends whose logical port is unknown."
     return None
 
 
 def reject_or_event(balancer: dict) -> tuple[str, str] | None:
     """A packet without backends is answered, or reported."""
     if is_on(balancer, "options", "reject") and is_on(balancer, "options", "event"):
-        return "options", "reject and event exclude each other: what is rejected is not reported. Set one of them."
+        return "options", "reject and event are mutually exclusive, because OVN raises no event for a rejected packet. Set only one."
     return None
 
 
@@ -86,18 +86,18 @@ def template_limits(balancer: dict) -> tuple[str, str] | None:
     if not is_on(balancer, "options", "template"):
         return None
     if is_on(balancer, "options", "add_route"):
-        return "options", "add_route has no effect on a template. Leave it out."
+        return "options", "add_route has no effect on a template load balancer. Remove the key."
     if balancer["options"].get("neighbor_responder") == "reachable":
-        return "options", "neighbor_responder cannot be reachable on a template. Write all or none."
+        return "options", "neighbor_responder cannot be reachable on a template load balancer. Use all or none."
     return None
 
 
 def can_be_checked(balancer: dict) -> tuple[str, str] | None:
     """Health checks are not made of every balancer."""
     if balancer.get("health_check") and balancer["protocol"] == "sctp":
-        return "protocol", "OVN checks no backends by sctp. Remove the health checks first, or use tcp or udp."
+        return "protocol", "OVN does not support health checks with sctp. Remove the health checks first, or use tcp or udp."
     if balancer.get("health_check") and is_on(balancer, "options", "template"):
-        return "options", "OVN checks no backends of templates. Remove the health checks first, or leave template out."
+        return "options", "OVN does not support health checks on template load balancers. Remove the health checks or the template key."
     return None
 
 
@@ -108,14 +108,17 @@ def template_is_of_its_family(balancer: dict) -> tuple[str, str] | None:
     wanted = 6 if balancer["options"].get("address-family") == "ipv6" else 4
     for text in (part for value in balancer["vips"].values() for part in value.split(",")):
         if text and not text.startswith(VARIABLE) and version_of(text) not in (None, wanted):
-            return "vips", f"the backend {text} is not IPv{wanted}, which the template is by address-family. Write one of its family."
+            return "vips", f"the backend {text} is not IPv{wanted}, the address-family of this template. Correct the backend or address-family."
     return None
 
 
 def template_has_a_family(balancer: dict) -> tuple[str, str] | None:
     """Variables do not say of which family they are."""
     if is_on(balancer, "options", "template") and "address-family" not in balancer["options"]:
-        return "options", "a template without address-family is one of IPv4. Write ipv4 or ipv6, as the values of its variables are."
+        return "options", (
+            "a template load balancer without address-family defaults to IPv4. "
+            "Set address-family to ipv4 or ipv6 to match the values of the template variables."
+        )
     return None
 
 
@@ -144,7 +147,7 @@ LOAD_BALANCER = Table(
         template_is_of_its_family,
     ),
     doubts=(template_has_a_family,),
-    mentions=(by_values("ip_port_mappings", "Logical_Switch_Port", "checks no backend there", lambda text: text.partition(":")[0]),),
+    mentions=(by_values("ip_port_mappings", "Logical_Switch_Port", "cannot monitor that backend", lambda text: text.partition(":")[0]),),
 )
 
 LOAD_BALANCER_HEALTH_CHECK = Table(

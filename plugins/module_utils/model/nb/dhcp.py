@@ -30,7 +30,7 @@ def address_list(address: Form) -> Form:
             try:
                 address(word)
             except ValueError as exc:
-                raise ValueError(f"{value!r} is no list of addresses: {exc} Write 10.0.0.1 or {{10.0.0.1, 10.0.0.2}}.") from None
+                raise ValueError(f"{value!r} is not a list of addresses: {exc} Use the form 10.0.0.1 or {{10.0.0.1, 10.0.0.2}}.") from None
         return value
 
     return form
@@ -41,12 +41,12 @@ def routes(value: str) -> str:
     words_ = [word.strip() for word in (_in_braces(value) or "").split(",")]
     try:
         if len(words_) % 2:
-            raise ValueError("Each network needs a router.")
+            raise ValueError("Each destination network must be followed by a router address.")
         for network, router in zip(words_[::2], words_[1::2]):
             values.ipv4(values.ip_or_network(network).partition("/")[0])
             values.ipv4(router)
     except ValueError as exc:
-        raise ValueError(f"{value!r} is no list of routes: {exc} Write {{NETWORK,ROUTER, NETWORK,ROUTER}}.") from None
+        raise ValueError(f"{value!r} is not a list of routes: {exc} Use the form {{NETWORK,ROUTER, NETWORK,ROUTER}}.") from None
     return value
 
 
@@ -59,8 +59,8 @@ def quoted(value: str) -> str:
     """A text in double quotes, which belong to the value; they may be left out."""
     value = value if '"' in value or not value else f'"{value}"'
     if not QUOTED.fullmatch(value) or len(value) > 257:
-        raise ValueError(f"{value!r} is not a text of at most 255 characters in double quotes, which belong to the value. "
-                         f"""Write '"{value.strip('"')[:40]}"'.""")
+        raise ValueError(f"{value!r} must be a string of at most 255 characters, with double quotes as part of the value. "
+                         f"""Use '"{value.strip('"')[:40]}"'.""")
     return value
 
 
@@ -80,7 +80,7 @@ def host(value: str) -> str:
 def _in_braces(value: str) -> str | None:
     """What stands in braces; None where there are none. Raises ValueError for one without the other."""
     if value.startswith("{") != value.endswith("}"):
-        raise ValueError(f"{value!r} has one brace without the other.")
+        raise ValueError(f"{value!r} has unbalanced braces.")
     return value[1:-1].strip() if value.startswith("{") else None
 
 
@@ -143,7 +143,7 @@ def _lacks(row: dict) -> tuple[str, str] | None:
     if not missing:
         return None
     needs = " and ".join(filter(None, (", ".join(NEEDED[version][:-1]), NEEDED[version][-1])))
-    return "options", f"DHCPv{version} needs {needs}, and OVN answers nobody without. Give {', '.join(missing)} too."
+    return "options", f"DHCPv{version} needs {needs}; otherwise OVN does not answer DHCP requests. Add {', '.join(missing)}."
 
 
 DHCP_OPTIONS = Table(

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Rows without names, after somebody edited what they are found by: what the old one and the new one have in common."""
+"""Detect that a new unnamed row (an ACL, route or policy) is probably an edited version of an existing row."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from ..match import are_alike
 
 
 def with_same(*columns: str) -> Callable[[dict, dict], bool]:
-    """Rows that are one thing as long as C(columns) are: what else tells them apart was edited."""
+    """Return a predicate that treats two rows as versions of each other when C(columns) are equal."""
 
     def edited(new: dict, old: dict) -> bool:
         return all(new[name] == old[name] for name in columns)
@@ -20,7 +20,7 @@ def with_same(*columns: str) -> Callable[[dict, dict], bool]:
 
 
 def rule_with_same(*columns: str) -> Callable[[dict, dict], bool]:
-    """The same of rules with a match and a priority: one of the two was edited, and the matches meet some of the same packets."""
+    """Return a predicate for rules: C(columns) are equal, and either the match is equal or the priority is and the matches overlap."""
 
     def edited(new: dict, old: dict) -> bool:
         if any(new[name] != old[name] for name in columns):

@@ -22,7 +22,7 @@ def _endpoint(text: str) -> tuple[ipaddress.IPv4Address | ipaddress.IPv6Address,
     try:
         address = values.address(found["bracketed"] or found["plain"] if found else text)
     except ValueError:
-        raise ValueError(f"{text!r} is neither an address (10.0.0.2) nor one with a port (10.0.0.2:80, [fd42::2]:80).") from None
+        raise ValueError(f"{text!r} is neither an IP address (10.0.0.2) nor an address with a port (10.0.0.2:80, [fd42::2]:80).") from None
     port = int(found["port"] or 0) if found else 0
     if port > 65535:
         raise ValueError(f"{text!r} is not an address with a port from 1 to 65535.")
@@ -53,38 +53,38 @@ def backends(text: str) -> str:
 def monitored(text: str) -> str:
     """A virtual address that can be checked."""
     if VARIABLE in text:
-        raise ValueError(f"{text!r} has a variable, and OVN checks no balancers that are templates.")
+        raise ValueError(f"{text!r} contains a template variable. OVN does not support health checks on template load balancers.")
     address, port = _endpoint(text.strip())
     if not port:
-        raise ValueError(f"{text!r} has no port. Only virtual addresses with a port can be checked, such as 10.0.0.2:80.")
+        raise ValueError(f"{text!r} has no port. A health check needs a VIP with a port, such as 10.0.0.2:80.")
     return _written(address, port)
 
 
 def check_vip(key: str, value: str) -> None:
     """A virtual address and its backends, as OVN reads them."""
     if VARIABLE in key + value:
-        raise ValueError("variables (^NAME) stand in templates only. Set template to true in options, or write addresses.")
+        raise ValueError("variables (^NAME) are allowed only in template load balancers. Set options.template to true, or use IP addresses.")
     address, port = _endpoint(key)
     for text in _parts(value):
         backend, its_port = _endpoint(text)
         if backend.version == 4 and text.startswith("["):
-            raise ValueError(f"the backend {text} is IPv4. Only IPv6 addresses stand in brackets.")
+            raise ValueError(f"the backend {text} is IPv4. Remove the brackets, which are only for IPv6 addresses.")
         if backend.version != address.version:
-            raise ValueError(f"the backend {text} is IPv{backend.version}, and the virtual address is IPv{address.version}.")
+            raise ValueError(f"the backend {text} is IPv{backend.version}, but the VIP is IPv{address.version}. Use one address family.")
         if bool(its_port) != bool(port):
-            lacks, has = ("backend", "virtual address") if port else ("virtual address", "backend")
-            raise ValueError(f"the {has} has a port, and the {lacks} has none (backend {text}). Write both with one, or none.")
+            lacks, has = ("backend", "VIP") if port else ("VIP", "backend")
+            raise ValueError(f"the {has} has a port, but the {lacks} has none (backend {text}). Set a port on both or on neither.")
 
 
 def check_template(key: str, value: str) -> None:
     """The same with variables."""
     if not 0 < len(_words(key)) < 3:
-        raise ValueError("a virtual address of a template is ^NAME, ^NAME:^NAME or ^NAME:PORT.")
+        raise ValueError("the VIP of a template load balancer must have the form ^NAME, ^NAME:^NAME or ^NAME:PORT.")
     for text in _parts(value):
         if not text.startswith(VARIABLE):
             _endpoint(text)
         elif len(_words(text)) > 2:
-            raise ValueError(f"the backend {text} of a template is ^NAME, ^NAME:^NAME or ^NAME:PORT.")
+            raise ValueError(f"the backend {text} of a template load balancer must have the form ^NAME, ^NAME:^NAME or ^NAME:PORT.")
 
 
 def _parts(value: str) -> list[str]:
@@ -118,14 +118,13 @@ def check_mapping(key: str, value: str, source_needed: bool) -> None:
     address = ipaddress.ip_address(values.ip(key.strip("[]")))
     wanted = f"[{address}]" if address.version == 6 else str(address)
     if key != wanted:
-        raise ValueError(f"OVN looks for {wanted}. Write it like that.")
+        raise ValueError(f"OVN recognizes this backend address only in the form {wanted}. Use that form as the key.")
     port, colon, source = value.partition(":")
     if not port:
-        raise ValueError(f"{value!r} names no logical switch port. Write PORT:ADDRESS.")
+        raise ValueError(f"{value!r} does not begin with the name of a logical switch port. Use the form PORT:ADDRESS.")
     if (colon or source_needed) and not _is_source(source):
         raise ValueError(
-            f"{value!r} has no source address for health checks. Write PORT:ADDRESS, or PORT:ADDRESS:ZONE; "
-            "IPv6 addresses stand in brackets."
+            f"{value!r} has no source address for health checks. Use the form PORT:ADDRESS or PORT:ADDRESS:ZONE, with IPv6 addresses in brackets."
         )
 
 
@@ -141,5 +140,5 @@ def hairpin_addresses(value: str) -> str:
     """One address of each family at most."""
     addresses = [ipaddress.ip_address(values.ip(word)) for word in value.split()]
     if not addresses or len({address.version for address in addresses}) < len(addresses):
-        raise ValueError(f"{value!r} is not one IPv4 address, one IPv6 address, or one of each with a blank between them.")
+        raise ValueError(f"{value!r} must be one IPv4 address, one IPv6 address, or one of each separated by a space.")
     return " ".join(map(str, addresses))

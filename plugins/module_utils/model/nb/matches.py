@@ -39,7 +39,7 @@ def is_known(column: str, key: str | None = None) -> Rule:
         names = _read(_match(row.get(column), key)).unknown
         if not names:
             return None
-        return column, f"{_where(key)}{names[0]} is no field that is known here.{nearest(names[0])} OVN leaves out what it cannot read."
+        return column, f"{_where(key)}{names[0]} is not a known match field.{nearest(names[0])} OVN ignores a match that it cannot parse."
 
     return doubt
 
@@ -47,7 +47,10 @@ def is_known(column: str, key: str | None = None) -> Rule:
 def outport_is_known(row: dict) -> tuple[str, str] | None:
     """Packets are looked at before OVN has found out where they go."""
     if row["direction"] == "from-lport" and "outport" in _read(row["match"]).fields:
-        return "match", "outport is not known yet where direction is from-lport, so this meets nothing. Use to-lport, or inport."
+        return "match", (
+            "outport never matches in the direction from-lport, because the output port is not chosen yet. "
+            "Use the direction to-lport, or match on inport."
+        )
     return None
 
 

@@ -14,7 +14,7 @@ from .common import DATABASE, EXTERNAL_IDS
 def meter_name(value: str) -> str:
     """A name that OVN does not keep for itself."""
     if value.startswith("__"):
-        raise ValueError(f"{value!r} begins with two underscores, which OVN keeps for meters of its own. Choose another name.")
+        raise ValueError(f"{value!r} begins with two underscores, a prefix reserved for OVN's internal meters. Choose another name.")
     return values.filled(value)
 
 
@@ -29,9 +29,9 @@ def known_protocols(copp: dict) -> tuple[str, str] | None:
     """OVN looks for the kinds of packets that it knows, and for no others."""
     for protocol, meter in sorted(copp["meters"].items()):
         if protocol not in PROTOCOLS:
-            return "meters", f"key {protocol!r}: OVN knows no such kind of packet. Known are: {', '.join(PROTOCOLS)}."
+            return "meters", f"key {protocol!r}: unknown control plane protocol. Supported protocols: {', '.join(PROTOCOLS)}."
         if not meter:
-            return "meters", f"key {protocol!r}: the name of a meter must not be empty. To limit nothing, set the key to null."
+            return "meters", f"key {protocol!r}: the meter name must not be empty. To remove the rate limit, set the key to null."
     return None
 
 
@@ -72,5 +72,5 @@ COPP = Table(
         EXTERNAL_IDS,
     ),
     rules=(known_protocols,),
-    mentions=(by_values("meters", "Meter", "lets such packets through without a limit"),),
+    mentions=(by_values("meters", "Meter", "does not rate-limit those packets"),),
 )

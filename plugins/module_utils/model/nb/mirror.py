@@ -27,14 +27,14 @@ def sink_is_an_address(mirror: dict) -> tuple[str, str] | None:
     try:
         values.ip(mirror["sink"] if mirror["type"] in TUNNELS else "::")
     except ValueError as exc:
-        return "sink", f"{exc} Copies of a mirror of the type {mirror['type']} go through a tunnel to an address: write it."
+        return "sink", f"{exc} For a mirror of type {mirror['type']}, set sink to the IP address of the remote tunnel endpoint."
     return None
 
 
 def rules_apply(mirror: dict) -> tuple[str, str] | None:
     """Only copies to a logical port are chosen by rules."""
     if mirror.get("mirror_rules") and mirror["type"] != "lport":
-        return "mirror_rules", f"rules have no effect with the type {mirror['type']}. Remove them, or use the type lport."
+        return "mirror_rules", f"mirror rules have no effect on a mirror of type {mirror['type']}. Remove the rules, or use the type lport."
     return None
 
 
@@ -52,7 +52,7 @@ MIRROR = Table(
         EXTERNAL_IDS,
     ),
     rules=(sink_is_an_address, rules_apply),
-    mentions=(by_name("sink", "Logical_Switch_Port", "sends copies nowhere", only=("type", "lport")),),
+    mentions=(by_name("sink", "Logical_Switch_Port", "mirrors no packets", only=("type", "lport")),),
 )
 
 MIRROR_RULE = Table(

@@ -27,15 +27,15 @@ def _session_is_at_a_gateway(session: Placed, port: Placed) -> tuple[str, str] |
     if _is_gateway(port.row) or _chassis_of(port.at):
         return None
     return "logical_port", (
-        f"{session.row['logical_port']} is no gateway's: it has neither ha_chassis_group nor gateway_chassis, and its router no "
-        "options:chassis. No chassis runs the session, so it never comes up, and routes that name it stay out. Give the port a gateway."
+        f"{session.row['logical_port']} is not a gateway port, so no chassis runs the BFD session and routes that use it stay inactive. "
+        "Set ha_chassis_group or gateway_chassis on the port, or options:chassis on its router."
     )
 
 
 def _peer_is_another(session: Placed, port: Placed) -> tuple[str, str] | None:
     peer = _address(session.row["dst_ip"])
     if peer and any(peer == interface.ip for interface in _interfaces(port.row)):
-        return "dst_ip", f"{session.row['dst_ip']} is the address of {session.row['logical_port']} itself. Write the neighbour's."
+        return "dst_ip", f"{session.row['dst_ip']} is the address of the port {session.row['logical_port']} itself. Use the BFD peer's address."
     return None
 
 
@@ -45,8 +45,8 @@ def _peer_is_near(session: Placed, port: Placed) -> tuple[str, str] | None:
         return None
     subnets = ", ".join(sorted(str(interface.network) for interface in around)) or "none"
     return "dst_ip", (
-        f"{session.row['dst_ip']} is in no subnet of {session.row['logical_port']} ({subnets}), and BFD watches neighbours of one link. "
-        "Correct it, or give the port an address beside it."
+        f"{session.row['dst_ip']} is outside the subnets of {session.row['logical_port']} ({subnets}), but a BFD peer must be directly "
+        "connected. Correct dst_ip, or add the peer's subnet to the port."
     )
 
 
@@ -54,14 +54,17 @@ def _session_is_of_the_next_hop(route: Placed, session: Placed) -> tuple[str, st
     nexthop, peer = route.row.get("nexthop"), session.row["dst_ip"]
     if _address(nexthop) == _address(peer):
         return None
-    return "bfd", f"the session is with {peer}, and the next hop is {nexthop or 'none'}: OVN ignores the session. Name one with the next hop."
+    return "bfd", (
+        f"the BFD session monitors {peer}, but the next hop is {nexthop or 'not set'}, so OVN ignores the session. "
+        "Use a session whose dst_ip is the next hop."
+    )
 
 
 def _session_is_of_a_next_hop(policy: Placed, session: Placed) -> tuple[str, str] | None:
     peer, nexthops = session.row["dst_ip"], sorted(policy.row.get("nexthops") or ())
     if any(_address(each) == _address(peer) for each in nexthops):
         return None
-    return "bfd_sessions", f"a session is with {peer}, which is none of nexthops: OVN ignores the session. Leave it out, or correct it."
+    return "bfd_sessions", f"a BFD session monitors {peer}, which is not in nexthops, so OVN ignores the session. Correct or remove it."
 
 
 def _session_is_at_the_way_out(option: str):
@@ -71,7 +74,7 @@ def _session_is_at_the_way_out(option: str):
         out, port = row.row.get("output_port"), session.row["logical_port"]
         if not out or out == port:
             return None
-        return option, f"the session runs at {port}, and packets leave by {out}: it watches another way. Name the session of that port."
+        return option, f"the BFD session runs on port {port}, but packets leave through {out}. Use a BFD session on the output port."
 
     return rule
 
@@ -79,12 +82,12 @@ def _session_is_at_the_way_out(option: str):
 def _next_hop_is_near(route: Placed, _router: Placed) -> tuple[str, str] | None:
     """Without a port that is named, OVN looks for the one with the next hop in a subnet of it."""
     far = _far(route, [route.row.get("nexthop")])
-    return ("nexthop", _no_way(far, "route", "give the way out with output_port")) if far else None
+    return ("nexthop", _no_way(far, "route", "set output_port")) if far else None
 
 
 def _next_hops_are_near(policy: Placed, _router: Placed) -> tuple[str, str] | None:
     far = _far(policy, policy.row.get("nexthops") or ())
-    return ("nexthops", _no_way(far, "next hop", "give one of the router's ports such a subnet")) if far else None
+    return ("nexthops", _no_way(far, "next hop", "add a matching subnet to a router port")) if far else None
 
 
 def _far(row: Placed, hops: Iterable[str | None]) -> list[str]:
@@ -97,7 +100,10 @@ def _far(row: Placed, hops: Iterable[str | None]) -> list[str]:
 
 
 def _no_way(far: list[str], what: str, other: str) -> str:
-    return f"no port of the router has a subnet with {', '.join(far)}, and OVN leaves the {what} out. Make the port first, correct it, or {other}."
+    return (
+        f"{', '.join(far)} is outside the subnets of all ports of the router, so OVN ignores the {what}. "
+        f"Create the router port first, correct the address, or {other}."
+    )
 
 
 def _port_is_of_the_router(option: str):
@@ -106,7 +112,7 @@ def _port_is_of_the_router(option: str):
     def rule(row: Placed, port: Placed) -> tuple[str, str] | None:
         if not row.at or port.row["_uuid"] in row.at["ports"]:
             return None
-        return option, f"{port.row['name']} is a port of another router than {row.at['name']}, where this is. Name a port of this one."
+        return option, f"the port {port.row['name']} belongs to another router. Use a port of the router {row.at['name']}."
 
     return rule
 
@@ -115,7 +121,8 @@ def _is_translated_at_a_gateway(_nat: Placed, port: Placed) -> tuple[str, str] |
     if _is_gateway(port.row):
         return None
     return "gateway_port", (
-        f"{port.row['name']} has neither ha_chassis_group nor gateway_chassis, so OVN leaves the rule out. Make it a gateway, or name another."
+        f"{port.row['name']} has neither ha_chassis_group nor gateway_chassis, so OVN ignores the NAT rule. "
+        "Set one of these options on the port, or use another gateway port."
     )
 
 
@@ -134,14 +141,14 @@ def _its_router_has_no_chassis(_chassis: Placed, port: Placed) -> tuple[str, str
 
 def _twofold(router: str, chassis: str) -> str:
     return (
-        f"the router {router} is a gateway as a whole, on {chassis} (options:chassis), and OVN then ignores the gateway of a port. "
-        "Unset one of the two."
+        f"{router} is a gateway router bound to {chassis} (options:chassis), so OVN ignores the gateway chassis of its ports. "
+        "Unset either options:chassis on the router or the gateway chassis on the port."
     )
 
 
 def _group_counts_alone(_chassis: Placed, port: Placed) -> tuple[str, str] | None:
     if port.row.get("ha_chassis_group"):
-        return "chassis_name", f"{port.row['name']} has an ha_chassis_group, and OVN then ignores gateway_chassis. Keep one of the two."
+        return "chassis_name", f"{port.row['name']} has an ha_chassis_group, so OVN ignores its gateway_chassis. Use only one of them."
     return None
 
 

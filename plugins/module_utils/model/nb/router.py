@@ -70,11 +70,11 @@ def _gateway_name(port: tuple, chassis: tuple) -> dict:
 
 def _route_goes_somewhere(route: dict) -> tuple[str, str] | None:
     if not route.get("nexthop") and not route.get("output_port"):
-        return "nexthop", "must be an address or discard, unless output_port says where packets go."
+        return "nexthop", "must be an IP address or discard, unless output_port is set."
     if route.get("nexthop") == "discard":
         for name in ("output_port", "bfd"):
             if route.get(name):
-                return name, "has no meaning where nexthop is discard. Leave it out, or unset it."
+                return name, "cannot be used when nexthop is discard. Remove or unset the option."
     return None
 
 
@@ -82,49 +82,52 @@ def _route_is_of_one_family(route: dict) -> tuple[str, str] | None:
     """Only an OVN that has selection_fields leads packets of one family through a router of the other."""
     nexthop = route.get("nexthop") or "discard"
     if nexthop != "discard" and (":" in nexthop) != (":" in route["ip_prefix"]) and "selection_fields" not in route:
-        return "nexthop", f"{nexthop} is of another family than {route['ip_prefix']}, which needs OVN 25.03 or newer. Write another."
+        return "nexthop", (
+            f"the next hop {nexthop} and the prefix {route['ip_prefix']} are in different address families, which needs OVN 25.03 or "
+            "newer. Use a next hop in the same family as the prefix."
+        )
     return None
 
 
 def _addresses_are_of_one_family(nat: dict) -> tuple[str, str] | None:
     inside, outside = nat.get("logical_ip") or "", nat.get("external_ip")
     if inside and outside and (":" in inside) != (":" in outside):
-        return "logical_ip", f"{inside!r} is of another family than external_ip, {outside!r}. OVN does not translate between them."
+        return "logical_ip", f"{inside!r} and external_ip {outside!r} are in different address families. OVN has no NAT between IPv4 and IPv6."
     length = inside.partition("/")[2]
     if length and length != ("128" if ":" in inside else "32") and nat.get("type") != "snat":
-        return "logical_ip", f"{inside!r} is a network, which only snat can have. Write one address."
+        return "logical_ip", f"{inside!r} is a subnet, which is allowed only with type snat. Use a single IP address."
     return None
 
 
 def _distributed_nat_is_complete(nat: dict) -> tuple[str, str] | None:
     for name in ("external_mac", "logical_port"):
         if nat.get(name) and nat.get("type") != "dnat_and_snat":
-            return name, f"is for type dnat_and_snat only, and this is {nat.get('type')}. Unset it with an empty string."
+            return name, f"is allowed only with type dnat_and_snat, not {nat.get('type')}. Unset it with an empty string."
     if nat.get("external_mac") and not nat.get("logical_port"):
-        return "logical_port", "must be given with external_mac: without it, OVN does not translate on the instance's chassis."
+        return "logical_port", "is required with external_mac; otherwise OVN does not perform NAT on the instance's chassis."
     return None
 
 
 def _nat_has_one_set_of_addresses(nat: dict) -> tuple[str, str] | None:
     if nat.get("allowed_ext_ips") and nat.get("exempted_ext_ips"):
-        return "exempted_ext_ips", "cannot be used with allowed_ext_ips, OVN would ignore the rule. Unset one with an empty string."
+        return "exempted_ext_ips", "cannot be combined with allowed_ext_ips: OVN would ignore the NAT rule. Unset one with an empty string."
     return None
 
 
 def _nat_priority_has_a_match(nat: dict) -> tuple[str, str] | None:
     if nat.get("priority") and not nat.get("match"):
-        return "priority", "has no meaning without match. Give a match, or set priority to 0."
+        return "priority", "has no effect without match. Set match, or set priority to 0."
     return None
 
 
 def _nat_options_fit_its_type(nat: dict) -> tuple[str, str] | None:
     kind = nat.get("type")
     if is_on(nat, "options", "stateless") and kind != "dnat_and_snat":
-        return "options", f"key 'stateless': is for type dnat_and_snat only, and this is {kind}. Leave it out."
+        return "options", f"key 'stateless': is allowed only with type dnat_and_snat, not {kind}. Remove the key."
     if is_on(nat, "options", "add_route") and kind == "snat":
-        return "options", "key 'add_route': is for types dnat and dnat_and_snat only. Leave it out."
+        return "options", "key 'add_route': is allowed only with the types dnat and dnat_and_snat. Remove the key."
     if is_on(nat, "options", "stateless") and nat.get("external_port_range"):
-        return "external_port_range", "has no meaning where the option stateless is true. Leave one of them out."
+        return "external_port_range", "has no effect when options.stateless is true. Remove one of the two settings."
     return None
 
 
@@ -136,21 +139,21 @@ def _translated(nat: dict) -> dict:
 def _translates_too(nat: dict, other: dict) -> tuple[str, str] | None:
     """Two rules for one thing, as ovn-nbctl refuses them: OVN goes by one, and the address that was moved leads to the old place."""
     option = "logical_ip" if nat["type"] == "snat" else "external_ip"
-    remedy = "Remove that first, or in the same task."
+    remedy = "Delete the other NAT rule first, or in the same task."
     if nat["type"] == other["type"]:
         if any(nat.get(name) != other.get(name) for name in ("match", "gateway_port", "allowed_ext_ips", "exempted_ext_ips")):
             return None
-        return option, f"{nat[option]} is translated already, {other['external_ip']} to {other['logical_ip']} by {{row}}. {remedy}"
+        return option, f"{nat[option]} is already used by {{row}}, which maps {other['external_ip']} to {other['logical_ip']}. {remedy}"
     if "dnat_and_snat" in (nat["type"], other["type"]) and (is_on(nat, "options", "stateless") or is_on(other, "options", "stateless")):
-        return option, f"{nat[option]} is shared with {{row}}, and one of them is stateless: then it is the only one. {remedy}"
+        return option, f"{nat[option]} is also used by {{row}}, but a stateless NAT rule cannot share its address. {remedy}"
     return None
 
 
 def _ports_of_dnat_are_no_condition(nat: dict) -> tuple[str, str] | None:
     if nat.get("external_port_range") and nat.get("type") in ("dnat", "dnat_and_snat"):
         return "external_port_range", (
-            f"with type {nat['type']} OVN forwards every port of external_ip, and only chooses another port of the range on the way. "
-            "To forward some ports, use a load balancer."
+            f"with type {nat['type']}, OVN forwards every port of external_ip; this range only sets the ports that connections are "
+            "translated to. To forward selected ports, use a load balancer."
         )
     return None
 
@@ -158,14 +161,17 @@ def _ports_of_dnat_are_no_condition(nat: dict) -> tuple[str, str] | None:
 def _mtu_is_enough(port: dict) -> tuple[str, str] | None:
     mtu = number_of(port, "options", "gateway_mtu")
     if mtu and mtu < 1280 and any(":" in each for each in port.get("networks") or ()):
-        return "options", f"key 'gateway_mtu': {mtu} is less than IPv6 can do with, and the port has an IPv6 network. Write 1280 or more."
+        return "options", f"key 'gateway_mtu': {mtu} is below the minimum MTU of IPv6, and the port has an IPv6 network. Use 1280 or more."
     return None
 
 
 def _advertisements_are_apart(port: dict) -> tuple[str, str] | None:
     most, least = (number_of(port, "ipv6_ra_configs", name) for name in ("max_interval", "min_interval"))
     if most and least and least > most * 3 // 4:
-        return "ipv6_ra_configs", f"key 'min_interval': OVN takes {most * 3 // 4} for {least}: three quarters of max_interval are the most."
+        return "ipv6_ra_configs", (
+            f"key 'min_interval': OVN uses {most * 3 // 4} instead of {least}, because min_interval is limited to three quarters of "
+            "max_interval."
+        )
     return None
 
 
@@ -182,22 +188,22 @@ def _borrows(port: dict) -> bool:
 def _policy_fits_its_action(policy: dict) -> tuple[str, str] | None:
     action = policy.get("action")
     if action == "reroute" and not policy.get("nexthops"):
-        return "nexthops", "must be given where action is reroute: the addresses to send to."
+        return "nexthops", "is required when action is reroute. List the next-hop IP addresses."
     if action == "jump" and not policy.get("jump_chain"):
-        return "jump_chain", "must be given where action is jump: the chain to go on in."
+        return "jump_chain", "is required when action is jump. Set it to the name of the target chain."
     for name, its_action in (("nexthops", "reroute"), ("output_port", "reroute"), ("bfd_sessions", "reroute"), ("jump_chain", "jump")):
         if policy.get(name) and action != its_action:
             empty = "an empty string" if name in ("output_port", "jump_chain") else "an empty list"
-            return name, f"is for action {its_action} only, and this is {action}. Leave it out, or unset it with {empty}."
+            return name, f"is allowed only with action {its_action}, not {action}. Remove the option, or unset it with {empty}."
     return None
 
 
 def _nexthops_go_together(policy: dict) -> tuple[str, str] | None:
     nexthops = sorted(policy.get("nexthops") or ())
     if len({":" in each for each in nexthops}) > 1:
-        return "nexthops", f"{', '.join(nexthops)} are of two families. Write a policy for each."
+        return "nexthops", f"{', '.join(nexthops)} mix IPv4 and IPv6. Create one policy per address family."
     if policy.get("output_port") and len(nexthops) > 1:
-        return "output_port", "is possible with one address in nexthops only. Leave it out, or leave one address."
+        return "output_port", "requires a single address in nexthops. Remove output_port, or keep only one next hop."
     return None
 
 
@@ -249,8 +255,8 @@ LOGICAL_ROUTER_PORT = Table(
     relations=related.GATEWAY,
     doubts=(_mtu_is_enough, _advertisements_are_apart, is_known("options", BYPASS)),
     mentions=(
-        by_name("peer", "Logical_Router_Port", "leads no packets to the other router", loose=True),
-        by_sets_and_groups("options", "leaves the exception out", BYPASS),
+        by_name("peer", "Logical_Router_Port", "forwards no packets to the peer router", loose=True),
+        by_sets_and_groups("options", "ignores the MTU bypass", BYPASS),
     ),
 )
 
@@ -290,7 +296,7 @@ STATIC_ROUTE = Table(
     ),
     rules=(_route_goes_somewhere, _route_is_of_one_family),
     relations=related.ROUTE,
-    mentions=(by_name("output_port", "Logical_Router_Port", "leaves the route out"),),
+    mentions=(by_name("output_port", "Logical_Router_Port", "ignores the route"),),
 )
 
 NAT = Table(
@@ -325,8 +331,8 @@ NAT = Table(
     ),
     doubts=(_ports_of_dnat_are_no_condition, is_known("match")),
     mentions=(
-        by_name("logical_port", "Logical_Switch_Port", "does not translate on the instance's chassis"),
-        by_sets_and_groups("match", "leaves the translation out"),
+        by_name("logical_port", "Logical_Switch_Port", "does not perform NAT on the instance's chassis"),
+        by_sets_and_groups("match", "ignores the NAT rule"),
     ),
     relations=related.TRANSLATION,
     alone=Alone(_translated, _translates_too),
@@ -356,8 +362,8 @@ ROUTER_POLICY = Table(
     relations=related.POLICY,
     doubts=(is_known("match"),),
     mentions=(
-        by_sets_and_groups("match", "leaves the policy out"),
-        by_ports("match", "finds no packet that the policy is for"),
+        by_sets_and_groups("match", "ignores the policy"),
+        by_ports("match", "matches no packets for that port"),
     ),
 )
 
@@ -378,7 +384,7 @@ BFD = Table(
     ),
     rules=(_bfd_is_in_range,),
     relations=related.SESSION,
-    mentions=(by_name("logical_port", "Logical_Router_Port", "comes to a stop (ovn-northd crashes, again at each start)", vital=True),),
+    mentions=(by_name("logical_port", "Logical_Router_Port", "stops working (ovn-northd crashes at every start)", vital=True),),
 )
 
 STATIC_MAC_BINDING = Table(
@@ -392,5 +398,5 @@ STATIC_MAC_BINDING = Table(
         Option("mac", check=values.unicast_mac, needed=True),
         Option("override_dynamic_mac", "bool"),
     ),
-    mentions=(by_name("logical_port", "Logical_Router_Port", "leaves the binding out", loose=True),),
+    mentions=(by_name("logical_port", "Logical_Router_Port", "ignores the MAC binding", loose=True),),
 )

@@ -27,7 +27,7 @@ SAMPLE_COLLECTOR = Table(
 def somebody_collects(sample: dict) -> tuple[str, str] | None:
     """What goes nowhere is not sampled."""
     if not sample["collectors"]:
-        return "collectors", "a sample without collectors is never taken. Name one collector at least."
+        return "collectors", "OVN takes no samples without a collector. List at least one collector."
     return None
 
 

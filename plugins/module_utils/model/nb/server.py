@@ -30,7 +30,7 @@ PROTOCOLS = re.compile(rf"{PROTOCOL}\+?|{PROTOCOL}-{PROTOCOL}|{PROTOCOL}([ ,]+{P
 def mac_prefix(value: str) -> str:
     """The first half of an Ethernet address."""
     if not MAC_PREFIX.fullmatch(value.strip()):
-        raise ValueError(f"{value!r} is not the first half of an Ethernet address. Write three pairs of hex digits: 00:16:3e.")
+        raise ValueError(f"{value!r} is not a MAC address prefix. Use three pairs of hex digits, such as 00:16:3e.")
     return value.strip()
 
 
@@ -40,11 +40,12 @@ def target(value: str) -> str:
     found = PASSIVE.fullmatch(text) or ACTIVE.fullmatch(text)
     if not found and not LOCAL.fullmatch(text):
         raise ValueError(
-            f"{value!r} is no connection. Write ptcp:[PORT][:ADDRESS] or pssl:[PORT][:ADDRESS] to listen, "
-            "tcp:HOST[:PORT] or ssl:HOST[:PORT] to connect; IPv6 addresses stand in brackets."
+            f"{value!r} is not a valid connection target. "
+            "Use ptcp:[PORT][:ADDRESS] or pssl:[PORT][:ADDRESS] to listen, and tcp:HOST[:PORT] or ssl:HOST[:PORT] to connect. "
+            "Put IPv6 addresses in brackets."
         )
     if found and int(found["port"] or 0) > 65535:
-        raise ValueError(f"{value!r}: {found['port']} is not a port. Write a number up to 65535.")
+        raise ValueError(f"{value!r}: {found['port']} is not a valid port. Use a number up to 65535.")
     if found and (found["host"] or "").startswith("["):
         _in_brackets(value, found["host"][1:-1])
     return text
@@ -54,13 +55,13 @@ def _in_brackets(value: str, address: str) -> None:
     try:
         ipaddress.IPv6Address(address)
     except ValueError:
-        raise ValueError(f"{value!r}: {address} is not an IPv6 address, and nothing else stands in brackets.") from None
+        raise ValueError(f"{value!r}: {address} is not an IP address. Only IP addresses can be enclosed in brackets.") from None
 
 
 def tls_protocols(value: str) -> str:
     """Versions of TLS, as a range or a list."""
     if value and not PROTOCOLS.fullmatch(value):
-        raise ValueError(f"{value!r} names no versions of TLS. Write a range (TLSv1.2-TLSv1.3, TLSv1.2+) or a list with commas.")
+        raise ValueError(f"{value!r} is not a list of TLS versions. Use a range (TLSv1.2-TLSv1.3, TLSv1.2+) or a comma-separated list.")
     return value
 
 
@@ -91,9 +92,12 @@ def _probes_end_connections(settings: dict) -> tuple[str, str] | None:
     for name in PROBES:
         interval = number_of(settings, "options", name)
         if interval == 0:
-            return "options", f"key {name!r}: with 0 a connection that died is never noticed, and northd's lock never freed. Write 60000."
+            return "options", (
+                f"key {name!r}: 0 disables probes, so a dead connection is never detected and the ovn-northd lock is never released. "
+                "Use a value such as 60000."
+            )
         if interval is not None and interval < 1000:
-            return "options", f"key {name!r}: {interval} is less than a second, for which OVN takes 1000. It counts milliseconds."
+            return "options", f"key {name!r}: the interval is in milliseconds, and OVN raises {interval} to its minimum of 1000."
     return None
 
 

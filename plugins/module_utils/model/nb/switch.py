@@ -80,7 +80,10 @@ def _excluded_are_of_the_subnet(switch: dict) -> tuple[str, str] | None:
     except (KeyError, ValueError):
         return None
     if stray:
-        return "other_config", f"key 'exclude_ips': {stray[0]} is no address of {subnet} to spare, and OVN reads no further. Leave it out."
+        return "other_config", (
+            f"key 'exclude_ips': {stray[0]} is not an assignable address of {subnet}, so OVN ignores the rest of the list. "
+            "Remove the address."
+        )
     return None
 
 
@@ -88,7 +91,7 @@ def _links_are_named(switch: dict) -> tuple[str, str] | None:
     held = switch.get("other_config") or {}
     missing = [name for name in EVPN_LINKS if name not in held]
     if "dynamic-routing-vni" in held and missing:
-        return "other_config", f"key 'dynamic-routing-vni': OVN needs {' and '.join(missing)} beside it, and exchanges nothing without."
+        return "other_config", f"key 'dynamic-routing-vni': has no effect unless you also set {' and '.join(missing)}."
     return None
 
 
@@ -96,50 +99,50 @@ def _has_what_its_type_needs(port: dict) -> tuple[str, str] | None:
     needed = NEEDED_OPTIONS.get(port.get("type") or "")
     missing = needed and [key for key in needed if not (port.get("options") or {}).get(key)]
     if missing:
-        return "options", f"a port of type {port['type']} needs {' and '.join(missing)} here, and does nothing without."
+        return "options", f"a port of type {port['type']} does not work without {' and '.join(missing)} in its options."
     return None
 
 
 def _peer_is_of_a_switch(port: dict) -> tuple[str, str] | None:
     if port.get("peer") and port.get("type") != "switch":
-        return "peer", "is for ports of type switch only. Set the type, or unset peer with an empty string."
+        return "peer", "is allowed only on ports of type switch. Set the type, or unset peer with an empty string."
     return None
 
 
 def _addresses_fit(port: dict) -> tuple[str, str] | None:
     addresses = port.get("addresses") or ()
     if "router" in addresses and port.get("type") != "router":
-        return "addresses", "'router' is for ports of type router only. Set the type, or write the addresses."
+        return "addresses", "'router' is allowed only on ports of type router. Set the type, or list the port's MAC and IP addresses."
     if len(addresses) > 1 and sum("dynamic" in each.split() for each in addresses) > 1:
-        return "addresses", "only one entry may be dynamic. Make the others fixed, or leave them out."
+        return "addresses", "only one item can be dynamic. Use static addresses in the other items, or remove them."
     return None
 
 
 def _inner_port_has_a_tag(port: dict) -> tuple[str, str] | None:
     if port.get("parent_name") and port.get("tag_request") is None:
-        return "tag_request", "must be given with parent_name: the VLAN of the inner port, or 0 to let OVN choose one."
+        return "tag_request", "is required with parent_name. Set the VLAN ID of the nested port, or 0 to let OVN choose one."
     return None
 
 
 def _check_has_a_port(check: dict) -> tuple[str, str] | None:
     if check.get("protocol") in ("tcp", "udp") and not check.get("port"):
-        return "port", f"must be given, 1 to 65535: a check by {check['protocol']} asks a port."
+        return "port", f"is required for a {check['protocol']} health check. Use a port from 1 to 65535."
     return None
 
 
 def _check_is_of_one_family(check: dict) -> tuple[str, str] | None:
     address, source = check.get("address"), check.get("src_ip")
     if address and source and (":" in address) != (":" in source):
-        return "src_ip", f"{source!r} is of another family than {address!r}, which it is to ask."
+        return "src_ip", f"{source!r} must be in the same address family as the monitored address {address!r}."
     return None
 
 
 def _qos_does_something(qos: dict) -> tuple[str, str] | None:
     bandwidth = qos.get("bandwidth") or {}
     if bandwidth.get("burst") is not None and bandwidth.get("rate") is None:
-        return "bandwidth", "burst needs rate, the limit that it may exceed for a moment. Give both."
+        return "bandwidth", "burst requires rate. Set both keys, or remove burst."
     if not bandwidth and not qos.get("action"):
-        return "action", "this or bandwidth must be given: the rule would do nothing."
+        return "action", "a QoS rule needs action or bandwidth. Set at least one of them."
     return None
 
 
@@ -211,14 +214,14 @@ LOGICAL_SWITCH_PORT = Table(
         _inner_port_has_a_tag,
     ),
     mentions=(
-        by_key("options", "router-port", "Logical_Router_Port", "leads no packets to a router", only=("type", "router"), loose=True),
-        by_name("peer", "Logical_Switch_Port", "leads no packets to the other switch", only=("type", "switch"), loose=True),
+        by_key("options", "router-port", "Logical_Router_Port", "forwards no packets to the router", only=("type", "router"), loose=True),
+        by_name("peer", "Logical_Switch_Port", "forwards no packets to the peer switch", only=("type", "switch"), loose=True),
         by_name("parent_name", "Logical_Switch_Port", "does not bind the port to a chassis"),
-        by_words("options", "virtual-parents", "Logical_Switch_Port", "binds the port to no chassis", only=("type", "virtual")),
+        by_words("options", "virtual-parents", "Logical_Switch_Port", "does not bind the port to a chassis", only=("type", "virtual")),
     ),
     own=Own(
         "addresses", frozenset({"addresses", "dynamic_addresses", "enabled", "type"}), _ip_addresses,
-        "{row} has {text} too, on the same switch: OVN goes by one of the two. Choose another, or remove it there.",
+        "{row} has {text} too, on the same switch. OVN delivers packets to only one of the ports. Give each port its own address.",
     ),
 )
 
@@ -254,7 +257,7 @@ FORWARDING_GROUP = Table(
         Option("liveness", "bool"),
         EXTERNAL_IDS,
     ),
-    mentions=(by_name("child_port", "Logical_Switch_Port", "sends packets to a port that is not there"),),
+    mentions=(by_name("child_port", "Logical_Switch_Port", "sends packets to a port that does not exist"),),
 )
 
 QOS = Table(
@@ -275,7 +278,7 @@ QOS = Table(
     rules=(_qos_does_something, is_readable("match")),
     doubts=(is_known("match"), outport_is_known),
     mentions=(
-        by_sets_and_groups("match", "leaves the rule out"),
-        by_ports("match", "finds no packet that the rule is for"),
+        by_sets_and_groups("match", "ignores the QoS rule"),
+        by_ports("match", "matches no packets for that port"),
     ),
 )
