@@ -11,7 +11,7 @@ import time
 from pathlib import Path
 
 from ..errors import InvalidInput, Refused
-from .generations import CERTIFICATE, CURRENT, KEY, put
+from .generations import CERTIFICATE, CURRENT, KEY, create_directory, put
 from .openssl import TIMEOUT, alternative, name_faults, openssl, own_files
 
 REQUEST = {
@@ -83,7 +83,7 @@ def _run(authority: Path, params: dict, check_mode: bool) -> dict:
 
 def _make(authority: Path, name: str, days: int) -> None:
     """Each has a subject of its own, as hosts trust the old one beside the new for a while."""
-    authority.mkdir(mode=0o700, parents=True, exist_ok=True)
+    create_directory(authority, 0o700)
     with tempfile.TemporaryDirectory(dir=authority) as folder:
         told, key = Path(folder, "settings"), Path(folder, KEY)
         told.write_text(OF_AUTHORITY.format(name=name, serial=f"{time.strftime('%Y-%m-%d')} {secrets.token_hex(4)}"))

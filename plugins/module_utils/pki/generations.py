@@ -27,13 +27,21 @@ def read_files(folder: Path) -> dict[str, str]:
     return {name: (folder / name).read_text() if (folder / name).exists() else "" for name in (KEY, CERTIFICATE, AUTHORITY, TRUSTED)}
 
 
+def create_directory(path: Path, mode: int = 0o755) -> None:
+    """Create a directory with this mode, and missing parents with mode 0755, regardless of the umask. Existing ones keep their modes."""
+    if not path.is_dir():
+        create_directory(path.parent)
+        path.mkdir(mode=mode, exist_ok=True)
+        path.chmod(mode)
+
+
 def put(folder: Path, files: dict[str, str]) -> None:
     """Write all files to a folder of their own, and have C(current) lead there. The folder before stays for who is reading."""
-    folder.mkdir(mode=0o755, parents=True, exist_ok=True)
+    create_directory(folder)
     new = Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%dT%H%M%S-"), dir=folder))
     for name, text in files.items():
-        (new / name).touch(mode=0o600 if name == KEY else 0o644)
         (new / name).write_text(text)
+        (new / name).chmod(0o600 if name == KEY else 0o644)  # the directory is still private
     new.chmod(0o755)
     before = (folder / CURRENT).resolve()
     if KEY in files and (before / KEY).exists():

@@ -10,7 +10,7 @@ import time
 from pathlib import Path
 
 from ..errors import InvalidInput, Refused
-from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, put, read_files
+from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, create_directory, put, read_files
 from .openssl import TIMEOUT, Certificate, certificates, name_faults, objection, openssl, own_files, read_certificate, spelt
 
 ARGUMENTS = {
@@ -103,7 +103,7 @@ def _given(files: dict[str, str], params: dict) -> dict[str, str]:
 
 def _request(folder: Path, name: str) -> str:
     """Make the next key, and ask for a certificate. The key never leaves the host."""
-    folder.mkdir(mode=0o755, parents=True, exist_ok=True)
+    create_directory(folder)
     coming = folder / NEXT
     shutil.rmtree(coming, ignore_errors=True)
     coming.mkdir(mode=0o700)
