@@ -17,6 +17,7 @@
   tags: [always]
   vars_files: [vars/awx.yml]
   vars:
+    ansible_become: false
     organization: "{{ ovn_awx_organization | default('Default') }}"
   tasks:
     - name: Refuse a run that lacks half of it

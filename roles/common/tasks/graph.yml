@@ -20,3 +20,5 @@
   run_once: true
   delegate_to: localhost
   become: false
+  vars:
+    ansible_become: false  # An inventory variable would override the keyword.

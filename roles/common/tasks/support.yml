@@ -67,6 +67,8 @@
   run_once: true
   delegate_to: localhost
   become: false
+  vars:
+    ansible_become: false  # An inventory variable would override the keyword.
   changed_when: false
   check_mode: false
 

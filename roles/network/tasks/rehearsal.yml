@@ -18,7 +18,7 @@
 - name: Keep the picture of the change on the controller
   ansible.builtin.copy:
     content: "{{ __network_made.graph }}"
-    dest: "{{ [lookup('ansible.builtin.env', 'PWD'), ovn_plan_graph] | path_join }}"
+    dest: "{{ ['.' | realpath, ovn_plan_graph] | path_join }}"
     mode: "0644"
   when: __network_made.graph is defined
   # It is the check run's report, and no change of a host.
@@ -28,3 +28,5 @@
   run_once: true
   delegate_to: localhost
   become: false
+  vars:
+    ansible_become: false  # An inventory variable would override the keyword.

@@ -86,7 +86,8 @@ def test_one_archive_has_all_but_secrets(cloud):
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
 def test_hosts_that_are_dead_stop_nobody(cloud, monkeypatch):
     """And the archive is where the operator is."""
-    monkeypatch.setenv("PWD", str(cloud.folder))
+    monkeypatch.delenv("PWD", raising=False)
+    monkeypatch.chdir(cloud.folder)
     cloud.variables |= dead("central", "h1")
     run = cloud.play("support.yml")
     assert run.status == 0 and "No answer from central, h1." in run.text, run.text

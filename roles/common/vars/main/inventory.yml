@@ -24,7 +24,7 @@ __common_northbound: "{{ ovn_northbound_connection | default(__common_central.no
 __common_southbound: "{{ ovn_southbound_connection | default(__common_central.southbound) }}"
 
 # The file that a picture is written to; its ending says what it is.
-__common_graph: "{{ [lookup('ansible.builtin.env', 'PWD'), ovn_graph | default('ovn.html')] | path_join }}"
+__common_graph: "{{ ['.' | realpath, ovn_graph | default('ovn.html')] | path_join }}"
 __common_graph_formats: {.svg: svg, .md: mermaid, .mmd: mermaid}
 __common_graph_format: "{{ __common_graph_formats[__common_graph | splitext | last] | default('html') }}"
 __common_graph_source: "{{ ovn_graph_source | default('databases') }}"
@@ -35,7 +35,7 @@ __common_inventory_graph: >-
 
 # The archive of playbooks/support.yml, whose name tells the time, and the hosts that had nothing to say for it.
 __common_support: >-
-  {{ [lookup('ansible.builtin.env', 'PWD'), ovn_support | default('ovn-support-%Y-%m-%d-%H%M%S.tar.gz' | strftime)] | path_join }}
+  {{ ['.' | realpath, ovn_support | default('ovn-support-%Y-%m-%d-%H%M%S.tar.gz' | strftime)] | path_join }}
 __common_silent: >-
   {{ ansible_play_hosts_all | difference(hostvars | overlay.ovn.host_values(ansible_play_hosts_all, '__common_gathered', 'stdout') | list)
      | sort }}
