@@ -1,64 +1,65 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Take hosts out of service for maintenance: -e ovn_hosts=host3 (or host2,host3). Their gateways move to other hosts first, and the
-# play waits until they have. It works for hosts that are down, too, as long as nothing is to be done on them:
-#   -e ovn_evacuate_nics=stop        detach the NICs of their instances (keep, the default: they go on working)
-#   -e ovn_evacuate_services=stop    stop and disable ovn-controller (keep, the default)
-#   -e ovn_evacuate_force=true       even if networks lose their last gateway
-# Groups of gateways that this collection did not make are left only by name: ovn_evacuate_ha_chassis_groups,
-# ovn_evacuate_router_ports. To move an instance, change its host in ovn_instances and run site.yml before this.
-# The hosts stay evacuated, whatever site.yml is run for, until restore.yml brings them back.
-- name: Check what the run was started with
+# Take hosts out of service for maintenance: -e ovn_hosts=host3 (or host2,host3)
+# The playbook fails their gateways over to other hosts and waits for the failover. The hosts may be down, unless you request "stop":
+#   -e ovn_evacuate_nics=stop        detach the NICs of their instances (default: keep, the NICs continue to work)
+#   -e ovn_evacuate_services=stop    stop and disable ovn-controller (default: keep)
+#   -e ovn_evacuate_force=true       continue even if a network loses its last gateway
+# The hosts leave HA chassis groups and router ports that this collection did not create only if you list those in
+# ovn_evacuate_ha_chassis_groups and ovn_evacuate_router_ports.
+# To move an instance, change its host in ovn_instances and run site.yml first.
+# site.yml skips evacuated hosts until you run return_to_service.yml.
+- name: Validate the playbook invocation
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
 
-- name: Check what is asked for
+- name: Validate the playbook variables
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   tasks:
-    - name: Find the hosts
+    - name: Select the hosts in ovn_hosts
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: select_hosts
 
-    - name: Refuse words that are not known
+    - name: Validate ovn_evacuate_nics and ovn_evacuate_services
       ansible.builtin.assert:
         that:
           - ovn_evacuate_nics | default('keep') in ['keep', 'stop']
           - ovn_evacuate_services | default('keep') in ['keep', 'stop']
         fail_msg: >-
           ovn_evacuate_nics ({{ ovn_evacuate_nics | default('keep') }}) and ovn_evacuate_services
-          ({{ ovn_evacuate_services | default('keep') }}) are keep or stop. Nothing was changed.
+          ({{ ovn_evacuate_services | default('keep') }}) must each be keep or stop. Nothing was changed.
         quiet: true
       run_once: true
 
-- name: Look where the databases are
+- name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: true
   gather_subset: ["!all", min, network]
 
-- name: Move the gateways
+- name: Fail over gateways to other hosts
   hosts: ovn_chosen
   gather_facts: false
   tasks:
-    - name: Refuse to stop what others run
+    - name: Verify that this collection manages the ovn-controller service
       ansible.builtin.assert:
         that: ovn_manage_services | default(true) | bool
         fail_msg: >-
-          By ovn_manage_services, ovn-controller on {{ inventory_hostname }} is not ours to stop. Leave ovn_evacuate_services out, and stop
-          it afterwards with its own tool. Nothing was changed.
+          Cannot stop ovn-controller on {{ inventory_hostname }} because ovn_manage_services is false. Omit ovn_evacuate_services, and stop
+          the service afterwards with the tool that manages it. Nothing was changed.
         quiet: true
       any_errors_fatal: true
       when: ovn_evacuate_services | default('keep') == 'stop'
 
-    - name: Look which instances are there
+    - name: Verify that no instance still needs ovn-controller on the host
       ansible.builtin.include_role:
         name: overlay.ovn.network
         tasks_from: staying
@@ -66,16 +67,16 @@
         - ovn_evacuate_services | default('keep') == 'stop'
         - ovn_evacuate_nics | default('keep') == 'keep'
 
-    - name: Take the host out of all gateway groups
+    - name: Remove the host from all HA chassis groups
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: evacuate
 
-- name: Stop what is to be stopped
+- name: Detach NICs and stop ovn-controller if requested
   hosts: ovn_chosen
   gather_facts: false
   tasks:
-    - name: Detach the NICs of the instances
+    - name: Detach instance NICs
       ansible.builtin.include_role:
         name: overlay.ovn.instance_nic
         tasks_from: detach

@@ -1,22 +1,22 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# From an inventory to packets. See playbooks/inventory.example for what the inventory holds.
-# A part of it: --tags central, chassis, uplinks, networks or nics, or several with commas between them; the inventory is checked with each.
-#   central    OVN's databases and ovn-northd
-#   chassis    Open vSwitch and ovn-controller, with what is said of a chassis
-#   uplinks    the wiring of the gateways. They join the gateways of networks, and leave them, with uplinks,networks
-#   networks   networks and what belongs to them, down to the ports of the NICs
-#   nics       NICs: their ports, and the links on the hosts
-# What would cut chassis off from the databases is refused. To do it all the same: -e ovn_central_force=true
-# Hosts in turn, where a change of the chassis or uplinks interrupts traffic: -e ovn_serial=1, or 20%.
-# Groups of other names: -e ovn_central_group=… -e ovn_chassis_group=… -e ovn_gateways_group=…
-- name: Check what the run was started with
+# Deploy OVN and the networks that the inventory describes. See playbooks/inventory.example for the variables.
+# Use --tags to run one or more stages. Every stage validates the inventory first.
+#   central    the OVN databases and ovn-northd
+#   chassis    Open vSwitch, ovn-controller and the chassis settings
+#   uplinks    uplinks on the gateway hosts. To add or remove gateways of networks, use --tags uplinks,networks
+#   networks   networks, ACLs, address sets, forwards, load balancers, peerings and the logical ports of NICs
+#   nics       the logical ports of NICs and their host interfaces
+# A change that would disconnect chassis from the databases is rejected. To apply it anyway: -e ovn_central_force=true
+# To update chassis and uplinks in batches, for changes that interrupt traffic: -e ovn_serial=1 (or 20%)
+# To use other group names: -e ovn_central_group=NAME -e ovn_chassis_group=NAME -e ovn_gateways_group=NAME
+- name: Validate the playbook invocation
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
@@ -24,7 +24,7 @@
         common_tags: [central, chassis, uplinks, networks, nics]
         common_limit: true
 
-- name: Check hosts and variables before anything is written
+- name: Validate hosts and inventory variables
   hosts: &certified >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
@@ -32,25 +32,25 @@
   gather_facts: true
   gather_subset: ["!all", min, network]
   tasks:
-    - name: Check uplinks, networks, instances and hosts against each other
+    - name: Validate references between uplinks, networks, instances and hosts
       ansible.builtin.import_role:
         name: overlay.ovn.preflight
       run_once: true
 
     # Here the long lists are checked against the roles' specifications, once; the same check by each host would cost more than all else.
-    - name: Judge networks and NICs as a whole
+    - name: Validate the network and NIC configuration
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: judge
       run_once: true
 
-- name: Check whether chassis would lose the databases
+- name: Verify that chassis will keep their database connection
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   tags: [central]
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Compare where the southbound database listens with where it is to
+    - name: Compare current and configured southbound database listeners
       ansible.builtin.include_role:
         name: overlay.ovn.central
         tasks_from: preflight
@@ -58,20 +58,20 @@
           tags: [central]
       when: inventory_hostname in groups[ovn_central_group | default('ovn_central')] and ovn_manage_services | default(true) | bool
 
-- name: Certificates
+- name: Configure TLS certificates
   hosts: *certified
   tags: [central, chassis]
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Give the hosts what they show each other
+    - name: Issue and install host certificates
       ansible.builtin.include_role:
         name: overlay.ovn.pki
         apply:
           tags: [central, chassis]
       when: ovn_tls | default(true) | bool
 
-- name: Central services
+- name: Configure the OVN databases and ovn-northd
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   tags: [central]
   gather_facts: false
@@ -79,36 +79,36 @@
   roles:
     - role: overlay.ovn.central
 
-- name: Hosts that evacuate.yml took out of service
+- name: Find evacuated hosts
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   tags: [chassis, uplinks, networks, nics]
   gather_facts: false
   tasks:
-    - name: Look which chassis were evacuated
+    - name: Read the list of evacuated chassis
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: evacuated
       run_once: true
 
-- name: Chassis
+- name: Configure Open vSwitch and ovn-controller
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   serial: "{{ ovn_serial | default('100%') }}"
   tags: [chassis]
   gather_facts: false
   pre_tasks:
-    - name: Leave evacuated hosts alone
+    - name: Skip evacuated hosts
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
   roles:
     - role: overlay.ovn.chassis
 
-- name: Uplinks of the gateways
+- name: Configure uplinks on gateway hosts
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   serial: "{{ ovn_serial | default('100%') }}"
   tags: [uplinks]
   gather_facts: false
   pre_tasks:
-    - name: Leave evacuated hosts alone, and those that are no gateways
+    - name: Skip evacuated hosts and hosts that are not gateways
       ansible.builtin.meta: end_host
       when: >-
         inventory_hostname in __common_evacuated
@@ -116,115 +116,115 @@
   roles:
     - role: overlay.ovn.uplink
 
-- name: Networks
+- name: Configure networks
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   tags: [networks]
   gather_facts: false
   tasks:
-    - name: Leave evacuated hosts alone
+    - name: Skip evacuated hosts
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
 
-    - name: Detach the NICs that leave the networks
+    - name: Detach deleted NICs from their instances
       ansible.builtin.import_role:
         name: overlay.ovn.instance_nic
         tasks_from: absent
         rolespec_validate: false
 
-    - name: Make, change and remove the networks
+    - name: Apply the network configuration
       ansible.builtin.import_role:
         name: overlay.ovn.network
         rolespec_validate: false
 
-    - name: Let the routers learn the way outside
+    - name: Populate the neighbour caches of the logical routers
       ansible.builtin.import_role:
         name: overlay.ovn.uplink
         tasks_from: warm_neighbours
         rolespec_validate: false
 
-- name: NICs of the instances
+- name: Configure instance NICs
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   tags: [nics]
   gather_facts: false
   pre_tasks:
-    - name: Leave evacuated hosts alone
+    - name: Skip evacuated hosts
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
   tasks:
-    - name: Give the instances their NICs
+    - name: Create and attach instance NICs
       ansible.builtin.import_role:
         name: overlay.ovn.instance_nic
         rolespec_validate: false
       vars:
         __instance_nic_told_later: true
 
-- name: Hosts that are gateways no longer, and uplinks that go
+- name: Remove former gateways and deleted uplinks
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   tags: [uplinks, networks]
   gather_facts: false
   tasks:
-    - name: Leave evacuated hosts alone, and gateways where nobody could join in this run
+    - name: Skip evacuated hosts, and runs with only one of the tags uplinks and networks
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated or __common_run_tags | intersect(['uplinks', 'networks']) | length == 1
 
-    - name: Let them leave
+    - name: Remove obsolete gateway memberships and uplinks
       block:
-        - name: Take them out of the gateway groups, wait until the gateways have moved, and forget the uplinks
+        - name: Remove former gateways and deleted uplinks from the northbound database
           ansible.builtin.import_role:
             name: overlay.ovn.network
             tasks_from: left
 
-        - name: Take them off their uplinks, and all gateways off those that go
+        - name: Detach hosts from uplinks that they no longer use
           ansible.builtin.import_role:
             name: overlay.ovn.uplink
             tasks_from: left
       always:
         # Where they cannot leave, the run ends with this play.
-        - name: Name the NICs of instances that could not be served
+        - name: Report NICs that could not be attached
           ansible.builtin.import_role:
             name: overlay.ovn.instance_nic
             tasks_from: report_unserved
           when: __instance_nic_settled is defined
 
-- name: Instances that could not be served
+- name: Report NIC attachment failures
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   tags: [nics]
   gather_facts: false
   tasks:
     # In a run without tags the play before has named them.
-    - name: Leave out hosts that are evacuated, or have told already
+    - name: Skip hosts that are evacuated or have already reported NIC failures
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated or __common_run_tags == ['all']
 
-    - name: Name their NICs
+    - name: Report NICs that could not be attached
       ansible.builtin.import_role:
         name: overlay.ovn.instance_nic
         tasks_from: report_unserved
       when: __common_assigned.present
 
-- name: Expectations
+- name: Verify network reachability
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   tags: [networks, nics]
   gather_facts: false
   tasks:
-    - name: Check what the inventory expects of the networks
+    - name: Verify the reachability rules in ovn_expectations
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: expect
 
-- name: Summary
+- name: Summarize the changes
   hosts: *certified
   gather_facts: false
   tags: [central, chassis, uplinks, networks, nics]
   tasks:
-    - name: Hand it to workflows, which decide by it
+    - name: Publish the change summary as the workflow artifact ovn_plan
       ansible.builtin.set_stats:
         data:
           ovn_plan: "{{ hostvars | overlay.ovn.run_plan(ansible_play_hosts_all) }}"
       register: handed
       run_once: true
 
-    - name: Say what this run changed, or would change without --check
+    - name: Show the summary of changes
       ansible.builtin.debug:
         msg: "{{ handed.ansible_stats.data.ovn_plan.lines }}"
       run_once: true

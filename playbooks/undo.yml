@@ -1,26 +1,27 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Take back what a run did to the networks: -e ovn_undo=last, or the name of an earlier change. Without it the last ones are shown.
-# With -e ovn_undo_since=true all later changes go, too. This only shows the differences. To do it: -e ovn_undo_confirm=true
-# That can be taken back, too.
-# The inventory still has the change: correct it before the next run of site.yml.
-- name: Check what the run was started with
+# Roll back a change to the networks: -e ovn_undo=last, or the name of an earlier change. Without ovn_undo, the history is listed.
+#   -e ovn_undo_since=true     also roll back all later changes
+#   -e ovn_undo_confirm=true   apply the rollback; by default only the diff is shown
+# A rollback is recorded in the history, so it can be rolled back too.
+# Revert the change in the inventory as well, or the next run of site.yml applies it again.
+- name: Validate the playbook invocation
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
 
-- name: Networks
+- name: Roll back a network change
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: true
   gather_subset: ["!all", min, network]
   tasks:
-    - name: Take the change back
+    - name: Roll back the network change selected by ovn_undo
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: undo

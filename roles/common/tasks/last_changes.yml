@@ -3,7 +3,7 @@
 ---
 - name: Look which changes this host keeps
   ansible.builtin.find:
-    paths: "{{ ovn_backup_dir | default('/var/lib/overlay-ovn/backups') }}"
+    paths: "{{ __common_undo_dir }}"
     patterns: "[0-9]*.json"
   register: __common_kept_changes
 

@@ -3,12 +3,12 @@
 ---
 # The host's half only. It comes first: what the hosts still had would be bound to nothing.
 # Only what is marked absent, or everything with ovn_state: absent.
-- name: See which NICs belong to which host
+- name: Group instance NICs by host
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: assigned
 
-- name: Detach the NICs from instances that lose them
+- name: Detach deleted NICs from their instances
   overlay.ovn.nics:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     nics: "{{ __instance_nic_half.absent }}"

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: See what each host is to have
+- name: Compute the NIC interfaces required on each host
   ansible.builtin.import_tasks: wanted.yml
   vars:
     instance_nic_made: "{{ __instance_nic_ports }}"
@@ -13,12 +13,12 @@
     - not __common_host_missing
     - not __instance_nic_bridge_coming
 
-- name: See what moved from host to host
+- name: Find NICs that moved between hosts
   ansible.builtin.set_fact:
     __instance_nic_settled: "{{ __common_assigned.nics | overlay.ovn.nics_that_moved(hostvars, ansible_play_hosts, __common_nic_places) }}"
   run_once: true
 
-- name: Have the ports ask for the chassis that the instances are on
+- name: Bind the logical ports of moved NICs to their new chassis
   overlay.ovn.networks:
     network_nics: "{{ __instance_nic_settled.moving }}"
     nb_connection: "{{ __common_northbound }}"
@@ -31,9 +31,9 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: See whether all of them are there
+- name: Complete NIC moves and verify the attachments
   block:
-    - name: Detach what has moved away, and wait until the NICs are up
+    - name: Detach NICs that moved to another host and wait for local NICs to come up
       overlay.ovn.nics:
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         nics: "{{ __instance_nic_served + __instance_nic_moved }}"
@@ -46,7 +46,7 @@
         - __instance_nic_moved | length > 0 or __instance_nic_awaited
         - not __common_host_missing
 
-    - name: Take away the ports of those that were in another network there
+    - name: Delete the old logical ports of NICs that changed network
       overlay.ovn.networks:
         network_nics: "{{ __instance_nic_settled.left }}"
         nb_connection: "{{ __common_northbound }}"
@@ -57,6 +57,6 @@
       environment: "{{ __common_credentials }}"
   always:
     # site.yml has more to do first.
-    - name: Name what could not be served
+    - name: Report NICs that could not be attached
       ansible.builtin.include_tasks: report_unserved.yml
       when: not __instance_nic_told_later | default(false)

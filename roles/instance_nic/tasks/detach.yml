@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The host's half only: the ports stay in the networks, and keep their addresses.
-- name: See which NICs belong to which host
+- name: Group instance NICs by host
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: assigned
 
-- name: Detach all NICs of this host's instances
+- name: Detach all instance NICs on the host
   overlay.ovn.nics:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     nics: "{{ __instance_nic_half.own }}"

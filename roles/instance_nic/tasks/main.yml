@@ -1,15 +1,15 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Say what a check run leaves out
+- name: Report the steps skipped because OVN is not set up yet
   ansible.builtin.debug:
-    msg: "{{ __instance_nic_missing }}, so NICs that need that are left out of this run."
+    msg: "{{ __instance_nic_missing }}, so this run skips the affected NICs."
   when:
     - __common_bare
     - __common_northbound_missing or __common_host_missing or __instance_nic_bridge_coming
 
 # Where the role "network" was run before, it looked, and made the ports together with the networks.
-- name: Look where the NICs are by now
+- name: Read the stored network configuration and NIC locations
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: read_document
@@ -18,12 +18,12 @@
     - not __common_northbound_missing
   run_once: true
 
-- name: See which NICs belong to which host
+- name: Group instance NICs by host
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: assigned
 
-- name: Rehearse the change, where that is required and nobody has
+- name: Simulate the NIC change if ovn_simulate requires it
   ansible.builtin.include_tasks: rehearse.yml
   when: __common_rehearsal_owed and not __instance_nic_by_network and not __common_northbound_missing
   run_once: true
@@ -32,7 +32,7 @@
   ansible.builtin.include_tasks: absent.yml
   when: not __instance_nic_by_network
 
-- name: Make and remove the ports
+- name: Apply the logical switch ports of the NICs
   ansible.builtin.include_tasks: ports.yml
   when:
     - not __instance_nic_by_network
@@ -40,6 +40,6 @@
     - __common_nic_entries | length > 0
   run_once: true
 
-- name: Attach the NICs of these hosts' instances
+- name: Attach instance NICs on the selected hosts
   ansible.builtin.include_tasks: attach.yml
   when: __common_assigned.present

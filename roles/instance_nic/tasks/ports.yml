@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Give the NICs their ports in the networks, and take those away that are marked absent
+- name: Create, update or delete the logical switch ports of the NICs
   overlay.ovn.networks:
     network_nics: "{{ __common_nic_entries }}"
     state: "{{ ovn_state | default(omit) }}"
     adopt: "{{ __common_base_names | length > 0 }}"
     backup: "{{ __common_backup }}"
-    backup_dir: "{{ ovn_backup_dir | default(omit) }}"
-    backup_keep: "{{ ovn_backup_keep | default(omit) }}"
+    backup_dir: "{{ __common_undo_dir }}"
+    backup_keep: "{{ __common_undo_keep }}"
     backup_comment: "{{ __common_who }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Refuse NICs with which an expectation is not met
+- name: Verify that the NIC change satisfies ovn_expectations
   overlay.ovn.networks:
     network_nics: "{{ __common_nic_entries }}"
     adopt: "{{ __common_base_names | length > 0 }}"

@@ -3,7 +3,7 @@
 ---
 argument_specs:
   main:
-    short_description: Make OVN networks
+    short_description: Manage OVN networks
     description:
       - Makes everything that the networks need in the northbound database, and what belongs to them, down to the ports of the
         instances' NICs. All of it is one transaction, which is done once, on one host.
@@ -75,18 +75,31 @@ argument_specs:
           - Meant for one run, with C(-e).
         type: bool
         default: false
+      ovn_undo_history:
+        description:
+          - Whether rollback data for each network change is saved for the playbook C(undo). It is written on the host that runs
+            northbound tasks. If that is a central host, the data is copied to the other central hosts.
+          - The default is V(true), or V(false) if C(ovn_northbound_host) is set.
+        type: bool
+      ovn_undo_dir:
+        description:
+          - Directory that holds the undo history. The default is V(/var/lib/overlay-ovn/backups).
+        type: path
+      ovn_undo_keep:
+        description:
+          - Number of changes to keep in the undo history. The default is V(50).
+        type: int
       ovn_backup:
         description:
-          - Whether the way back of each change is kept on the host that northbound tasks run on, for playbooks/undo.yml.
-          - Default is V(true), and V(false) with C(ovn_northbound_host).
+          - Alias of C(ovn_undo_history), which takes precedence. It does not affect database backups.
         type: bool
       ovn_backup_dir:
         description:
-          - The folder where they are kept there, V(/var/lib/overlay-ovn/backups) by default.
+          - Alias of C(ovn_undo_dir), which takes precedence. It does not affect database backups.
         type: path
       ovn_backup_keep:
         description:
-          - How many are kept there.
+          - Alias of C(ovn_undo_keep), which takes precedence. It does not affect database backups.
         type: int
         default: 50
       ovn_expectations:
@@ -137,12 +150,16 @@ argument_specs:
           - A file on the controller. A check run draws the networks of the inventory into it, and marks what it would add, change and
             destroy. It is a page, or by its ending an image (C(.svg)) or a Mermaid flowchart (C(.mmd)).
         type: path
+      ovn_simulate:
+        description:
+          - Whether a change is first simulated on copies of the databases, to verify C(ovn_expectations) before any host is modified.
+          - V(warn), the default, warns if an expectation would fail. V(required) fails the run without changing anything. V(never) skips
+            the simulation, so expectations are verified only after the change.
+        type: str
+        choices: [never, warn, required]
       ovn_rehearse:
         description:
-          - What becomes of a change after which one of C(ovn_expectations) will not be met. They are judged before any host is touched, on
-            copies of the databases in which the change is made.
-          - With V(warn) a warning tells of it, with V(required) the run fails, and nothing was changed. With V(never) they are only judged
-            in the end.
+          - Alias of C(ovn_simulate), which takes precedence.
         type: str
         choices: [never, warn, required]
         default: warn
@@ -659,19 +676,26 @@ argument_specs:
           - present
           - absent
         default: present
-  judge:
-    short_description: Judge networks and NICs before anything is written
+  validate:
+    short_description: Validate the network and NIC configuration
     description:
-      - Plans what the role's main tasks would do, and fails where they would. Nothing is written.
-      - site.yml and teardown.yml run this once for all hosts, and check the types of the variables then.
+      - Plans the changes of the main entry point and fails if they are invalid. Nothing is written.
+      - The playbooks C(site) and C(teardown) run this validation once for all hosts, including the types of the variables.
+    author:
+      - overlay.ovn contributors
+    options: *main
+  judge:
+    short_description: Validate the network and NIC configuration
+    description:
+      - Alias of the entry point C(validate).
     author:
       - overlay.ovn contributors
     options: *main
   evacuate:
-    short_description: Take the host out of all gateway groups
+    short_description: Remove the host from all HA chassis groups
     description:
       - Other gateways take over, and that is waited for. The host itself is not needed, and does not join again before
-        C(tasks_from=restore).
+        C(tasks_from=return_to_service).
       - playbooks/evacuate.yml runs this.
     author:
       - overlay.ovn contributors
@@ -708,15 +732,15 @@ argument_specs:
         description:
           - Seconds to wait until the gateways are where they should be, V(60) by default.
         type: int
-  restore:
-    short_description: Let the host into its gateway groups again
+  return_to_service:
+    short_description: Add an evacuated host back to its HA chassis groups
     description:
       - It joins what it left when it was evacuated, and the networks of C(ovn_networks) whose uplink the role
         P(overlay.ovn.uplink#role) wired it to in the same playbook. Those whose uplink it has lost meanwhile it does not join.
-      - playbooks/restore.yml runs this.
+      - playbooks/return_to_service.yml runs this.
     author:
       - overlay.ovn contributors
-    options:
+    options: &return_to_service
       ovn_central_group: *central_group
       ovn_chassis_group: *chassis_group
       ovn_gateways_group: *gateways_group
@@ -736,8 +760,15 @@ argument_specs:
         elements: dict
         default: []
       ovn_wait_timeout: *gateway_timeout
+  restore:
+    short_description: Add an evacuated host back to its HA chassis groups
+    description:
+      - Alias of the entry point C(return_to_service).
+    author:
+      - overlay.ovn contributors
+    options: *return_to_service
   leave:
-    short_description: Take hosts out of all gateway groups for good
+    short_description: Permanently remove hosts from all HA chassis groups
     description:
       - The first step of playbooks/decommission.yml.
     author:

@@ -19,12 +19,12 @@
   delegate_to: "{{ __common_working_central if __common_rbac else __common_northbound_host }}"
   environment: "{{ __common_admin_credentials if __common_rbac else __common_credentials }}"
 
-- name: Say what is left to do
+- name: Show the remaining decommissioning steps
   ansible.builtin.debug:
     msg:
-      - "Ports that are meant for {{ item.item }}, and are down until they are moved: {{ item.ports | join(', ') | default('none', true) }}"
-      - "{{ 'Nothing was changed. To do it: -e ovn_decommission_confirm=true' if __network_dry
-        else 'Take ' ~ item.item ~ ' out of the inventory, or the next run of site.yml makes it a chassis again.' }}"
+      - "Logical ports assigned to {{ item.item }} (down until you move them): {{ item.ports | join(', ') | default('none', true) }}"
+      - "{{ 'Nothing was changed. To decommission the host, add -e ovn_decommission_confirm=true' if __network_dry
+        else 'Remove ' ~ item.item ~ ' from the inventory, or the next run of site.yml registers it as a chassis again.' }}"
   loop: "{{ __network_removed.results }}"
   loop_control:
     label: "{{ item.item }}"

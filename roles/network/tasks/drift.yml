@@ -3,14 +3,14 @@
 ---
 # To be run after common's read_status.yml. Nothing is ever written here: in check mode, what the inventory does not name is told as if it
 # went.
-- name: See which NICs belong to which host
+- name: Group instance NICs by host
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: assigned
   vars:
     __common_remembered: "{{ __common_status }}"
 
-- name: Compare the inventory with what the database remembers
+- name: Compare the inventory with the configuration stored in the northbound database
   overlay.ovn.networks:
     uplinks: "{{ __network_known_uplinks }}"
     networks: "{{ __network_entries }}"

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The host itself is not needed for this.
-- name: Take the chassis out of all gateway groups, and wait until the gateways have moved
+- name: Remove the chassis from all HA chassis groups and wait for gateway failover
   overlay.ovn.chassis_membership:
     name: "{{ __common_system_id }}"
     state: evacuated
@@ -18,7 +18,7 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Say where the gateways are now
+- name: Show the active gateway chassis
   ansible.builtin.debug:
     msg: "{{ __network_left.gateways }}"
   when: __network_left.gateways | default([]) | length > 0

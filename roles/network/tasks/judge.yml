@@ -4,41 +4,41 @@
 # To be run before any host is touched: what is wrong with the networks and NICs of the inventory is told now.
 # On the first day the database does not listen yet, and at worst it is down: then they are judged by themselves, and the real task tells
 # what rests on the database.
-- name: Look whether the northbound database can be read yet, and where the NICs are by now
+- name: Read the stored network configuration if the northbound database is available
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: read_document
   vars:
     common_patience: 5
 
-- name: Judge networks and NICs as a whole
+- name: Validate the network and NIC configuration
   ansible.builtin.include_tasks: main.yml
   when: __common_remembered.document is defined
   vars:
     __network_judging: true
 
-- name: Say that there is no database to judge against
+- name: Report that the northbound database is not available for validation
   ansible.builtin.debug:
     msg: >-
-      The northbound database cannot be read by now ({{ __common_remembered.msg | default('it is not set up') }}), so the networks and NICs
-      of the inventory are judged by themselves: what clashes with others in the database is told when it is there.
+      The northbound database cannot be read yet ({{ __common_remembered.msg | default('it is not set up') }}), so only the inventory is
+      validated now. Conflicts with resources in the database are reported when the networks are applied.
   when: __common_remembered.document is not defined
   run_once: true
 
-- name: See which NICs belong to which host
+- name: Group instance NICs by host
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: assigned
   when: __common_remembered.document is not defined
 
-- name: Judge networks and NICs by themselves
+- name: Validate the network and NIC configuration without the database
   ansible.builtin.include_tasks: networks.yml
   when: __common_remembered.document is not defined
   vars:
     __network_judging: true
     __network_patience: 1
 
-- name: Forget what was only judged
+- name: Record that the network configuration was validated
   ansible.builtin.set_fact:
     __network_was_rehearsed: "{{ __network_made.expectations is defined }}"
     __network_made: {}

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The hosts are not needed, and need not be in the inventory.
-- name: Look which chassis there are
+- name: List the chassis in the OVN databases
   overlay.ovn.chassis_membership_info:
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
@@ -10,21 +10,21 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Refuse a name that nobody knows
+- name: Verify that each host in ovn_hosts is a known chassis
   ansible.builtin.assert:
     that: item in __common_chassis_hosts or item in __network_known.chassis | map(attribute='name')
     fail_msg: >-
-      No chassis is called {{ item }}, neither in the inventory nor in the databases. It is gone already, or its name is another.
+      Chassis {{ item }} was not found in the inventory or in the OVN databases. Check the name; it may have been removed already.
       Nothing was changed.
     quiet: true
   loop: "{{ __common_asked }}"
 
-- name: Refuse to take a host for a chassis that it is not yet
+- name: Verify that ovn_system_id matches the registered chassis name
   ansible.builtin.assert:
     that: __network_called in __network_names or item not in __network_names
     fail_msg: >-
-      There is no chassis {{ __network_called }}, as ovn_system_id of {{ item }} says, but one called {{ item }}. Leave ovn_system_id
-      out, or set it to what the host is called by now, until it is decommissioned. Nothing was changed.
+      ovn_system_id of {{ item }} is {{ __network_called }}, but the chassis is registered as {{ item }}. Unset ovn_system_id, or set it
+      to the registered name, until the host is decommissioned. Nothing was changed.
     quiet: true
   loop: "{{ __common_asked }}"
   vars:
@@ -32,7 +32,7 @@
     __network_called: "{{ (hostvars[item] | default({})).ovn_system_id | default(item) | string }}"
 
 # Whoever stays in groups of others cannot be removed, and is told so before anything else of it is taken away.
-- name: Take the chassis out of all gateway groups for good, and wait until the gateways have moved
+- name: Permanently remove the chassis from all HA chassis groups and wait for gateway failover
   overlay.ovn.chassis_membership:
     name: "{{ item }}"
     state: absent
@@ -49,7 +49,7 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Look where the chassis still are
+- name: Read the remaining gateway memberships of the chassis
   overlay.ovn.chassis_membership_info:
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
@@ -57,13 +57,13 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Refuse to go on with a chassis in groups of gateways that others made
+- name: Verify that the chassis is not in an unmanaged HA chassis group
   ansible.builtin.assert:
     that: item.member_of | length == 0
     fail_msg: >-
-      {{ item.name }} is still in {{ item.member_of | join(', ') }}, which this collection did not make. Take it out there, or name the
-      groups in ovn_evacuate_ha_chassis_groups and the router ports in ovn_evacuate_router_ports, and run this again. It has left the
-      other groups; nothing else was changed.
+      Chassis {{ item.name }} is still a gateway in {{ item.member_of | join(', ') }}, which this collection did not create. Remove it
+      there, or list the groups in ovn_evacuate_ha_chassis_groups and the router ports in ovn_evacuate_router_ports, then run the playbook
+      again. The chassis was removed from its other HA chassis groups; nothing else was changed.
     quiet: true
   loop: "{{ __network_rest.chassis | default([]) | selectattr('name', 'in', __network_chosen) }}"
   loop_control:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # To be run when the gateways of this run have joined. The hosts are not needed.
-- name: Take out of the gateway groups who is no gateway any more, has their uplink no longer, or is another chassis
+- name: Remove former gateways and renamed chassis from HA chassis groups
   overlay.ovn.chassis_membership:
     name: "{{ item }}"
     state: absent
@@ -19,7 +19,7 @@
   environment: "{{ __common_credentials }}"
 
 # No network may be on them, be it in the inventory or not. In a check run the inventory's are on them still, which will have left.
-- name: Forget the uplinks that are marked absent
+- name: Delete uplinks marked absent from the northbound database
   overlay.ovn.networks:
     uplinks: "{{ __network_uplinks_gone }}"
     state: absent

@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Say what a check run leaves out
+- name: Report the steps skipped because OVN is not set up yet
   ansible.builtin.debug:
-    msg: The northbound database on {{ __common_working_central }} is not set up yet, so networks are left out of this run.
+    msg: The northbound database on {{ __common_working_central }} is not set up yet, so this run skips the networks.
   when: __common_northbound_missing
   run_once: true
 
-- name: Look where the NICs are by now, and who else is on the uplinks
+- name: Read the stored network configuration and NIC locations
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: read_document
@@ -18,12 +18,12 @@
     - __common_assigned is not defined or __common_assigned.nics | length > 0 or ovn_state | default('present') == 'absent'
   run_once: true
 
-- name: See which NICs belong to which host
+- name: Group instance NICs by host
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: assigned
 
-- name: Make, change and remove the networks
+- name: Apply the network configuration
   ansible.builtin.include_tasks: networks.yml
   when: not __common_northbound_missing
   run_once: true

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Make, change and remove the networks, what belongs to them, and the ports of the instances' NICs
+- name: Apply networks, ACLs, forwards, load balancers, peerings and NIC ports
   overlay.ovn.networks:
     uplinks: "{{ __network_uplinks if ovn_state | default('present') == 'present' else __network_free_uplinks }}"
     networks: "{{ __network_entries }}"
@@ -17,8 +17,8 @@
     expectations: "{{ ovn_expectations if __network_rehearsed else omit }}"
     graph: "{{ __common_graph_formats[ovn_plan_graph | splitext | last] | default('html') if __network_drawn else omit }}"
     backup: "{{ __common_backup and not __network_judging }}"
-    backup_dir: "{{ ovn_backup_dir | default(omit) }}"
-    backup_keep: "{{ ovn_backup_keep | default(omit) }}"
+    backup_dir: "{{ __common_undo_dir }}"
+    backup_keep: "{{ __common_undo_keep }}"
     backup_comment: "{{ __common_who }}"
     unmet: "{{ 'fail' if __common_rehearsal_required else 'warn' }}"
     nb_connection: "{{ __common_northbound }}"
@@ -41,7 +41,7 @@
     # Networks are everybody's, so a run for some hosts makes the ports of all.
     __common_nic_hosts: "{{ __common_chassis_hosts }}"
 
-- name: Tell what the rehearsal has shown
+- name: Report the results of simulating the network change
   ansible.builtin.include_tasks: rehearsal.yml
   when: __network_rehearsed or __network_drawn
   run_once: true

@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Say that the change could not be rehearsed
+- name: Report that the network change could not be simulated
   ansible.builtin.debug:
-    msg: "{{ __network_made.msg }} The expectations are judged when the change is made."
+    msg: "{{ __network_made.msg }} ovn_expectations will be verified after the change is applied."
   when: __network_made.msg is defined
   run_once: true
 
-- name: Say which verdicts are others with this change
+- name: Show changed reachability results
   ansible.builtin.debug:
     msg: "{{ turned }}"
   when: turned | length > 0
@@ -15,7 +15,7 @@
   vars:
     turned: "{{ __network_made.expectations | default([]) | map(attribute='changes') | flatten }}"
 
-- name: Keep the picture of the change on the controller
+- name: Save the diagram of the planned change on the controller
   ansible.builtin.copy:
     content: "{{ __network_made.graph }}"
     dest: "{{ ['.' | realpath, ovn_plan_graph] | path_join }}"

@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Each run keeps the way back on the central host that it worked on, which may be another one when the first is down or left out.
-- name: Look which changes each central host keeps
+- name: List the undo history on each central host
   ansible.builtin.find:
-    paths: "{{ ovn_backup_dir | default('/var/lib/overlay-ovn/backups') }}"
+    paths: "{{ __common_undo_dir }}"
     patterns: "[0-9]*.json"
   register: __network_kept
 
-- name: Refuse to guess which change was the last one
+- name: Require all central hosts to be reachable for ovn_undo=last
   ansible.builtin.assert:
     that: ovn_undo | default('') != 'last' or ovn_northbound_host is defined or __network_silent | length == 0
     fail_msg: >-
@@ -19,14 +19,14 @@
   vars:
     __network_silent: "{{ __common_central_hosts | difference(ansible_play_hosts) }}"
 
-- name: Say which changes there are, where several hosts keep some
+- name: Show the undo history of each central host
   ansible.builtin.debug:
     msg: "{{ __network_kept.files | map(attribute='path') | map('basename') | sort(reverse=true) }}"
   when:
     - ovn_undo is not defined
     - __common_central_hosts | length > 1
 
-- name: Refuse to go back past changes that another host keeps
+- name: Verify that one host has the undo records of all later changes
   ansible.builtin.assert:
     that: __network_kept.files | map(attribute='path') | map('basename') | select('gt', ovn_undo) | length == 0
     fail_msg: >-
@@ -39,14 +39,14 @@
     - ovn_undo is defined and inventory_hostname != __network_keeper
 
 # Without a second word it is only shown.
-- name: Take a change of the networks back
+- name: Roll back the network change selected by ovn_undo
   overlay.ovn.networks:
     # Whoever does not say which one is shown all.
     restore: "{{ ovn_undo | default('?', true) }}"
     restore_since: "{{ ovn_undo_since | default(omit) }}"
     backup: true
-    backup_keep: "{{ ovn_backup_keep | default(omit) }}"
-    backup_dir: "{{ ovn_backup_dir | default(omit) }}"
+    backup_keep: "{{ __common_undo_keep }}"
+    backup_dir: "{{ __common_undo_dir }}"
     backup_comment: "{{ __common_who }}, taking back {{ ovn_undo | default('?') }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
@@ -59,7 +59,7 @@
   environment: "{{ __common_credentials }}"
   register: __network_undone
 
-- name: Say what that came to
+- name: Show the rollback summary
   ansible.builtin.debug:
     msg: >-
       {{ __network_undone.plan.entries.text }}

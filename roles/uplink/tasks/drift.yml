@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Nothing is ever written here. What would be refused is a difference, too.
-- name: Compare the uplinks of this gateway with the inventory
+- name: Compare the uplinks of the gateway with the inventory
   ansible.builtin.include_tasks:
     file: wire.yml
     apply:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Take a host off its uplinks that is no gateway any more
+- name: Detach former gateway hosts from their uplinks
   ansible.builtin.include_tasks: wire.yml
   when:
     - inventory_hostname not in __common_gateway_hosts
@@ -14,7 +14,7 @@
     __uplink_decommissioned: "{{ __common_system_id in __common_gateway_members }}"
     __uplink_may_stay: "{{ not __uplink_decommissioned }}"
 
-- name: Take the gateway off the uplinks that it has no parent for, or that are marked absent
+- name: Detach the gateway from deleted or disabled uplinks
   overlay.ovn.uplink:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item }}"

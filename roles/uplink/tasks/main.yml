@@ -1,12 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Say what a check run leaves out
+- name: Report the steps skipped because OVN is not set up yet
   ansible.builtin.debug:
-    msg: Open vSwitch is not installed on {{ inventory_hostname }} yet, so its uplinks are left out of this run.
+    msg: Open vSwitch is not installed on {{ inventory_hostname }} yet, so this run skips its uplinks.
   when: __common_host_missing
 
-- name: Wire the gateway to its uplinks, or take it off them
+- name: Attach or detach the uplinks of the gateway host
   ansible.builtin.include_tasks: wire.yml
   when:
     # Who was one when this was done last may have its card in a bridge of OVN still.

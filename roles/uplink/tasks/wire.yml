@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The role "network" lets a host join the gateways of an uplink's networks when it finds this result.
-- name: Wire the gateway to its uplinks, or take it off them
+- name: Attach or detach the uplinks of the gateway host
   overlay.ovn.uplink:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item.name }}"

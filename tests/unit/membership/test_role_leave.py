@@ -68,7 +68,7 @@ def test_a_chassis_in_a_group_of_others_is_refused_before_its_host_is_touched(si
     site.cluster.foreign_group("theirs", "host1", "host3")
     said = site.leave(ovn_decommission_confirm=True)
     assert "failed=1" in said, said
-    assert "host3 is still in theirs, which this collection did not make" in " ".join(said.split())
+    assert "host3 is still a gateway in theirs" in " ".join(said.split())
     assert site.where("host3") == {"theirs"}, "it has left ours, and ours alone"
 
 
@@ -83,12 +83,12 @@ def test_nobody_is_warned_of_a_chassis_that_its_own_controller_removed(site):
     places = {"nb_connection": "{{ ovn_northbound_connection }}", "sb_connection": "{{ ovn_southbound_connection }}"}
     controller = {"overlay.ovn.chassis_removal": {"name": "host3", "settle": 0, **places}}
     said = site.leave(then=(controller, role("decommission")), ovn_decommission_confirm=True)
-    assert "failed=0" in said and "Take host3 out of the inventory" in " ".join(said.split()), said
+    assert "failed=0" in said and "Remove host3 from the inventory" in " ".join(said.split()), said
     assert "WARNING" not in said, said
 
 
 def test_a_host_is_not_taken_for_a_chassis_that_it_is_not_yet(site):
     before = site.where("host3")
     said = " ".join(site.leave({"host3": {"ovn_system_id": "node3"}}, ovn_decommission_confirm=True).split())
-    assert "There is no chassis node3, as ovn_system_id of host3 says, but one called host3." in said and "failed=1" in said, said
+    assert "ovn_system_id of host3 is node3" in said and "failed=1" in said, said
     assert site.where("host3") == before

@@ -14,7 +14,7 @@ from ...support.cloud import DOWN, PLACE, Cloud
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 
 # All but the one that has nothing to do with hosts.
-PLAYBOOKS = sorted(path.name for path in (PLACE / "playbooks").glob("*.yml") if path.stem != "awx")
+PLAYBOOKS = sorted(path.name for path in (PLACE / "playbooks").glob("*.yml") if path.stem not in ("awx", "restore"))
 # What each must be told.
 ASKED = {
     "evacuate.yml": ("-e", "ovn_hosts=h1"), "restore.yml": ("-e", "ovn_hosts=h1"), "instances.yml": ("-e", "ovn_only=c0"),
@@ -124,5 +124,5 @@ def test_a_run_for_other_parts_of_a_site(cloud, arguments):
 def test_a_part_of_a_site_that_imports_this_one(cloud, tag, hosts):
     """By a tag that he gave the whole playbook, or by one of its own."""
     run = cloud.play(OTHERS, "--tags", tag)
-    assert run.status == 0 and "The web is served" not in run.text and "PLAY [Networks]" in run.text, run.text
+    assert run.status == 0 and "The web is served" not in run.text and "PLAY [Configure networks]" in run.text, run.text
     assert run.on("nics") == hosts

@@ -31,7 +31,7 @@ def test_a_change_is_rehearsed_made_and_taken_back(cloud):
     foreseen = cloud.play("site.yml", "--check", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_plan_graph": str(cloud.folder / "plan.svg")}))
     said = " ".join(foreseen.text.split())
     assert foreseen.status == 0 and "not as expected after this change: c0 reaches c1 (tcp port 80)" in said, said
-    assert "Say which verdicts are others" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()
+    assert "Show changed reachability results" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()
     refused = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_rehearse": "required"}))
     assert refused.status != 0 and "Without this change it is met. Nothing was changed." in " ".join(refused.text.split())
     del CLOSED["ovn_expectations"]
@@ -47,9 +47,9 @@ def test_a_change_is_rehearsed_made_and_taken_back(cloud):
 
 
 def test_a_rehearsal_that_is_required_is_never_left_out(cloud):
-    required = {"ovn_rehearse": "required", "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80}]}
+    required = {"ovn_simulate": "required", "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80}]}
     lost = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, **required, "ovn_southbound_connection": ["unix:/nowhere"]}))
-    assert lost.status != 0 and "ovsdb-client failed" in lost.text and "PLAY [Networks]" not in lost.text, lost.text
+    assert lost.status != 0 and "ovsdb-client failed" in lost.text and "PLAY [Configure networks]" not in lost.text, lost.text
     gone = [cloud.variables["ovn_instances"][0], {**cloud.variables["ovn_instances"][1], "state": "absent"}]
     short = cloud.play("instances.yml", "-e", json.dumps({**required, "ovn_instances": gone, "ovn_only": "c1"}))
     assert short.status != 0 and "'c1' is no instance" in short.text and not short.on("nics"), short.text

@@ -46,7 +46,7 @@ def test_an_uplink_goes_with_its_last_network(cloud):
     assert cloud.play("site.yml", *STAGES, "--check").status == 0, "the network will have left"
     gone = cloud.play("site.yml", *STAGES)
     assert gone.status == 0 and remembered(cloud) == {"overlay-uplink-UPLINK"}, gone.text
-    assert {each["host"] for each in gone.modules if each["within"].endswith("that are marked absent")} == set(cloud.hosts)
+    assert {each["host"] for each in gone.modules if each["within"].endswith("deleted or disabled uplinks")} == set(cloud.hosts)
     again = cloud.play("site.yml", *STAGES)
     assert again.status == 0 and "changed: [" not in again.text, again.text
 
@@ -68,7 +68,7 @@ def test_an_uplink_stays_for_a_network_that_the_inventory_does_not_have(cloud):
     for mode in (["--check"], []):
         run = cloud.play("site.yml", *STAGES, *mode)
         assert run.status != 0 and "uplink OTHER is in use by network net1" in " ".join(run.text.split()), run.text
-        assert not [each for each in run.modules if each["within"].endswith("that are marked absent")]
+        assert not [each for each in run.modules if each["within"].endswith("deleted or disabled uplinks")]
 
 
 def gateways(cloud: Cloud, network: str) -> set[str]:
@@ -82,7 +82,7 @@ def gateways(cloud: Cloud, network: str) -> set[str]:
 
 
 def taken_off(run: Run) -> list[str]:
-    return [each["host"] for each in run.modules if each["within"].endswith("that are marked absent")]
+    return [each["host"] for each in run.modules if each["within"].endswith("deleted or disabled uplinks")]
 
 
 def test_a_gateway_that_loses_one_uplink_leaves_its_networks_alone(cloud):

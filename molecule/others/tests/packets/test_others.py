@@ -29,7 +29,7 @@ def test_daemons_can_read_new_keys() -> None:
 
 def test_only_a_controller_of_ours_is_stopped() -> None:
     run = play("evacuate.yml", "-e", "ovn_hosts=host3,host4 ovn_evacuate_services=stop")
-    assert "ovn-controller on host4 is not ours to stop" in " ".join(run.text.split()), run.text[-4000:]
+    assert "host4 because ovn_manage_services" in " ".join(run.text.split()), run.text[-4000:]
     assert run.rc != 0 and not any(run.changed.values())
     run = play("evacuate.yml", "-e", "ovn_hosts=host3 ovn_evacuate_services=stop")
     assert run.rc == 0 and not host("host3").service("ovn-controller").is_running, run.text[-4000:]

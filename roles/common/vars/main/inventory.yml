@@ -121,14 +121,16 @@ __common_nic_entries: >-
      | overlay.ovn.nic_ports(__common_nic_places, __common_nic_hosts, __common_nic_leavers, ovn_state | default('present') == 'absent') }}
 
 # Whether the way back of a change is kept, and who makes it, for those who want to take it back.
-__common_backup: "{{ ovn_backup | default(ovn_northbound_host is not defined) | bool }}"
+__common_backup: "{{ ovn_undo_history | default(ovn_backup) | default(ovn_northbound_host is not defined) | bool }}"
+__common_undo_dir: "{{ ovn_undo_dir | default(ovn_backup_dir) | default('/var/lib/overlay-ovn/backups') }}"
+__common_undo_keep: "{{ ovn_undo_keep | default(ovn_backup_keep) | default(50) }}"
 __common_who: >-
   {{ 'by ' ~ (awx_user_name | default(lookup('ansible.builtin.env', 'USER', default='somebody')))
      ~ (', job ' ~ awx_job_id if awx_job_id is defined else '') }}
 
 __common_rehearsing: >-
   {{ ovn_expectations | default([]) | length > 0 and ovn_state | default('present') == 'present'
-     and ovn_rehearse | default('warn') != 'never' }}
-__common_rehearsal_required: "{{ __common_rehearsing and ovn_rehearse | default('warn') == 'required' }}"
+     and ovn_simulate | default(ovn_rehearse) | default('warn') != 'never' }}
+__common_rehearsal_required: "{{ __common_rehearsing and ovn_simulate | default(ovn_rehearse) | default('warn') == 'required' }}"
 # Whether the task that writes has to see to it, as nobody has before.
 __common_rehearsal_owed: "{{ __common_rehearsal_required and not __network_was_rehearsed | default(false) }}"

@@ -1,0 +1,62 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Return hosts to service after evacuate.yml: -e ovn_hosts=host3 (or host2,host3)
+# The playbook starts their services, attaches their uplinks, and adds them to their previous HA chassis groups and to those of networks
+# created since. It waits until each host is the active gateway wherever it has the highest priority, then reattaches instance NICs.
+# A host whose services or uplinks fail does not become a gateway.
+- name: Validate the playbook invocation
+  hosts: all:localhost
+  tags: [always]
+  gather_facts: false
+  tasks:
+    - name: Validate tags, host limit and inventory groups
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: selected
+
+- name: Validate the playbook variables
+  hosts: "{{ ovn_central_group | default('ovn_central') }}"
+  gather_facts: false
+  tasks:
+    - name: Select the hosts in ovn_hosts
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: select_hosts
+
+- name: Gather host facts
+  hosts: "{{ ovn_central_group | default('ovn_central') }}:ovn_chosen"
+  gather_facts: true
+  gather_subset: ["!all", min, network]
+
+# The databases may speak TLS since the host was away.
+- name: Configure TLS certificates
+  hosts: ovn_chosen
+  gather_facts: false
+  tasks:
+    - name: Issue and install host certificates
+      ansible.builtin.include_role:
+        name: overlay.ovn.pki
+      when: ovn_tls | default(true) | bool
+
+- name: Start chassis services and attach uplinks
+  hosts: ovn_chosen
+  gather_facts: false
+  roles:
+    - role: overlay.ovn.chassis
+    - role: overlay.ovn.uplink
+
+- name: Restore gateway memberships
+  hosts: ovn_chosen
+  gather_facts: false
+  tasks:
+    - name: Add the host back to its HA chassis groups
+      ansible.builtin.import_role:
+        name: overlay.ovn.network
+        tasks_from: return_to_service
+
+- name: Configure instance NICs
+  hosts: ovn_chosen
+  gather_facts: false
+  roles:
+    - role: overlay.ovn.instance_nic

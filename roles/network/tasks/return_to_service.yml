@@ -1,0 +1,54 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# To be run after the role "uplink": a host whose uplinks failed takes no gateways.
+- name: Read the gateway chassis of each network
+  overlay.ovn.chassis_membership_info:
+    nb_connection: "{{ __common_northbound }}"
+    sb_connection: "{{ __common_southbound }}"
+  register: __network_gateways
+  delegate_to: "{{ __common_northbound_host }}"
+  environment: "{{ __common_credentials }}"
+
+- name: Restore the gateway memberships of the chassis
+  vars:
+    __network_system_id: "{{ __common_system_id }}"
+    # Those of the uplinks that it was just wired to: with the ones that came while it was away.
+    __network_uplinks: "{{ __network_wired | dict2items | selectattr('value', 'contains', __network_system_id) | map(attribute='key') }}"
+    __network_here: >-
+      {{ ovn_networks | default([]) | selectattr('network', 'defined') | selectattr('network', 'in', __network_uplinks)
+      | map(attribute='name') | intersect(__network_gateways.gateways | map(attribute='network')) }}
+    # It left them when it was evacuated, and would join them again.
+    __network_elsewhere: >-
+      {{ ovn_networks | default([]) | selectattr('network', 'defined') | rejectattr('network', 'in', __network_uplinks)
+      | map(attribute='name') }}
+  block:
+    - name: Drop gateway memberships for uplinks that the host no longer has
+      overlay.ovn.chassis_membership:
+        name: "{{ __network_system_id }}"
+        state: absent
+        networks: "{{ __network_elsewhere }}"
+        nb_connection: "{{ __common_northbound }}"
+        sb_connection: "{{ __common_southbound }}"
+      when: __network_system_id in __network_gateways.evacuated
+      throttle: 1
+      delegate_to: "{{ __common_northbound_host }}"
+      environment: "{{ __common_credentials }}"
+
+    - name: Add the chassis back to its HA chassis groups and wait for gateway failback
+      overlay.ovn.chassis_membership:
+        name: "{{ __network_system_id }}"
+        networks: "{{ __network_here }}"
+        wait: true
+        wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
+        nb_connection: "{{ __common_northbound }}"
+        sb_connection: "{{ __common_southbound }}"
+      register: __network_joined
+      throttle: 1
+      delegate_to: "{{ __common_northbound_host }}"
+      environment: "{{ __common_credentials }}"
+
+- name: Show the active gateway chassis
+  ansible.builtin.debug:
+    msg: "{{ __network_joined.gateways }}"
+  when: __network_joined.gateways | default([]) | length > 0
