@@ -26,67 +26,67 @@ help: ## show this list
 demo: ## build an OVN cluster on three containers and pass packets
 	@$(T)/demo up
 
-demo-down: ## remove all of the demo, and nothing else
+demo-down: ## delete the demo's containers, networks and images
 	@$(T)/demo down
 
-test: ## run every check but the long ones; one summary at the end
+test: ## run linters, unit tests and the short molecule scenarios (about 40 minutes)
 	@$(T)/run-tests
 
-test-long: setup ## random unit tests at length, all operations of day two, failures of gateways, a cluster's life, a virtual machine: hours
+test-long: setup ## run the long scenarios and the extended property tests (several hours)
 	@$(T)/run-tests long
 
-lint: setup ## ansible-lint, shellcheck, ruff, mypy, documentation and changelog
+lint: setup ## run ansible-lint, shellcheck, ruff, mypy and the documentation and changelog linters
 	@$(T)/run-tests ansible-lint shellcheck ruff mypy docs changelog
 
-docs: setup ## the documentation as a site, without a warning; it and the pictures in a browser
-	@$(T)/run-tests docs docsite browser && echo 'It begins with .cache/docs/build/html/index.html'
+docs: setup ## build the HTML manual and test it in a browser
+	@$(T)/run-tests docs docsite browser && echo 'The manual is at .cache/docs/build/html/index.html'
 
-unit: setup ## unit tests against private ovsdb-servers; some of them in seconds: SUITE=trixie ARGS="-k qos"
+unit: setup ## run unit tests against temporary OVSDB servers; select tests with SUITE=trixie ARGS="-k qos"
 	@$(if $(or $(SUITE),$(ARGS)),$(T)/unit $(or $(SUITE),$(lastword $(OVN_TEST_SUITES))) $(ARGS),$(T)/run-tests unit)
 
-table: setup ## the declaration of a northbound table, as far as its schema can say it: NAME=QoS
+table: setup ## print a table declaration generated from the northbound schema, for example NAME=QoS
 	@$(T)/table "$(lastword $(OVN_TEST_SUITES))" "$(NAME)"
 
-unit-lab: setup ## the same with the Python of the lab's hosts, in a container
+unit-lab: setup ## run unit tests in a container, with the Python version of the lab hosts
 	@$(T)/run-tests unit-lab
 
-oracle: setup ## compare with what LXD writes
+oracle: setup ## compare the collection's database rows with rows recorded from LXD and Incus
 	@$(T)/run-tests oracle
 
-sanity: setup ## ansible-test sanity
+sanity: setup ## run ansible-test sanity
 	@$(T)/run-tests sanity
 
-cores: setup ## the oldest and the newest ansible-core, and the Pythons that hosts have
+cores: setup ## test the oldest and newest supported versions of ansible-core and Python
 	@$(T)/run-tests cores
 
-importer: setup ## the collection as its users get it, before Galaxy's importer
+importer: setup ## build the collection tarball and check it with galaxy-importer
 	@$(T)/run-tests importer
 
-controller: setup ## the job templates and their surveys, and the rulebooks with ansible-rulebook (not part of make test)
+controller: setup ## test the AWX job templates and the Event-Driven Ansible rulebooks (not part of make test)
 	@$(T)/run-tests controller
 
-release: setup ## a release up to the last step before the upload: VERSION=1.0.0
+release: setup ## prepare a release without uploading it, for example VERSION=1.0.0
 	@$(T)/release "$(VERSION)"
 
-molecule: setup ## scenarios on three containers
+molecule: setup ## run the short molecule scenarios in containers
 	@$(T)/run-tests molecule
 
-test-kernel: setup ## uplinks, tunnels, NAT and ACLs on two machines with a kernel of their own (not part of make test)
+test-kernel: setup ## test the kernel datapath, bonds and VLANs on two User Mode Linux hosts (not part of make test)
 	@$(T)/run-tests kernel
 
-bench: setup ## time the engine, a converge from nothing, the second one, and a single task; alone and in a cluster
+bench: setup ## benchmark the modules, and the playbooks on lab hosts
 	@$(T)/bench-engine
 	@$(T)/bench
 
-bench-engine: setup ## time the engine beside ovn-nbctl and a raw transaction, without containers
+bench-engine: setup ## benchmark the modules against ovn-nbctl and raw transactions, without containers
 	@$(T)/bench-engine
 
-bench-scale: setup ## count what playbooks cost the controller with 100 hosts and 1,000 instances (not part of make bench)
+bench-scale: setup ## measure controller time and memory for 100 simulated hosts and 1,000 instances (not part of make bench)
 	@$(T)/bench-scale
 
 setup:
 	@$(T)/setup test
 
-clean: ## remove the virtual environment and the caches (not a running demo)
+clean: ## delete the virtual environment and caches; a running demo is kept
 	rm -rf .venv .cache .ansible .pytest_cache tests/output
 	find . -name __pycache__ -type d -prune -exec rm -rf {} +
