@@ -110,7 +110,7 @@ def unnoticed(what: str, then: Site = THREE, on: str = "host2") -> Iterator[None
     with pinging(C1, {"c2": C2.address("inet"), "outside": "198.18.1.1"}, what) as loss:
         yield
         assert comes_true(then.is_whole, 60) and then.reaches_chassis()
-    assert loss.worst < 2, loss
+    loss.require_below(2)
     assert all(before.values()) and known(then.centrals[-1]) == before
 
 

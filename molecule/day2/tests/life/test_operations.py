@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from conftest import LEAST, PINGED, Step, changed, cut_off, edited, happen, keep, play, site, steps
 from lab import Instance, comes_true
-from loss import Loss, pinging
+from loss import Loss, PacketLossError, pinging
 
 PINGER = Instance("p", "host1", "net1", netns="p")
 
@@ -49,4 +49,5 @@ def _says(step: Step, run) -> bool:
 
 def _lost_no_more(step: Step, loss: Loss) -> None:
     much = {name: gap for name, gap in loss.gap.items() if gap > step.loss.get(name, LEAST)}
-    assert not much, str(loss)
+    if much:
+        raise PacketLossError(str(loss))

@@ -60,12 +60,12 @@ def test_ovn_controller_is_stopped_and_started() -> None:
         there.check_output("systemctl stop ovn-controller")
         assert is_on("host3")
         assert comes_true(reaches)
-    assert loss.worst < GRACEFUL, loss
+    loss.require_below(GRACEFUL)
     with pinging("ovn-controller started") as loss:
         there.check_output("systemctl start ovn-controller")
         assert is_on("host2")
         assert comes_true(reaches)
-    assert loss.worst < GRACEFUL, loss
+    loss.require_below(GRACEFUL)
     assert ranked() == ORDER
 
 
@@ -76,7 +76,7 @@ def test_ovs_vswitchd_is_killed_and_systemd_starts_it_again() -> None:
         assert comes_true(lambda: host("host2").run(f"cat /run/{VSWITCHD}.pid").stdout.strip() not in ("", before))
         assert is_on("host2")
         assert comes_true(reaches)
-    assert loss.worst < SILENT, loss
+    loss.require_below(SILENT)
     assert ranked() == ORDER
 
 
@@ -87,12 +87,12 @@ def test_ovs_vswitchd_is_killed_for_good() -> None:
             there.check_output(f"kill -KILL {pid('host2', VSWITCHD)}")
             assert is_on("host3")
             assert comes_true(reaches)
-        assert loss.worst < SILENT, loss
+        loss.require_below(SILENT)
         changes_nothing("site.yml", "--limit", "!host2")
     with pinging("ovs-vswitchd started") as loss:
         assert is_on("host2")
         assert comes_true(reaches)
-    assert loss.worst < REFILLED, loss
+    loss.require_below(REFILLED)
     assert ranked() == ORDER
 
 
@@ -100,13 +100,13 @@ def test_a_host_is_evacuated_and_stays_so() -> None:
     with pinging("evacuate.yml") as loss:
         succeeds("evacuate.yml", "-e", "ovn_hosts=host2", "-e", "ovn_evacuate_nics=stop", "-e", "ovn_evacuate_services=stop")
         assert gateway() == "host3"
-    assert loss.worst < GRACEFUL, loss
+    loss.require_below(GRACEFUL)
     assert ranked() == ["host3", "host1"]
     assert not host("host2").service("ovn-controller").is_running
     assert "c2" not in host("host2").check_output("ovs-vsctl --columns=external_ids list Interface")
     with pinging("site.yml while a host is evacuated") as loss:
         changes_nothing("site.yml")
-    assert loss.worst < 0.5, loss
+    loss.require_below(0.5)
     assert not host("host2").service("ovn-controller").is_running
 
 
@@ -124,7 +124,7 @@ def test_a_host_is_restored_once_its_uplink_works() -> None:
     with pinging("restore.yml") as loss:
         succeeds("restore.yml", "-e", "ovn_hosts=host2", *LATE)
         assert gateway() == "host2"
-    assert loss.worst < GRACEFUL, loss
+    loss.require_below(GRACEFUL)
     assert ranked() == ORDER and set(group("overlay-late")) == {"host1", "host2"}, "the network that came meanwhile, too"
     assert comes_true(lambda: rows("ovn-sbctl", "port_binding", "up", where="logical_port=overlay-net1-instance-c2-eth0") == [{"up": "true"}])
     succeeds(NETWORKS, *LATE, "-e", "late_state=absent")
@@ -137,7 +137,7 @@ def test_gateways_swap_by_playbook() -> None:
             succeeds(NETWORKS, "-e", f'{{"order": {order}}}'.replace("'", '"'))
             assert is_on(order[0])
             assert ranked() == order
-    assert loss.worst < GRACEFUL, loss
+    loss.require_below(GRACEFUL)
 
 
 def test_a_gateway_that_has_joined_leaves_by_undo_and_comes_back_by_another() -> None:
@@ -152,7 +152,7 @@ def test_a_gateway_that_has_joined_leaves_by_undo_and_comes_back_by_another() ->
         for members, first in ((before, "host3"), (joined, "host2")):
             succeeds("undo.yml", *LAST, "-e", "ovn_undo_confirm=true")
             assert group() == members and is_on(first) and comes_true(reaches)
-    assert loss.worst < GRACEFUL, loss
+    loss.require_below(GRACEFUL)
 
 
 def test_a_decommission_says_first_what_would_go() -> None:
@@ -171,7 +171,7 @@ def test_a_dead_host_is_decommissioned() -> None:
         with pinging("decommission.yml for a gateway that hangs") as loss:
             succeeds("decommission.yml", "-e", "ovn_hosts=host2", "-e", "ovn_decommission_confirm=true", "-e", "unreachable=host2")
             assert gateway() == "host3" and comes_true(reaches)
-        assert loss.worst < SILENT, loss
+        loss.require_below(SILENT)
         assert registered() == {"host1", "host3"} and ranked() == ["host3", "host1"]
         for other in ("host1", "host3"):
             assert comes_true(lambda: tunnels(other) == {"host1", "host3"} - {other}), tunnels(other)
@@ -183,7 +183,7 @@ def test_a_dead_host_is_decommissioned() -> None:
 def test_a_host_that_answers_is_decommissioned_whole() -> None:
     with pinging("decommission.yml for a host that stands by") as loss:
         succeeds("decommission.yml", "-e", "ovn_hosts=host2", "-e", "ovn_decommission_confirm=true")
-    assert loss.worst < GRACEFUL, loss
+    loss.require_below(GRACEFUL)
     there = host("host2")
     assert not there.service("ovn-controller").is_running
     assert there.check_output("ovs-vsctl list-br").split() == ["br-underlay"]
