@@ -60,18 +60,20 @@ options:
     default: ansible
   report_rows:
     description:
-      - How many rows C(diff) and C(commands) of the result tell at most. V(0) leaves both out.
-      - C(diff) ends with a word of how many more there are. C(commands) is a script that does all or nothing, so where there are
-        more rows one line stands for it.
-      - If not given, the environment variable E(OVN_REPORT_ROWS) is used. Without either it is V(100) in diff mode (C(--diff), or
-        C(diff=true) at the task), and V(0) else. C(plan) of the result is always there.
+      - Maximum number of changed rows that the C(diff) and C(commands) return values describe. V(-1) removes the limit, and V(0) omits
+        both return values. The C(plan) summary is always returned.
+      - By default, a change of up to 1,000 rows is returned in full. For a larger change, and in diff mode (C(--diff)), C(diff) lists the
+        first 100 rows.
+      - A truncated C(diff) ends with the number of omitted rows. Above the limit, C(commands) holds only a comment and the command
+        C(false), so that running the script fails instead of applying part of the change.
+      - If not set, the value of the E(OVN_REPORT_ROWS) environment variable is used.
     type: int
   strict:
     description:
-      - What OVN takes and a user seldom means is a warning, for example a key of a map that OVN does not know, or the name of a
-        port, a group, a set or a meter that is neither there nor made by the task. Set this to V(true) to make it an error,
-        before anything is changed.
-      - Rows that are as the task wants them are not looked at again.
+      - Whether to treat validation warnings as errors, so that the task fails before it changes anything.
+      - Warnings cover input that OVN accepts but that is probably a mistake, such as an unknown key in C(options), incomplete DHCP options,
+        a reference to a port, port group, address set or meter that does not exist, or the deletion of one that is still referenced.
+      - Rows that are already in the desired state are not validated again.
     type: bool
     default: false
 notes:

@@ -64,10 +64,12 @@ options:
     default: ansible
   report_rows:
     description:
-      - How many rows C(diff) and C(commands) of the result tell at most. V(0) leaves both out.
-      - C(diff) ends with a word of how many more there are. C(commands) is a script that does all or nothing, so where there are
-        more rows one line stands for it.
-      - If not given, the environment variable E(OVN_REPORT_ROWS) is used. Without either it is V(100) in diff mode (C(--diff), or
-        C(diff=true) at the task), and V(0) else. C(plan) of the result is always there.
+      - Maximum number of changed rows that the C(diff) and C(commands) return values describe. V(-1) removes the limit, and V(0) omits
+        both return values. The C(plan) summary is always returned.
+      - By default, a change of up to 1,000 rows is returned in full. For a larger change, and in diff mode (C(--diff)), C(diff) lists the
+        first 100 rows.
+      - A truncated C(diff) ends with the number of omitted rows. Above the limit, C(commands) holds only a comment and the command
+        C(false), so that running the script fails instead of applying part of the change.
+      - If not set, the value of the E(OVN_REPORT_ROWS) environment variable is used.
     type: int
 """

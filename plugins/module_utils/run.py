@@ -69,8 +69,8 @@ def perform(task: Task, params: dict, check_mode: bool, diff_mode: bool = False)
     """What a task does and says of it, and the last line of defence: whatever goes wrong is an OvnError, with what to report if none was foreseen."""
     try:
         refuse_unsendable(params)
-        most = limit(params.get("report_rows"), diff_mode)
-        return report(task.work({**params, "report_rows": most}, check_mode), most)
+        most = limit(params.get("report_rows"))
+        return report(task.work({**params, "report_rows": most}, check_mode), params.get("report_rows"), diff_mode)
     except OvnError:
         raise
     except Exception as exc:

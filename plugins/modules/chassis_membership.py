@@ -113,7 +113,7 @@ EXAMPLES = r"""
 RETURN = r"""
 commands:
   description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: str
   sample:
@@ -121,7 +121,7 @@ commands:
     - "  -- remove HA_Chassis_Group 1d3f1b5a-8d1c-5c0d-9a0a-6f5a5b1f2c11 ha_chassis 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
   description: What changes, row by row. The same in check mode and after.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample:

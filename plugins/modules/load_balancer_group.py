@@ -78,7 +78,7 @@ EXAMPLES = r"""
 RETURN = r"""
 commands:
   description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: str
   sample:
@@ -86,7 +86,7 @@ commands:
     - "  -- add Load_Balancer_Group 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 load_balancer 0b1f4c0e-5a53-5d0e-8d8e-6a9f2f3b7c21"
 diff:
   description: What changes, row by row. The same in check mode and after.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample:

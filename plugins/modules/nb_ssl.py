@@ -98,7 +98,7 @@ EXAMPLES = r"""
 RETURN = r"""
 commands:
   description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: str
   sample:
@@ -106,7 +106,7 @@ commands:
     - "  -- set SSL 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'ssl_protocols=\"TLSv1.3\"'"
 diff:
   description: What changes, row by row. The same in check mode and after.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample:

@@ -244,13 +244,13 @@ commands:
   description:
     - The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
     - The DNS records of addresses that OVN assigns are not in it, they are only known afterwards.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovn-nbctl \\", "  -- destroy DNS 7d0c"]
 diff:
   description: What changes, the options of the entries first, then row by row. The same in check mode and after.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "DNS overlay-net1-instance-c1-eth0", "before": {}, "after": {"records": {"c1.ovn": "10.10.1.2"}}}]

@@ -133,7 +133,7 @@ EXAMPLES = r"""
 RETURN = r"""
 diff:
   description: The file before and after. The same in check mode and after.
-  returned: in diff mode
+  returned: success
   type: list
   elements: dict
   sample: [{"before_header": "/etc/nsd/overlay/lab.example.zone", "before": "", "after": "..."}]

@@ -191,13 +191,13 @@ EXAMPLES = r"""
 RETURN = r"""
 commands:
   description: The change as command lines, those of C(ovs-vsctl) and C(ip) among them. Empty when nothing changes.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
   description: What changes, row by row and link by link. The same in check mode and after.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]

@@ -86,13 +86,13 @@ EXAMPLES = r"""
 RETURN = r"""
 commands:
   description: The change as command lines of C(ovs-vsctl). Empty when nothing changes.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Manager 7d0c inactivity_probe=60000"]
 diff:
   description: What changes, row by row. The same in check mode and after.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample:

@@ -67,7 +67,7 @@ EXAMPLES = r"""
 RETURN = r"""
 commands:
   description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: str
   sample:
@@ -75,7 +75,7 @@ commands:
     - "  -- set Static_MAC_Binding 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'mac=\"00:16:3e:00:0f:01\"'"
 diff:
   description: What changes, row by row. The same in check mode and after.
-  returned: in diff mode, or with O(report_rows)
+  returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample:

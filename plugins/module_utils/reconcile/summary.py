@@ -47,7 +47,7 @@ def together(*plans: dict) -> dict:
 def with_entries(plan: dict, entries: Iterable[Item]) -> dict:
     """The summary of rows, with that of the user's entries that they come of; those are told first."""
     of_entries = summary(entries)
-    nothing = "The entries stay as they are" if plan["text"] != NOTHING["text"] else NOTHING["text"].rstrip(".")
+    nothing = "The configuration is unchanged" if plan["text"] != NOTHING["text"] else NOTHING["text"].rstrip(".")
     told = of_entries["text"].rstrip(".") if of_entries["text"] != NOTHING["text"] else nothing
     rows = f". Rows: {_numbers(plan)}." if plan["text"] != NOTHING["text"] else "."
     return {**plan, "entries": of_entries, "text": f"{told}{rows}"}

@@ -1,17 +1,19 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What an operator and AWX get of a change: a summary always, the rest when it is asked for, and no more than can be read."""
+"""Task results: the summary, and the size limits of diff and commands."""
 
 from __future__ import annotations
 
 import json
+import subprocess
 
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.report import MOST
+from ansible_collections.overlay.ovn.plugins.module_utils.report import PREVIEW
 
+from ...support.tasks import as_action, as_module
 from ..document.conftest import UPLINK, network
 
 MANY = 1000
@@ -27,17 +29,17 @@ def crowd(**options) -> dict:
 def test_a_thousand_nics_are_a_page_and_their_result_is_small(run_action, northbound):
     """Before: 50,233 lines of diff, and a result of 2.9 MB without anybody asking."""
     task = {"nb_connection": [northbound.endpoint], **crowd()}
-    everything = run_action("networks", True, report_rows=10**6, **task)
-    asked, plain = run_action("networks", True, report_rows=MOST, **task), run_action("networks", True, report_rows=0, **task)
+    everything = run_action("networks", True, report_rows=-1, **task)
+    asked, plain = as_action("networks", task, True, diff=False), run_action("networks", True, report_rows=0, **task)
     whole, shown, silent = (_size(result) for result in (everything, asked, plain))
-    print(f"bytes of diff and commands: all {whole}, with --diff {shown}, without {silent}")
+    print(f"bytes of diff and commands: all {whole}, by default {shown}, with report_rows 0 {silent}")
     assert whole > 2_000_000 and shown < 200_000 and silent < 5_000
     rows = len(everything["diff"]) - len(everything["plan"]["entries"]["names"]["add"]) - (MANY + 2 - 20)
     assert rows == sum(asked["plan"][verb] for verb in ("add", "change", "destroy"))
     words = [part["prepared"] for part in asked["diff"] if "prepared" in part]
-    assert words == [f"... and {MANY + 2 - MOST} entries more (report_rows: {MANY + 2} shows all)\n",
-                     f"... and {rows - MOST} rows more (report_rows: {rows} shows all)\n"]
-    assert len(asked["commands"]) == 1 and asked["commands"][0].startswith("# "), "half a script would do half of it"
+    assert [int(text.split()[2]) for text in words] == [MANY + 2 - PREVIEW, rows - PREVIEW]
+    assert "report_rows" in asked["commands"][0]
+    assert subprocess.run(["sh", "-c", "\n".join(asked["commands"])], check=False).returncode == 1
     assert asked["plan"] == plain["plan"] == everything["plan"]
     assert plain["plan"]["text"].startswith("Plan: 1002 to add, 0 to change, 0 to destroy (add uplink UPLINK, network net1, NIC net1 c0 eth0, ")
     assert "and 997 more)" in plain["plan"]["text"]
@@ -69,14 +71,24 @@ def test_what_is_removed_and_what_nobody_of_us_changed_are_told(run_action, nort
     run_action("networks", **here, **SIZES)
     northbound.session().commit([{"op": "delete", "table": "DHCP_Options", "where": []}])
     repaired = run_action("networks", **here, **SIZES)
-    assert repaired["changed"] and repaired["plan"]["text"].startswith("The entries stay as they are. Rows: ")
+    assert repaired["changed"] and repaired["plan"]["text"].startswith("The configuration is unchanged. Rows: ")
     gone = run_action("networks", **here, state="absent", networks=[{"name": "net1"}])
     assert gone["plan"]["entries"]["names"] == {"add": [], "change": [], "destroy": ["network net1"]}
     again = run_action("networks", **here, state="absent", networks=[{"name": "net1"}])
     assert again["plan"]["text"] == "No changes." and again["diff"] == again["commands"] == []
 
 
-def test_nobody_gets_rows_who_does_not_ask(run, northbound):
+def test_diff_and_commands_are_returned_by_default(capsys, northbound):
+    task = {"nb_connection": [northbound.endpoint], "topology": {"switches": [{"name": f"sw{each}"} for each in range(150)]}}
+    printed = as_action("topology", task, True)
+    assert len(printed["diff"]) == PREVIEW + 1 and len(printed["commands"]) == 151
+    for result in (as_action("topology", task, True, diff=False), as_module(capsys, "topology", task, diff=False)):
+        assert len(result["diff"]) == 150 and result["commands"] == printed["commands"]
+    again = as_action("topology", task, diff=False)
+    assert again["diff"] == again["commands"] == []
+
+
+def test_report_rows_zero_omits_diff_and_commands(run, northbound):
     task = {"nb_connection": [northbound.endpoint], "name": "sw0"}
     silent, asked = run("logical_switch", True, report_rows=0, **task), run("logical_switch", True, **task)
     assert silent.keys() & {"diff", "commands"} == set()
@@ -86,8 +98,8 @@ def test_nobody_gets_rows_who_does_not_ask(run, northbound):
 
 
 def test_a_number_of_rows_that_is_none_is_refused_before_anything_is_written(run_both, northbound):
-    result = run_both("logical_switch", name="sw0", nb_connection=[northbound.endpoint], report_rows=-1)
-    assert result["msg"] == "report_rows: -1 is no number of rows. Give 0 for none, or how many to show at most. Nothing was changed."
+    result = run_both("logical_switch", name="sw0", nb_connection=[northbound.endpoint], report_rows=-2)
+    assert [fault["path"] for fault in result["faults"]] == ["report_rows"] and "-2" in result["msg"]
 
 
 def test_fifty_faults_that_say_the_same_are_one():
