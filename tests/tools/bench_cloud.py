@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.module_utils.report import MOST
+from ansible_collections.overlay.ovn.plugins.module_utils.report import DEFAULT_LIMIT
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.networks import ARGUMENTS, run_networks
 
 from ..support.servers import Server
@@ -50,7 +50,7 @@ def nic(number: int, place: int) -> dict:
 def params(private: Server, entries: dict) -> dict:
     """Those of a task that is run with --diff."""
     defaults = {name: spec.get("default") for name, spec in ARGUMENTS.items()}
-    return {**defaults, "report_rows": MOST, "nb_connection": [private.endpoint], "timeout": kit.TIMEOUT, **entries}
+    return {**defaults, "report_rows": DEFAULT_LIMIT, "nb_connection": [private.endpoint], "timeout": kit.TIMEOUT, **entries}
 
 
 def apply(private: Server, entries: dict, *, changed: bool = True) -> None:

@@ -176,9 +176,9 @@ class _Run:
     def _plan(self) -> Outcome:
         database, first = self.database, self.trouble is None
         prefetch = Prefetch(database, self.tables, self.hints, self.owner) if first and self.hints else None
-        PROGRESS.begin(f"working out the rows{'' if first else ' again'}")
+        PROGRESS.begin(f"computing the desired rows{'' if first else ' again'}")
         want = self.program(database)
-        PROGRESS.begin(f"reading what is there of {len(want.rows)} rows")
+        PROGRESS.begin(f"reading the current state of {len(want.rows)} rows")
         left, have = read(database, self.tables, want, owner=self.owner, adopt=self.adopt, optimistic=first and not self.check_mode, early=prefetch)
         PROGRESS.begin(f"comparing {len(want.rows)} rows")
         plan = make_plan(left, have, owner=self.owner, adopt=self.adopt, foresee=self.foresee)
@@ -210,7 +210,7 @@ class _Run:
             return outcome
         except Conflict as exc:
             if isinstance(exc, BrokenRule) and str(exc) == str(self.trouble):
-                raise Refused(f"{self.database.database}: the server refuses this plan: {exc}.") from exc
+                raise Refused(f"{self.database.database}: the server rejected the transaction: {exc}.") from exc
             self.trouble = exc
         except OutcomeUnknown as exc:
             self.trouble, self.lost, self.uncertain = exc, exc, outcome
@@ -220,19 +220,19 @@ class _Run:
         """Why no attempt has come to an end."""
         if self.uncertain:
             return OutcomeUnknown(
-                f"{self.lost}, and was not reached again. The change may have landed or not. Run the task again to see."
+                f"{self.lost}, and reconnecting failed. The change may or may not have been committed. Run the task again."
             )
         if isinstance(self.trouble, InvalidInput):
             return self.trouble
         return Conflict(
-            f"{self.database.database}: other writers were first in each of {ATTEMPTS} attempts (the last: {self.trouble}).",
-            "This task changed nothing; run it again when they are done."
+            f"{self.database.database}: all {ATTEMPTS} attempts conflicted with concurrent changes (last conflict: {self.trouble}).",
+            "This task changed nothing; run it again when the other clients have finished."
         )
 
 
 def _commit(database: Database, outcome: Outcome, beside: Iterable[dict], counter: Counter | None) -> int | None:
     """Write what is planned; what the task will say of it is made up while the server works."""
-    PROGRESS.begin(f"writing {len(outcome.plan.changes)} rows" if outcome.plan else "making sure that nothing has changed meanwhile")
+    PROGRESS.begin(f"writing {len(outcome.plan.changes)} rows" if outcome.plan else "checking for concurrent changes")
     if outcome.plan.holes:
         database.commit(emptying(outcome.plan))
     steps = chain(operations(outcome.plan, outcome.have), beside)

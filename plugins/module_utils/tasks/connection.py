@@ -56,9 +56,9 @@ def _unheard(session: Session, target: str, enough: float) -> str | None:
     if not status or HEARD in status:
         return None
     return (
-        f"target: {target} is written, and the server does not listen there: the port is taken, as by a --remote of the server's own "
-        "command line, or the address is none of its host's. The row is without effect. See the server's log for the reason, and free the "
-        "port, or remove the row."
+        f"target: {target} was saved, but the server does not listen there. "
+        "Either the port is in use (for example by a --remote argument of the server), or the server's host does not have that address. "
+        "Check the server log, then free the port or delete the connection."
     )
 
 

@@ -50,7 +50,7 @@ def run_networks_info(params: dict, connection: Connection) -> dict:
     if not params["document_only"]:
         return _all(params, connection)
     if params["strangers"]:
-        raise InvalidInput([Fault("strangers", "are no part of the document, and document_only is true. Leave one of the two out.")])
+        raise InvalidInput([Fault("strangers", "cannot be combined with document_only: true. Omit one of the two options.")])
     with connection.northbound() as session:
         memory = read_memory(session)
     return {"changed": False, "document": _document([each for each in memory if _is_chosen(each, params)])}

@@ -100,8 +100,9 @@ def owned(owner: str) -> list[Scope]:
 
 def _require_rows(want: Want, params: dict) -> None:
     if not want.rows and not params["allow_empty"]:
-        raise InvalidInput([Fault("topology", f"is empty, and state is overridden: every row of owner {params['owner']!r} would be "
-                                              "removed. If that is meant, say allow_empty: true.")])
+        raise InvalidInput([Fault("topology", (
+            f"is empty, so state: overridden would delete every row of owner {params['owner']!r}. Set allow_empty: true to confirm."
+        ))])
 
 
 @uncollected
@@ -121,7 +122,7 @@ def _lists(schema: Schema, objects: dict | None) -> dict[str, list]:
 def _selection(params: dict):
     """Which rows are asked for: all, one owner's, or those that are named."""
     objects = params["objects"]
-    faults = [Fault(f"objects.{plural}", f"there is no such kind of object. Known are: {', '.join(sorted(ROOTS))}.")
+    faults = [Fault(f"objects.{plural}", f"unknown object type. Valid types are: {', '.join(sorted(ROOTS))}.")
               for plural in objects or () if plural not in ROOTS]
     if faults:
         raise InvalidInput(faults)

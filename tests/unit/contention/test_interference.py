@@ -41,7 +41,7 @@ def test_a_writer_who_never_stops_ends_the_task_with_one_error_and_nothing_half_
     monkeypatch.setattr(engine, "PAUSE", 0.001)  # he does not stop for a pause either
     database.topology({"switches": [{"name": "sw0"}]})
     acted = just_before(lambda: toggle(database), 1000)
-    with pytest.raises(Conflict, match=f"other writers were first in each of {ATTEMPTS} attempts .*This task changed nothing"):
+    with pytest.raises(Conflict, match=f"{ATTEMPTS} attempts .*This task changed nothing"):
         database.topology(DOCUMENT)
     assert len(acted) == ATTEMPTS
     rows = {table: rows for table, rows in database.dump().items() if rows}
@@ -94,6 +94,6 @@ def test_tasks_against_a_vandal_succeed_or_say_why_and_the_next_one_succeeds(pla
     assert times > 10
     assert [each for each in workers if isinstance(each, Exception)] == []
     assert sum(done for done, _failed in workers) > 0
-    assert all("other writers were first" in text for _done, failed in workers for text in failed)
+    assert all("concurrent changes" in text for _done, failed in workers for text in failed)
     place.topology(DOCUMENT)
     assert [place.count(table) for table in ("Logical_Router", "Logical_Switch", "Logical_Switch_Port", "DNS")] == [1] * 4

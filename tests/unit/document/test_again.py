@@ -65,7 +65,7 @@ def test_a_row_that_unchanged_ports_refer_to_does_not_go_as_a_leftover_of_anothe
     (options,) = [uuid for uuid, row in site.rows("DHCP_Options")["DHCP_Options"].items() if row["cidr"] == "10.10.1.0/24"]
     site.write([op.mutate("DHCP_Options", [op.by_uuid(options)], [["external_ids", "delete", ["set", ["overlay_network"]]],
                                                                   ["external_ids", "insert", ["map", [["overlay_network", "overlay-net2"]]]]])])
-    with pytest.raises(InvalidInput, match="is removed by the same task"):
+    with pytest.raises(InvalidInput, match="is deleted by the same task"):
         site.apply({"networks": [network("net2", 2)], "network_nics": NICS})
 
 

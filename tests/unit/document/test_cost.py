@@ -196,7 +196,7 @@ def test_the_document_alone_is_the_same_and_reads_no_rules(cloud, passes, chosen
 
 
 def test_the_document_alone_has_no_strangers(cloud):
-    with pytest.raises(InvalidInput, match="strangers: are no part of the document"):
+    with pytest.raises(InvalidInput, match="strangers: .*document_only"):
         cloud.info(document_only=True, strangers=True)
 
 

@@ -56,11 +56,11 @@ def test_what_comes_with_it_in_one_task_bears_the_new_name(renamed):
 
 
 @pytest.mark.parametrize(("entries", "words"), [
-    ([{**NEW, "renamed_from": "nte1"}], "there is no network nte1 that could become beta"),
-    ([{**NEW, "name": "net2"}], "there is a network net1, and a network net2 too"),
-    ([{**NEW, "name": "net1"}], "the same task says what shall become of network net1"),
-    ([NEW, {"name": "net1", "state": "absent"}], "the same task says what shall become of network net1"),
-    ([NEW, {**network("gamma", 7), "renamed_from": "net1"}], "network net1 becomes beta already"),
+    ([{**NEW, "renamed_from": "nte1"}], "network nte1 does not exist"),
+    ([{**NEW, "name": "net2"}], "network net2 already exists"),
+    ([{**NEW, "name": "net1"}], "also lists network net1"),
+    ([NEW, {"name": "net1", "state": "absent"}], "also lists network net1"),
+    ([NEW, {**network("gamma", 7), "renamed_from": "net1"}], "network net1 is already being renamed to beta"),
 ])
 def test_what_cannot_be_renamed_is_refused_in_the_users_words(renamed, entries, words):
     before = renamed.rows()

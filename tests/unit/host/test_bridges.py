@@ -77,7 +77,7 @@ def test_a_port_of_another_bridge_is_refused(host):
     for name in ("br-a", "br-b"):
         host.run("bridge", name=name, **NETDEV)
     host.run("port", bridge="br-a", name="p1", type="internal")
-    with pytest.raises(InvalidInput, match="Port p1 exists already, in Bridge br-a, and not in Bridge br-b"):
+    with pytest.raises(InvalidInput, match="Port p1 .*Bridge br-a.*Bridge br-b"):
         host.run("port", bridge="br-b", name="p1", type="internal")
     assert not host.run("port", bridge="br-b", name="p1", state="absent")["changed"]
     assert "p1" in host.names("Port")

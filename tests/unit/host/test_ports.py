@@ -107,7 +107,7 @@ def test_members_that_make_no_bond(wired, interfaces, message):
 
 def test_what_others_use_is_not_bonded(wired):
     wired.run("port", bridge="br-dc", name="eth1")
-    with pytest.raises(InvalidInput, match="Interface eth1 exists already, in Port eth1"):
+    with pytest.raises(InvalidInput, match="Interface eth1 .* in Port eth1"):
         wired.run("bond", **BOND, interfaces=["eth1", "eth2"])
     with pytest.raises(InvalidInput, match="eth1 is a port with one interface, not a bond"):
         wired.run("bond", bridge="br-dc", name="eth1", interfaces=["eth1", "eth2"])

@@ -272,7 +272,7 @@ def test_a_router_of_the_same_name_made_by_hand_is_ambiguous(tasks):
     tasks.network()
     twin = "6a1ad8a6-4b5f-4d3c-8d43-4a6f1c2d3e4f"
     tasks.write([op.insert("Logical_Switch", twin, {"name": "overlay-net1-ls-int"})])
-    with pytest.raises(InvalidInput, match=f"ambiguous, 2 rows have that name.*{twin}|{twin}.*Remove or rename") as caught:
+    with pytest.raises(InvalidInput, match=f"ambiguous, 2 rows have that name.*{twin}|{twin}.*rename") as caught:
         tasks.network(bridge_mtu=1300)
     assert twin in str(caught.value)
 

@@ -53,7 +53,7 @@ def test_without_an_id_the_old_row_stays_and_is_told(site, kind):
     assert "warnings" not in site.task(table, **row)
     result = site.task(table, **{**row, **edit})
     assert site.count(kind) == 2
-    assert "looks like the same before it was edited" in " ".join(result["warnings"])
+    assert "looks like an edited version" in " ".join(result["warnings"])
     assert "warnings" not in site.task(table, **{**row, **edit}), "what stays as it is was told once"
 
 
@@ -83,7 +83,7 @@ def test_a_row_that_was_made_without_an_id_gets_one(site, four_steps):
     four_steps(lambda **rest: site.task(nb.ACL, **rest), **{**ACL, "match": CLOSED}, id="web")
     assert site.row("ACL")["_uuid"] == made["_uuid"]
     assert not site.task(nb.ACL, **{**ACL, "match": CLOSED})["changed"], "who knows no id finds it by what it holds"
-    with pytest.raises(InvalidInput, match="^id: the row made as ACL .* has the id 'web' and was edited since"):
+    with pytest.raises(InvalidInput, match="^id: .*ACL .* id 'web'"):
         site.task(nb.ACL, **ACL)
 
 

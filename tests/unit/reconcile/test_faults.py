@@ -76,7 +76,7 @@ def test_a_check_run_takes_what_is_lacking_for_made_and_tells_it(site):
 
 
 def test_what_is_missing_is_called_by_its_option(site):
-    with pytest.raises(InvalidInput, match="^server_certificate: must be given to make a new SSL"):
+    with pytest.raises(InvalidInput, match="^server_certificate: is required to create a new SSL"):
         site.task(nb.SSL, server_private_key="/etc/ovn/key.pem", server_ca_cert="/etc/ovn/ca.pem")
 
 

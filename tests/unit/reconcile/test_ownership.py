@@ -83,7 +83,7 @@ def test_a_foreign_row_is_taken_over_only_when_that_is_asked(database):
 def test_a_guard_that_does_not_hold_writes_nothing(database):
     database.task(nb.LOGICAL_SWITCH, name="sw0")
     guard = Guard("Logical_Switch", (("name", "==", "sw0"),))  # nobody of that name, though there is one
-    with pytest.raises(Conflict, match="other writers were first"):
+    with pytest.raises(Conflict, match="concurrent changes"):
         reconcile(database.server.session(), TABLES, lambda _: Want([switch("sw1")], guards=[guard]), owner="tests")
     assert names(database, "Logical_Switch") == {"sw0"}
 
@@ -128,7 +128,7 @@ def test_rows_of_another_system_stay_whatever_says_so(database, made, document, 
 def test_what_hangs_at_a_row_of_another_system_is_its_own(database, task):
     database.nbctl("lr-add", "incus-net5-lr", "--", "lr-route-add", "incus-net5-lr", "0.0.0.0/0", "198.18.1.1")
     before = database.dump()
-    with pytest.raises(InvalidInput, match="belongs to another system .it hangs at Logical_Router incus-net5-lr, its name is"):
+    with pytest.raises(InvalidInput, match="belongs to another system .*Logical_Router incus-net5-lr, its name is"):
         task(database)
     assert database.dump() == before
 

@@ -109,7 +109,7 @@ def test_merged_removes_nothing(world):
 def test_more_than_max_deletes_is_refused_with_a_number_and_nothing_is_written(world, limit):
     before = world.dump()
     for check in (True, False):
-        with pytest.raises(InvalidInput, match=rf"max_deletes: \d+ rows would be removed \(.*\), and {limit} of \d+ is the limit"):
+        with pytest.raises(InvalidInput, match=rf"max_deletes: \d+ rows .* {limit} of \d+"):
             world.topology({**SMALL, "dns": [{"name": "new"}]}, check, owner=OURS, state="overridden", max_deletes=limit)
     assert world.dump() == before
 
@@ -147,7 +147,7 @@ def test_a_row_that_holds_what_is_ignored_stays(world):
 
 def test_an_empty_document_is_refused_unless_it_is_meant(world):
     before = world.dump()
-    with pytest.raises(InvalidInput, match="topology: is empty, and state is overridden: every row of owner 'site'.*allow_empty"):
+    with pytest.raises(InvalidInput, match="topology: .*owner 'site'.*allow_empty"):
         world.topology({}, owner=OURS, state="overridden")
     with pytest.raises(InvalidInput, match="is empty"):
         world.topology({"switches": []}, owner=OURS, state="overridden")
@@ -176,7 +176,7 @@ def test_a_switch_of_ours_does_not_take_a_port_of_others_with_it(world, who):
     else:
         hang(world, "sw", "tenant", **{who: "x"})
     before = world.dump()
-    with pytest.raises(InvalidInput, match="Logical_Switch sw would be removed, and Logical_Switch_Port tenant in it with it"):
+    with pytest.raises(InvalidInput, match="Logical_Switch sw .*Logical_Switch_Port tenant"):
         world.topology({"dns": [{"name": "dns"}]}, owner=OURS, state="overridden")
     assert world.dump() == before
 

@@ -213,9 +213,9 @@ def test_a_reference_to_a_row_that_the_same_task_removes_is_an_error(database):
     database.topology({"switches": [{"name": "s1", "ports": [{"name": "p1"}]}, {"name": "s2"}], "port_groups": [{"name": "g"}]})
     before = database.dump()
     wanted = {"switches": [{"name": "s2"}], "port_groups": [{"name": "g", "ports": ["p1"]}]}
-    with pytest.raises(InvalidInput, match=r"port_groups\[0\].ports: Logical_Switch_Port p1 is removed by the same task"):
+    with pytest.raises(InvalidInput, match=r"port_groups\[0\].ports: Logical_Switch_Port p1 is deleted by the same task"):
         database.topology(wanted, state="overridden")
-    with pytest.raises(InvalidInput, match="p1 is removed by the same task"):
+    with pytest.raises(InvalidInput, match="p1 is deleted by the same task"):
         database.topology({"switches": [{"name": "s1"}], "port_groups": [{"name": "g", "ports": ["p1"]}]}, state="replaced")
     assert database.dump() == before
 
@@ -293,7 +293,7 @@ def rule() -> dict:
 def test_a_row_that_was_renamed_by_hand_can_be_removed_as_the_error_says(database):
     database.task(nb.LOGICAL_SWITCH, name="sw0")
     database.nbctl("set", "Logical_Switch", "sw0", "name=other")
-    with pytest.raises(InvalidInput, match=r"was renamed to 'other' since. Rename it back, or remove it .*\(name: other, state: absent\)"):
+    with pytest.raises(InvalidInput, match=r"was renamed to 'other'.*\(name: other, state: absent\)"):
         database.task(nb.LOGICAL_SWITCH, name="sw0")
     assert database.task(nb.LOGICAL_SWITCH, name="other", state="absent")["changed"]
     assert database.task(nb.LOGICAL_SWITCH, name="sw0")["changed"]
@@ -314,7 +314,7 @@ def test_a_set_that_must_hold_something_is_not_emptied(database, name):
     database.topology({"routers": [{"name": "r", "ports": [{**port, "name": "p", "networks": ["10.0.0.1/24"]}]}]})
     emptied = {"routers": [{"name": "r", "ports": [{**port, "name": name}]}]}
     if database.server.session().schema["Logical_Router_Port"]["networks"].least:
-        with pytest.raises(InvalidInput, match="networks: must (hold 1 entry at least|be given to make a new)"):
+        with pytest.raises(InvalidInput, match="networks: (must contain at least 1|is required)"):
             database.topology(emptied, state="replaced")
         assert database.row("Logical_Router_Port")["networks"] == frozenset({"10.0.0.1/24"})
     else:

@@ -185,7 +185,7 @@ def test_a_writer_who_is_always_first_ends_the_task_with_an_error_and_not_for_ev
         database.write(op.update("Logical_Switch", [], {"external_ids": ["map", [["n", str(next(notes))]]]}))
 
     ours = row(nb.LOGICAL_SWITCH, ("sw0",), {"external_ids": Merge({"ours": "1"})})
-    with pytest.raises(Conflict, match=f"first in each of {ATTEMPTS} attempts"):
+    with pytest.raises(Conflict, match=f"{ATTEMPTS} attempts"):
         interfering(database, ours, actions=[annoy] * ATTEMPTS)
     assert "ours" not in database.row("Logical_Switch")["external_ids"]
 
@@ -259,7 +259,7 @@ def test_a_rule_that_was_edited_by_hand_is_not_removed_under_its_old_key(databas
 def test_a_port_in_another_switch_is_an_error_and_not_moved(database):
     database.task(nb.LOGICAL_SWITCH, name="sw0"), database.task(nb.LOGICAL_SWITCH, name="sw1")
     database.task(nb.LOGICAL_SWITCH_PORT, name="p0", switch="sw0")
-    with pytest.raises(InvalidInput, match="p0 exists already, in Logical_Switch sw0, and not in Logical_Switch sw1"):
+    with pytest.raises(InvalidInput, match="p0 .*Logical_Switch sw0.*Logical_Switch sw1"):
         database.task(nb.LOGICAL_SWITCH_PORT, name="p0", switch="sw1")
 
 

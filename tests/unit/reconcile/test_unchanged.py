@@ -169,7 +169,7 @@ def test_what_drifted_in_a_large_topology_is_mended(database, outcomes, drift):
 
 REFUSED = {
     "a port that was renamed": (_set(PORT, "p1-3", name="other"), r"was renamed to 'other'"),
-    "a port on another switch": (_move_to_other_switch, r"exists already, in Logical_Switch sw0"),
+    "a port on another switch": (_move_to_other_switch, r"already exists in Logical_Switch sw0"),
     "a second switch of that name": (lambda database: database.insert("Logical_Switch", name="sw1"), r"is ambiguous"),
     "a port that another system keeps": (_set(PORT, "p1-3", enabled=False, external_ids=["map", [["neutron:port_name", "x"]]]),
                                          r"belongs to another system"),

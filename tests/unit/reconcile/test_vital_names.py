@@ -81,10 +81,10 @@ def test_a_port_gets_another_name_together_with_its_session(watched):
 
 def test_a_session_is_refused_on_a_router_that_is_switched_off(router):
     router.task(nb.LOGICAL_ROUTER, name="r0", enabled=False)
-    refused(lambda: router.task(nb.BFD, **SESSION), "Logical_Router_Port r0-up is of a row that is not enabled")
+    refused(lambda: router.task(nb.BFD, **SESSION), "Logical_Router_Port r0-up belongs to a disabled router")
     assert router.topology({"routers": [{"name": "r0", "enabled": True}], "bfd": [SESSION]})["changed"]
     off = {**ROUTER, "name": "r1", "enabled": False, "ports": [{**PORT, "name": "r1-up"}]}
-    refused(lambda: router.topology({"routers": [off], "bfd": [{**SESSION, "logical_port": "r1-up"}]}), "r1-up is of a row")
+    refused(lambda: router.topology({"routers": [off], "bfd": [{**SESSION, "logical_port": "r1-up"}]}), "r1-up belongs to a disabled router")
 
 
 def test_a_session_that_comes_meanwhile_keeps_the_port(router, monkeypatch):
@@ -98,7 +98,7 @@ def test_a_session_that_comes_meanwhile_keeps_the_port(router, monkeypatch):
         return real(self, operations, meanwhile)
 
     monkeypatch.setattr(Session, "commit", late)
-    with pytest.raises(InvalidInput, match="names it"):
+    with pytest.raises(InvalidInput, match="still references it"):
         router.task(nb.LOGICAL_ROUTER_PORT, router="r0", name="r0-up", state="absent")
 
 

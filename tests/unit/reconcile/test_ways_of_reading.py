@@ -48,7 +48,7 @@ def test_of_a_rule_that_was_moved_by_hand_check_and_run_say_where_it_is(database
     database.topology(switches(count))
     database.nbctl("ls-add", "other", "--", "add", "Logical_Switch", "other", "acls", rule_of(database, "sw0"), "--", *leaving)
     for check in (True, False):
-        with pytest.raises(InvalidInput, match="exists already, in Logical_Switch other"):
+        with pytest.raises(InvalidInput, match="already exists in Logical_Switch other"):
             database.topology(switches(count), check=check)
 
 

@@ -65,8 +65,9 @@ def _values(ref: Ref, column: str, one, two):
     if isinstance(two, Members):
         return two.apply(frozenset(one))
     if one != two:
-        raise InvalidInput([Fault("", f"two entries want different values of {column} of {ref}: {one!r} and {two!r}. Let them differ in "
-                                      "what they are for, or leave one of them out.")])
+        raise InvalidInput([Fault("", (
+            f"two resources require different values for {column} of {ref}: {one!r} and {two!r}. Change or remove one of the resources."
+        ))])
     return one
 
 

@@ -13,5 +13,7 @@ from .kinds import KINDS
 def damage(home: Remembered) -> str:
     """What is wrong, whose it is as far as that is known, and the ways out."""
     names = [value for key, value in sorted(home.marks.items()) if key in ENTRY_MARKS]
-    return (f"{KINDS[home.kind].title} {', '.join(names) or 'without a mark'}: {home.table} {home.uuid} remembers it, and its "
-            f"external_ids:{CONFIG_MARK} cannot be read, so nobody knows its options. Give the entry again, or remove the row.")
+    return (
+        f"{KINDS[home.kind].title} {', '.join(names) or '(name unknown)'}: the stored configuration in external_ids:{CONFIG_MARK} of "
+        f"{home.table} {home.uuid} cannot be read. Apply the resource again, or delete the row."
+    )

@@ -46,13 +46,13 @@ def names_to_change(entries: Iterable[tuple[str, dict, str]], gone: Iterable[tup
 
 def _wrong(old: str, new: str, spoken: set[str], there: set[str], names: dict[str, str]) -> str | None:
     if old in spoken:
-        return f"the same task says what shall become of network {old}. Take that entry out, or leave this option out."
+        return f"this task also lists network {old}. Remove that network from the task, or omit renamed_from."
     if old in names:
-        return f"network {old} becomes {names[old]} already. Keep one."
+        return f"network {old} is already being renamed to {names[old]}. Rename it only once."
     if old in there and new in there:
-        return f"there is a network {old}, and a network {new} too. Remove one of them, or leave this option out."
+        return f"cannot rename network {old} because network {new} already exists. Delete one of them, or omit renamed_from."
     if old not in there and new not in there:
-        return f"there is no network {old} that could become {new}. Correct the name, or leave this option out to make {new} anew."
+        return f"network {old} does not exist and cannot be renamed to {new}. Correct the name, or omit renamed_from to create {new}."
     return None
 
 

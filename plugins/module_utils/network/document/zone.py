@@ -58,7 +58,7 @@ def read_zone(reading: Reading) -> Zone:
     name = (reading.checked("name", forms.domain, reading.get("name")) or "invalid").lower()
     servers = [reading.checked(where, _host, text) for where, text in reading.items("dns_nameservers")]
     if not servers:
-        reading.fault("dns_nameservers", "must name one server at least: a zone without any is refused by all servers.")
+        reading.fault("dns_nameservers", "must list at least one name server. DNS servers reject a zone without NS records.")
     contact = reading.checked("dns_contact", _contact, reading.get("dns_contact", f"hostmaster.{name}"))
     extra = [record for each in reading.each("records") for record in _extra(each, name)]
     zone = Zone(name, tuple(server or "" for server in servers), contact or "", reading.get("network_nat", True), tuple(extra))
@@ -87,8 +87,10 @@ def _extra(reading: Reading, zone: str) -> Iterator[Record]:
 
 def _relative(text: str) -> str:
     if text != APEX and not all(LABEL.fullmatch(label) for label in text.split(".")):
-        raise ValueError(f"{text!r} is not a name within the zone. Write words of letters, digits and dashes with dots between them, "
-                         f"* for all names, or {APEX} for the zone itself.")
+        raise ValueError(
+            f"{text!r} is not a valid record name. "
+            f"Use dot-separated labels of letters, digits and hyphens, * for a wildcard, or {APEX} for the zone apex."
+        )
     return text.lower()
 
 
@@ -113,7 +115,7 @@ def _numbers(count: int):
     def read(text: str) -> str:
         *numbers, target = text.split() or [""]
         if len(numbers) != count or not all(values.NUMBER.fullmatch(each) and int(each) < 65536 for each in numbers):
-            raise ValueError(f"{text!r} is not {'a number' if count == 1 else f'{count} numbers'} of 0 to 65535 and a name.")
+            raise ValueError(f"{text!r} must be {'a number' if count == 1 else f'{count} numbers'} from 0 to 65535 followed by a domain name.")
         return " ".join([*numbers, _target(target)])
 
     return read
@@ -129,7 +131,7 @@ def _quoted(text: str) -> str:
 
 def _line(text: str) -> str:
     if not text.strip() or any(ord(letter) < 32 for letter in text):
-        raise ValueError(f"{text!r} is not one line of text.")
+        raise ValueError(f"{text!r} must be one line of text, not empty and without control characters.")
     return text.strip()
 
 
@@ -138,7 +140,9 @@ def _check_aliases(zone: Zone, reading: Reading) -> None:
     for each in zone.extra:
         beside = [other for other in zone.extra if other.name == each.name and other != each]
         if each.type == "CNAME" and (beside or each.name == zone.name):
-            reading.fault("records", f"{each.name} is a CNAME and has other records too, which DNS does not allow. Keep one.")
+            reading.fault("records", (
+                f"{each.name} is a CNAME and also has other records, which DNS does not allow. Remove the CNAME or the other records."
+            ))
 
 
 def zone_records(zone: Zone, document: Document) -> list[Record]:
@@ -187,11 +191,13 @@ def check_zone(zone: Zone, records: list[Record], reading: Reading) -> None:
     addressed = {record.name for record in records if record.type in ("A", "AAAA")}
     for index, server in enumerate(zone.nameservers):
         if (server == zone.name or server.endswith(f".{zone.name}")) and server not in addressed:
-            reading.fault(f"dns_nameservers[{index}]", f"{server} lies in the zone and has no address there. Add a record with it.")
+            reading.fault(f"dns_nameservers[{index}]", (
+                f"name server {server} is inside the zone but has no address record. Add an A or AAAA record for it."
+            ))
     aliases = {record.name for record in zone.extra if record.type == "CNAME"}
     for record in records:
         if record.name in aliases and record not in zone.extra:
-            reading.fault("records", f"{record.name} is the name of an instance, and a CNAME. Choose another name.")
+            reading.fault("records", f"the CNAME {record.name} conflicts with the name of an instance. Choose another name.")
 
 
 def zone_file(zone: Zone, records: list[Record], before: str, day: str) -> str:

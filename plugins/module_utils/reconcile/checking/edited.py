@@ -56,7 +56,7 @@ def _duplicates(changes: list[RowChange], others: Iterable[Existing]) -> Iterato
         ref = change.wanted.ref
         if ref.key in ids:
             other = f"the id {ids[ref.key]!r}" if ids[ref.key] else "no id"
-            yield change.wanted.fault("id", f"there is {ref} already, with {other}. Give it one id, or remove the other in the same task.")
+            yield change.wanted.fault("id", f"{ref} already exists with {other}. Use the same id, or delete the existing row in the same task.")
         ids[ref.key] = ref.id
 
 
@@ -67,8 +67,10 @@ def _left_behind(changes: list[RowChange], others: list[Existing]) -> Iterator[F
         for each in others:
             key = key_of(ref.table, each.columns)
             if sure(ref.table.edited)(new, _by_column(ref.table, key)):
-                yield change.wanted.fault("", f"{Ref(ref.table, key)} stays beside {ref}, and looks like the same before it was edited. "
-                                          "If so, remove it. With an id, a row stays the same one whatever is edited.")
+                yield change.wanted.fault("", (
+                    f"{ref} looks like an edited version of {Ref(ref.table, key)}, which still exists. "
+                    "Delete the old row if it is obsolete. Set the id option so that later edits update the row in place."
+                ))
 
 
 def _is_plainly(existing: Existing, owner: str) -> bool:

@@ -20,5 +20,8 @@ def check_emptied(plan: Plan, database: Database) -> list[Fault]:
     places = [(table, uuid, column) for (table, uuid, column), (coming, _leaving) in plan.moves().items()
               if schema[table][column].least and not coming and uuid not in going]
     queries = [op.select(table, [op.by_uuid(uuid)], [column, *schema[table].columns.keys() & LABEL_COLUMNS]) for table, uuid, column in places]
-    return [Fault("", f"{Existing(table, uuid, row).label} would be left without {column}, and must have some. Keep one, or remove it too.")
+    return [Fault("", (
+        f"{Existing(table, uuid, row).label} would be left without {column}, but needs at least one. "
+        "Keep one, or delete the parent row too."
+    ))
             for (table, uuid, column), rows in zip(places, database.read_in_pieces(queries)) for row in rows if members(row[column]) <= going]

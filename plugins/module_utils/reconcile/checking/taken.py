@@ -113,9 +113,11 @@ class Taken:
 
     def _fault(self, change: RowChange, name: Name, mentions: Mentions, user: str) -> Fault:
         option = mentions.column if mentions.key is None else f"{mentions.column}, {mentions.key}"
-        verb = "is switched off" if name in self.vanishing else "goes"
-        return Fault(self._path(change), f"{' '.join(name)} {verb}, and {user} names it ({option}): without it OVN {mentions.effect}. "
-                                         "Change or remove that first, or in the same task.")
+        verb = "is being disabled" if name in self.vanishing else "is being deleted"
+        return Fault(self._path(change), (
+            f"{' '.join(name)} {verb}, but {user} still references it ({option}). Without it, OVN {mentions.effect}. "
+            "Update or delete the referencing row first, or in the same task."
+        ))
 
     def _path(self, change: RowChange) -> str:
         """Where the task says that a row goes."""

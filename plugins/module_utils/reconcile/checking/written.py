@@ -71,7 +71,7 @@ class Written:
         gone = next((row for row in mention.rows if row in self.names.going), None)
         if gone and not mentions.loose:
             label = self.names.going[gone].label
-            return [self._fault(change, mentions, mention, f"{label} is removed by the same task. Keep it, or do without it.")]
+            return [self._fault(change, mentions, mention, f"{label} is deleted by the same task. Keep it, or remove the reference.")]
         self.plan.lack(self._fault(change, mentions, mention, _nowhere(mentions, mention)))
         return []
 
@@ -80,8 +80,10 @@ class Written:
             if row not in found and row not in self.names.coming:
                 continue
             if self.sight.is_hidden(row, found.get(row)):
-                return [self._fault(change, mentions, mention, f"{' '.join(row)} is of a row that is not enabled, and OVN "
-                                                               f"{mentions.effect}. Enable that first, or do without it.")]
+                return [self._fault(change, mentions, mention, (
+                    f"{' '.join(row)} belongs to a disabled router, so OVN {mentions.effect}. "
+                    "Enable the router first, or remove the reference."
+                ))]
             self.plan.guards += self.sight.guards(row, found[row]) if row in found else []
             return []
         fault = self._fault(change, mentions, mention, _nowhere(mentions, mention))
@@ -100,4 +102,4 @@ class Written:
 
 def _nowhere(mentions: Mentions, mention: Mention) -> str:
     rows = " or ".join(" ".join(row) for row in mention.rows)
-    return f"there is no {rows}, and without it OVN {mentions.effect}. Make it first, or in the same task, or correct the name."
+    return f"{rows} does not exist, so OVN {mentions.effect}. Create it first or in the same task, or correct the name."

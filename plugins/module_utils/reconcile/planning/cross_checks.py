@@ -49,7 +49,7 @@ class CrossChecks:
             who: Any = found.uuid if found else self._name(row.ref)
             other = first.get(who) or self.have.unchanged.get(who)
             if other:
-                self.faults.append(row.fault("", f"{row.ref} is given twice, first at {other.path or 'the top'}. Keep one."))
+                self.faults.append(row.fault("", f"{row.ref} is given twice, first at {other.path or 'the top level'}. Remove the duplicate."))
             else:
                 first[who] = row
 
@@ -65,7 +65,7 @@ class CrossChecks:
             column = self.have.schema.column(link.parent.table.name, link.column)
             if column and column.least and link not in self.hung:
                 path = next((row.path for row in self.want.rows if row.ref == link.parent), "")
-                self.faults.append(Fault(path_to(path, link.column), f"must hold {column.least} entry at least."))
+                self.faults.append(Fault(path_to(path, link.column), f"must contain at least {column.least} item."))
 
     def _check_conflicts(self, going: set[str]) -> None:
         """New and changed rows that must differ from those beside them do, whether those are there already or come too."""
@@ -89,8 +89,10 @@ class CrossChecks:
             named = {uuid for change in changes for each in change.columns.values() for uuid in _uuids(each.new)}
             for change in loose:
                 if change.uuid not in named:
-                    self.faults.append(change.wanted.fault("", f"no row refers to {change.label}, so it would vanish at once. "
-                                                           "Name it where it is used."))
+                    self.faults.append(change.wanted.fault("", (
+                        f"no row refers to {change.label}, so the database would delete it immediately. "
+                        "Reference it from the row that uses it."
+                    )))
 
     def _check_unused(self, changes: list[RowChange]) -> None:
         """What goes is needed by no row that stays as it is: the server would refuse it."""
@@ -103,5 +105,6 @@ class CrossChecks:
             for user, column in self.have.users.get(change.uuid, []) if change.action == "delete" else []:
                 if user.uuid not in going and (user.uuid, column) not in touched and (user.table, user.uuid, column) != change.holder:
                     path = paths.get(change.uuid) or paths.get(user.uuid, "")
-                    self.faults.append(Fault(path, f"{change.label} is in use by {user.label} ({column}). "
-                                             "Change or remove that first."))
+                    self.faults.append(Fault(path, (
+                        f"{change.label} is in use by {user.label} ({column}). Update or delete the referencing row first."
+                    )))

@@ -100,7 +100,7 @@ class _Planner:
     def _row(self, row: Row) -> list[RowChange]:
         if row.ref.table.name not in self.have.schema.tables:
             since = f" It needs OVN {row.ref.table.since} or newer." if row.ref.table.since else ""
-            self._fault(row, "", f"this server has no table {row.ref.table.name} ({self._server()}).{since} Leave it out.")
+            self._fault(row, "", f"this server has no table {row.ref.table.name} ({self._server()}).{since} Remove the row from the task.")
             return []
         hits = self.have.found.get(row.ref, [])
         if len(hits) > 1:
@@ -175,7 +175,7 @@ class _Planner:
             return
         for name in missing:
             option = row.ref.table.option(name)
-            self._fault(row, option.name if option else name, f"must be given to make a new {schema.name}.")
+            self._fault(row, option.name if option else name, f"is required to create a new {schema.name}.")
 
     def _update(self, row: Row, existing: Existing, columns: dict) -> list[RowChange]:
         if not self._in_place(row, existing):
@@ -190,10 +190,11 @@ class _Planner:
             if new != old and not _alike(row.ref.table, name, new, old):
                 column = self.have.schema[existing.table][name]
                 if column.is_set and len(new) < column.least:
-                    self._fault(row, name, f"must hold {column.least} entry at least. Give some.")
+                    self._fault(row, name, f"must contain at least {column.least} item.")
                 if not column.mutable:
-                    self._fault(row, name, f"cannot be changed once the row exists (it is {old!r}). "
-                                           "Remove the row first, or leave the value.")
+                    self._fault(row, name, (
+                        f"cannot be changed once the row exists (the current value is {old!r}). Delete the row first, or keep the value."
+                    ))
                 changes[name] = ColumnChange(old, new, value if isinstance(value, Members) else None)
         if not (changes or row.note):
             return []
@@ -208,17 +209,24 @@ class _Planner:
         renamed = row.ref.table.key == ("name",) and existing.columns.get("name") != row.ref.key[0]
         if renamed and not (row.ref.pinned or row.ref.is_uuid):
             present = existing.columns.get("name")
-            self._fault(row, "name", f"the row made as {row.ref} ({existing.uuid}) was renamed to {present!r} since. Rename it back, or "
-                                     f"remove it by the name it has now (name: {present}, state: absent).")
+            self._fault(row, "name", (
+                f"the row created as {row.ref} ({existing.uuid}) was renamed to {present!r}. "
+                f"Rename it back, or delete it by its current name (name: {present}, state: absent)."
+            ))
             return False
         own = existing.columns["external_ids"].get(ID_MARK) if row.ref.table.edited and not (row.ref.id or row.ref.pinned) else None
         if own and not has_key(row.ref.table, existing.columns, row.ref.key):
-            self._fault(row, "id", f"the row made as {row.ref} has the id {own!r} and was edited since. Give this one an id of its own.")
+            self._fault(row, "id", (
+                f"the row originally created as {row.ref} has the id {own!r} and has since been edited. "
+                "Set a different id for the new row."
+            ))
             return False
         if self._is_elsewhere(row, existing):
             parent = self.have.holders[existing.uuid][0]
-            self._fault(row, "name", f"{row.ref} exists already, in {parent.table} {parent.columns.get('name', parent.uuid)}, "
-                                     f"and not in {row.place.parent}. Remove it there first.")
+            self._fault(row, "name", (
+                f"{row.ref} already exists in {parent.table} {parent.columns.get('name', parent.uuid)}. "
+                f"Delete it there before creating it in {row.place.parent}."
+            ))
             return False
         return True
 

@@ -51,8 +51,10 @@ class Removal:
         for child in self.have.descendants.get(existing.uuid, ()):
             sign = foreign_sign(child)
             if sign:
-                self.faults.append(row.fault("", f"{child.label} in it belongs to another system ({sign}) and would "
-                                                 "be removed with it. Remove that there first."))
+                self.faults.append(row.fault("", (
+                    f"the child row {child.label} belongs to another system ({sign}) and would be deleted too. "
+                    "Delete the child row in that system first."
+                )))
 
     def _holder(self, existing: Existing, row: Row | None) -> tuple[str, str, str] | None:
         """Table, UUID and column of the row that holds this one, for a row that does not live by itself."""
@@ -90,16 +92,20 @@ class Removal:
         return any(fnmatchcase(existing.label, pattern) for pattern in self.want.limits.ignore)
 
     def _refuse_to_orphan(self, existing: Existing, child: Existing) -> None:
-        self.faults.append(Fault("", f"{existing.label} would be removed, and {child.label} in it with it, which "
-                                     "is not this owner's. Remove that first, or list the row that holds it in ignore."))
+        self.faults.append(Fault("", (
+            f"deleting {existing.label} would also delete {child.label}, which does not belong to this owner. "
+            "Delete the child row first, or list its parent in the ignore option."
+        )))
 
     def _check_limits(self, changes: list[RowChange]) -> None:
         most, pool = self.want.limits.most, len(self.have.scoped)
         limit = self.want.limits.allowed(pool)
         if limit is not None and len(changes) > limit:
             names = first_few(change.label for change in changes)
-            self.faults.append(Fault("max_deletes", f"{len(changes)} rows would be removed ({names}), "
-                                     f"and {most} of {pool} is the limit. Correct what is wanted, or raise it."))
+            self.faults.append(Fault("max_deletes", (
+                f"{len(changes)} rows would be deleted ({names}), but the limit is {most} of {pool}. "
+                "Add the rows to keep to the task, or raise max_deletes."
+            )))
 
     def _all_columns(self, existing: Existing) -> dict[str, ColumnChange]:
         schema = self.have.schema[existing.table]

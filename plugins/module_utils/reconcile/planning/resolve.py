@@ -88,8 +88,9 @@ class Resolver:
         """Take a row for made by an earlier task."""
         if self.foreseen is not None and ref.uuid not in self.labels:
             self.labels[ref.uuid] = str(ref)
-            self.foreseen.append(Fault("", f"there is no {ref} yet. This check run takes it for made by an earlier task. If none makes it, the "
-                                           "real run fails."))
+            self.foreseen.append(Fault("", (
+                f"{ref} does not exist yet. Check mode assumes that an earlier task creates it; otherwise the real run will fail."
+            )))
 
     def columns(self, row: Row, existing: Existing | None) -> dict:
         """The row's columns with every value in the server's types, Refs as UUIDs."""
@@ -139,8 +140,9 @@ class Resolver:
         """Note that the server in use has no such column."""
         option, schema = row.ref.table.option(name), self.have.schema
         since = f"It needs OVN {option.since} or newer. " if option and option.since else ""
-        self.faults.append(row.fault(name, f"this server has no column {name} in {row.ref.table.name} "
-                                           f"({schema.name} schema {schema.version}). {since}Leave it out."))
+        self.faults.append(row.fault(name, (
+            f"this server has no column {name} in {row.ref.table.name} ({schema.name} schema {schema.version}). {since}Omit the option."
+        )))
 
     def _converter(self, table: Table, name: str) -> Callable | None:
         """What turns a wish for a column into a value of the server's types, or into an edit with such values."""
@@ -172,12 +174,14 @@ class Resolver:
         """Why a name does not say which row is meant."""
         hits = self.have.found.get(ref, [])
         if len(hits) == 1:
-            return f"{ref} is removed by the same task. Keep it, or do without it."
+            return f"{ref} is deleted by the same task. Keep it, or remove the reference."
         if not hits:
-            return f"there is no {ref}. Make it first, or correct the name."
+            return f"there is no {ref}. Create it first, or correct the name."
         uuids = ", ".join(sorted(hit.uuid for hit in hits))
-        return (f"{ref} is ambiguous, {len(hits)} rows have that name: {uuids}. Remove or rename all but one, or give the UUID of "
-                "the one that is meant.")
+        return (
+            f"{ref} is ambiguous, {len(hits)} rows have that name: {uuids}. "
+            "Delete or rename all but one, or use the UUID instead of the name."
+        )
 
 
 def merged(items: dict, edit: Any) -> Edit:

@@ -77,7 +77,7 @@ class Rows:
         queries = [op.select(each.table, [op.by_uuid(each.uuid)], lacking) for each, lacking in partial]
         for (each, _lacking), found in zip(partial, self.database.read_in_pieces(queries)):
             if not found:
-                raise Conflict(f"{each.table} {each.uuid} went while it was read")
+                raise Conflict(f"{each.table} {each.uuid} was deleted concurrently")
             each.columns.update(found[0])
 
     def take_in(self, rows: dict[str, dict[str, Existing]], columns: dict[str, list[str]]) -> None:

@@ -25,8 +25,10 @@ def require_genuine(schema: Schema, tables: Tables) -> None:
         if name in schema.tables:
             wrong = _first_wrong(schema, table, whole)
             if wrong:
-                raise Refused(f"{schema.name}: by the server's schema, {wrong} of {name} is not what it is in every release of OVN. "
-                              "See which server listens there.")
+                raise Refused(
+                    f"{schema.name}: the server's schema defines {wrong} of {name} differently from every OVN release. "
+                    "Check that the connection points to an OVN database."
+                )
 
 
 def _version(schema: Schema) -> tuple[int, ...]:

@@ -90,7 +90,7 @@ class Leftovers:
         keys = {(ref.table, ref.key) for ref in missing if ref.scope is None and ref.table.key and not ref.pinned}
         for table, existing in self.scoped if missing else ():
             if existing.uuid in uuids or (table, key_of(table, existing.columns)) in keys:
-                raise Conflict(f"{table} {existing.uuid} came while it was read")
+                raise Conflict(f"{table} {existing.uuid} was created concurrently")
 
     def _holders(self) -> None:
         """Where rows hang that are not where the task wants them, or that go without the task saying where they hang."""
@@ -141,7 +141,7 @@ class Leftovers:
                 continue
             parent = row.place.parent
             if holder.uuid == self.have.uuid_of(parent) and not (self.have.is_ambiguous(parent) or parent in self.have.renamed):
-                raise Conflict(f"{row.ref} came while it was read")
+                raise Conflict(f"{row.ref} was created concurrently")
 
 
 def _bears(existing: Existing, scope: Scope) -> bool:

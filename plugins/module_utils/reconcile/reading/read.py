@@ -63,5 +63,5 @@ def with_full_rows(have: Have, changed: list[tuple[str, str]], database: Databas
     found = {row["_uuid"]: row for rows in database.read_in_pieces(queries) for row in rows}
     for table, uuid in changed:
         if uuid not in found:
-            raise Conflict(f"{table} {uuid} went while it was read")
+            raise Conflict(f"{table} {uuid} was deleted concurrently")
     return replace(have, full_rows=found)

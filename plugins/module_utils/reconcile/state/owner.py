@@ -34,8 +34,10 @@ class Owner:
         sign = None if self.adopt else self._sign(existing, holder)
         if not sign:
             return None
-        return row.fault("", f"{row.ref} belongs to another system ({sign}); will not {verb} it. Change it there, or take it over with the "
-                             "module topology and adopt: true.")
+        return row.fault("", (
+            f"{row.ref} belongs to another system ({sign}); will not {verb} it. "
+            "Manage the row in that system, or adopt it with overlay.ovn.topology and adopt: true."
+        ))
 
     def _sign(self, existing: Existing | None, holder: Existing | None) -> str | None:
         if existing and OWNER_MARK in _marks(existing):
@@ -64,7 +66,7 @@ def foreign_sign(existing: Existing) -> str | None:
 def place_sign(holder: Existing | None) -> str | None:
     """The same of what hangs at a row."""
     sign = foreign_sign(holder) if holder else None
-    return f"it hangs at {holder.label}, {sign}" if holder and sign else None
+    return f"its parent is {holder.label}, {sign}" if holder and sign else None
 
 
 def _marks(existing: Existing) -> dict:
