@@ -1,11 +1,30 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Ansible's main process imports this package when it reads a playbook that names one of our modules.
+"""Import the collection's controller-side code once, before Ansible forks its workers.
 
-What is imported here need not be imported again by the process of each task: a task takes 30 ms instead of 200 ms.
+Ansible's main process imports this package when it parses a task that uses a northbound module. It then forks one worker per task and
+host, and its collection loader caches no bytecode, so every worker would compile again whatever is not imported here.
 """
 
 from __future__ import annotations
 
+import pkgutil
+from contextlib import suppress
+from importlib import import_module
+
 from . import northbound  # noqa: F401
+
+PLUGINS = "ansible_collections.overlay.ovn.plugins"
+
+
+def _preload() -> None:
+    """Import the filters, and the networks module, which imports nearly everything that the other northbound modules need."""
+    import_module(f"{PLUGINS}.modules.networks")
+    for plugin in pkgutil.iter_modules(import_module(f"{PLUGINS}.filter").__path__):
+        import_module(f"{PLUGINS}.filter.{plugin.name}")
+
+
+# Preloading is only an optimisation. The task that needs a file reports why it cannot be imported.
+with suppress(Exception):
+    _preload()

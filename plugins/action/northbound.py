@@ -14,13 +14,12 @@ import contextlib
 import json
 import os
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 from importlib import import_module
 
 from ansible import constants as C
-from ansible.plugins.action import ActionBase
-from ansible.utils.vars import merge_hash
+from ansible.plugins.action import normal
 
 try:
     from ansible.module_utils.common.json import Direction, get_module_decoder, get_module_encoder
@@ -49,34 +48,36 @@ COLLECTION = "overlay.ovn"
 MODULES = "ansible_collections.overlay.ovn.plugins.modules"
 # How modules without a profile of their own and the controller write to each other.
 PROFILE = "legacy"
+INCOMPATIBLE = "this ansible-core version is newer than the collection supports"
 
 
-class ActionModule(ActionBase):
+class ActionModule(normal.ActionModule):
     """The action of all modules that meta/runtime.yml routes here."""
 
-    _supports_check_mode = True
-    _supports_async = True
-
     def run(self, tmp: str | None = None, task_vars: dict | None = None) -> dict:
-        result = super().run(tmp, task_vars)
-        obstacle = self._obstacle()
-        task = None if obstacle else self._task_for_here()
-        if task:
+        try:
+            obstacle = self._obstacle()
+            task = None if obstacle else self._task_for_here()
+            run_here = self._prepare(task) if task else None
+        except (AttributeError, TypeError) as exc:
+            # These steps use private members of ansible-core, which may change. They write nothing, so the module can take over.
+            obstacle, run_here = f"{INCOMPATIBLE} ({exc})", None
+        if run_here:
             try:
-                return merge_hash(result, self._run_here(task))
+                return run_here()
             except MissingLibrary:  # nothing is written yet, and the module's Python may have the library
-                obstacle = f"{sys.executable}, the controller's Python, lacks ovs or ovsdbapp"
+                obstacle = f"ovs or ovsdbapp is not installed for the controller's Python ({sys.executable})"
         if self._connection.transport == "local" and obstacle:
             self._display.v(f"{self._task.action} runs as a module, which takes longer: {obstacle}.")
-        return merge_hash(result, self._run_module(task_vars))
+        return super().run(tmp, task_vars)
 
     def _obstacle(self) -> str:
         """Why this process is not the place to run the task; nothing where it is."""
         reasons = {
-            "it is for another host": self._connection.transport != "local",
-            "this ansible-core is newer than the collection": not HAS_ALL,
-            "it is async": self._task.async_val,
-            "it becomes another user": self._becomes_another(),
+            "the task targets a remote host": self._connection.transport != "local",
+            INCOMPATIBLE: not HAS_ALL,
+            "the task uses async": self._task.async_val,
+            "the task uses become": self._becomes_another(),
         }
         return next((reason for reason, applies in reasons.items() if applies), "")
 
@@ -99,27 +100,23 @@ class ActionModule(ActionBase):
         user = self.get_become_option("become_user")
         return C.BECOME_ALLOW_SAME_USER or not user or user != self._get_remote_user()
 
-    def _run_module(self, task_vars: dict | None) -> dict:
-        """As ansible.builtin.normal does it."""
-        wrap_async = self._task.async_val and not self._connection.has_native_async
-        result = self._execute_module(task_vars=task_vars, wrap_async=wrap_async)
-        if not wrap_async:
-            self._remove_tmp_path(self._connection._shell.tmpdir)
-        return result
-
-    def _run_here(self, task: Task) -> dict:
-        """What the module would return, and by the same steps."""
-        self._display.vvv(f"{self._task.action} runs in the controller's process", host=self._play_context.remote_addr)
+    def _prepare(self, task: Task) -> Callable[[], dict]:
+        """Validate the arguments as a module would, and return a function that runs the task in this process."""
         environment: dict = {}
         self._compute_environment_string(environment)
+        surroundings = partial(_surroundings, environment, self._loader.get_basedir())
         given = {name: value for name, value in self._task.args.items() if not name.startswith("_ansible_")}
-        with _surroundings(environment, self._loader.get_basedir()):
-            validator = ModuleArgumentSpecValidator(task.argument_spec, **task.rules)
-            validation = validator.validate(_to_module(given))
-            params = validation.validated_parameters
-            result = self._refusal(validation) or self._work(task, params)
-        result["invocation"] = {"module_args": params}
-        return _from_module(result)
+        with surroundings():
+            validation = ModuleArgumentSpecValidator(task.argument_spec, **task.rules).validate(_to_module(given))
+        params, refusal = validation.validated_parameters, self._refusal(validation)
+        self._display.vvv(f"{self._task.action} runs in the controller's process", host=self._play_context.remote_addr)
+
+        def run_here() -> dict:
+            with surroundings():
+                result = refusal or self._work(task, params)
+            return _from_module({**result, "invocation": {"module_args": params}})
+
+        return run_here
 
     def _refusal(self, validation: ValidationResult) -> dict | None:
         """What AnsibleModule says to arguments that are wrong."""

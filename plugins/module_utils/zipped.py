@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Compile each file of a module once. To be imported before all else of ours.
+"""Make Python compile each file of a module payload only once. Import this before the rest of the collection.
 
-Ansible sends a module to its host as a zip file. Python compiles what it imports from one twice, the first time only to learn the file's
-name (https://github.com/python/cpython/issues/141276), and compiling is most of what a short task takes.
+Ansible sends a module to its host as a zip file. Python compiles every file imported from a zip file twice, the first time only to find
+its name (https://github.com/python/cpython/issues/141276), and compilation is most of the run time of a short task.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from __future__ import annotations
 import zipimport
 from functools import cache
 
-# Private, so that some Python may not have it: there a task takes longer.
-if hasattr(zipimport, "_get_module_code"):
+# Only module processes load this file from a zip file, so the controller is never patched. The function is private: without it, tasks
+# still work, but more slowly.
+if isinstance(globals().get("__loader__"), zipimport.zipimporter) and hasattr(zipimport, "_get_module_code"):
     zipimport._get_module_code = cache(zipimport._get_module_code)

@@ -20,10 +20,12 @@ from .bench_figures import durations
 
 ITEMS, FEW = 100, 10
 BEYOND = 3.0
+LOOP_ITEMS_PER_TASK = 5
 
 
 def run(report: kit.Report) -> None:
     with tempfile.TemporaryDirectory(prefix="b") as folder, kit.server() as private:
+        kit.nbctl(private, ["init"])
         kit.nbctl(private, ["ls-add", "sw0"])
         here = _play(Path(folder) / "here", _here(private), {})
         there = _play(Path(folder) / "there", _there(private), {"ANSIBLE_COLLECTIONS_PATH": str(_unrouted(Path(folder)))})
@@ -34,13 +36,28 @@ def run(report: kit.Report) -> None:
     report.line(f"made, by modules ({FEW} measured, times {ITEMS // FEW})", few * ITEMS / FEW + floor, floor, few * ITEMS / FEW,
                 1000 * few / FEW)
     report.target(f"a loop of {ITEMS} in process, beyond the floor", made - floor, BEYOND, "s")
+    report.target("one NIC as a separate local task", here["nic task"] * ITEMS / here["nic loop"], LOOP_ITEMS_PER_TASK, "loop items")
 
 
 def _here(private: Server) -> list[dict]:
     tasks = []
     for number in range(kit.RUNS):
         tasks += [_floor(ITEMS), _ports("made", private, f"p{number}", ITEMS), _ports("again", private, f"p{number}", ITEMS)]
-    return tasks
+    return tasks + _nics(private)
+
+
+def _nics(private: Server) -> list[dict]:
+    """Return tasks that create NICs: many in one loop, then a few in separate tasks."""
+    def nic(name: str, number: object) -> dict:
+        options = {"network": "net1", "instance": f"c{number}", "ipv4_address": f"10.0.0.{number}", "nb_connection": private.endpoint}
+        return {"name": name, "overlay.ovn.network_nic": options}
+
+    network = {"name": "net1", "ipv4_address": "10.0.0.1/24", "ipv6_address": "none", "nb_connection": private.endpoint}
+    return [
+        {"name": "network", "overlay.ovn.network": network},
+        {**nic("nic loop", "{{ item }}"), "loop": list(range(10, 10 + ITEMS))},
+        *(nic("nic task", 200 + number) for number in range(FEW)),
+    ]
 
 
 def _there(private: Server) -> list[dict]:

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import importlib
 import os
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -192,3 +194,36 @@ def test_a_missing_library_is_not_taken_for_an_unforeseen_error(as_if):
     plugin = make_action("logical_switch", {})
     plugin._execute_module = lambda **_: {"by": "module"}
     assert plugin.run(task_vars={}) == {"by": "module"}
+
+
+@pytest.mark.parametrize("member", ["_compute_environment_string", "_get_remote_user"])
+@pytest.mark.parametrize("change", ["removed", "new signature"])
+def test_the_module_runs_when_a_private_ansible_method_changes(monkeypatch, member, change):
+    plugin = make_action("logical_switch", NOWHERE, become_user=os.environ.get("USER") or "root")
+    if change == "removed":
+        monkeypatch.delattr(f"ansible.plugins.action.ActionBase.{member}")
+    else:
+        monkeypatch.setattr(plugin, member, lambda *, required: None)
+    monkeypatch.setattr(plugin, "_execute_module", lambda **_: {"by": "module"})
+    assert plugin.run(task_vars={}) == {"by": "module"}
+
+
+CONTROLLER = """
+import sys, zipimport
+from ansible.plugins.loader import action_loader, filter_loader, init_plugin_loader
+original = dict(vars(zipimport))
+init_plugin_loader([sys.argv[1]])
+action_loader.find_plugin("overlay.ovn.northbound")  # as when a playbook is parsed
+preloaded = set(sys.modules)
+import ansible_collections.overlay.ovn.plugins.modules.network_nic
+assert filter_loader.get("overlay.ovn.names")
+assert vars(zipimport) == original
+print(*(name for name in sys.modules.keys() - preloaded if "overlay.ovn.plugins.module_utils" in name))
+"""
+
+
+@pytest.mark.once
+def test_the_controller_preloads_task_and_filter_code_without_patching_zipimport():
+    done = subprocess.run([sys.executable, "-c", CONTROLLER, ROOT.parents[2]], capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    assert len(done.stdout.split()) <= 5
