@@ -64,7 +64,7 @@ def _home(acl: Acl, rule: Rule, variant: Variant, network: Names | None) -> str:
     """The ports of a group decide on which switches OVN applies its rules."""
     if network:
         return acl.network_group(network)
-    return acl.everybody if rule.names_acls else variant.group
+    return acl.everybody if rule.named_acls else variant.group
 
 
 def _parts(acl: Acl, rule: Rule, variant: Variant, document: Document, network: Names | None) -> list[str]:

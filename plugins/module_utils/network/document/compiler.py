@@ -17,6 +17,7 @@ from ...model.edits import Merge
 from ...model.marks import CONFIG_MARK, KIND_MARK, MARKED, OWNER_MARK, USES_MARK
 from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
+from ..acl.members import outdated_acls
 from ..acl.rows import check_anchors
 from ..acl.takeover import superseded
 from ..base.memory import Remembered, text
@@ -346,7 +347,7 @@ class _Compiler:
                     entries[name][identity] = self.made.of(kind, reading, entries)
         networks = Entries("networks", self.looks, by_name=True)
         document = Document(entries, observed=self.observed, networks=networks, looks=self.looks, references_of=references_of,
-                            inside=INSIDE, force=self.change.force)
+                            inside=INSIDE, force=self.change.force, outdated_acls=outdated_acls(self.homes))
         for (name,), settings in dict.items(entries["networks"]):
             document.networks[name] = Network(settings, present_addresses(settings, self.observed), self._members(settings))
         return document

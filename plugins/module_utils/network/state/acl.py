@@ -1,21 +1,27 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""ACLs, their rules, whom these speak of, and address sets, as a document describes them."""
+"""Parsed ACLs, rules, rule subjects and address sets."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import cached_property
 
 from ..base.addresses import Prefix
 from ..base.flavors import Lxd
 from ..base.names import Names
 
 
+def member_group(group: str, names: Names) -> str:
+    """Return the name of the port group that holds those members of `group` that are in one network."""
+    return f"{group}__{names.port_group}"
+
+
 @dataclass(frozen=True)
 class Subject:
-    """C(kind) is address, range, acl, set, peer, internal or external; C(words) is what it is called, or its addresses."""
+    """One source or destination. C(kind) is address, range, acl, set, peer, internal or external; C(words) holds its name or addresses."""
 
     kind: str
     words: tuple[str, ...] = ()
@@ -23,18 +29,18 @@ class Subject:
 
     @property
     def meaning(self) -> tuple:
-        """Whom it means: a peer is the same, whosever it is."""
+        """Return a key that is equal for subjects that match the same packets."""
         return (self.kind, *self.words[1:]) if self.kind == "peer" else (self.kind, *self.words)
 
     @property
     def in_network(self) -> bool:
-        """Whether it means something else in each network."""
+        """Whether the subject is @internal or @external."""
         return self.kind in ("internal", "external")
 
 
 @dataclass(frozen=True)
 class Rule:
-    """C(where) is the rule's place in its ACL, for messages; ports are C(FROM) or C(FROM-TO)."""
+    """One rule of an ACL. C(where) is its option path, for messages; ports are C(FROM) or C(FROM-TO)."""
 
     where: str
     direction: str
@@ -51,7 +57,7 @@ class Rule:
 
     @property
     def effect(self) -> tuple:
-        """What tells its row from those of other rules: two that allow have one precedence, tracked or not."""
+        """Return a key that is equal for rules with the same match and priority. Both allow actions have the same priority."""
         precedence = "allow" if self.action.startswith("allow") else self.action
         sides = tuple(tuple(subject.meaning for subject in side) for side in (self.source, self.destination))
         ports = self.source_ports, self.destination_ports
@@ -60,17 +66,23 @@ class Rule:
 
     @property
     def in_network(self) -> bool:
-        """Whether it means something else in each network."""
+        """Whether the rule uses @internal or @external."""
         return any(subject.in_network for subject in (*self.source, *self.destination))
 
     @property
-    def names_acls(self) -> bool:
-        return any(subject.kind == "acl" for subject in (*self.source, *self.destination))
+    def named_acls(self) -> list[str]:
+        """Return the names of the ACLs that the rule uses as source or destination."""
+        return [subject.words[0] for subject in (*self.source, *self.destination) if subject.kind == "acl"]
+
+    @property
+    def is_per_network(self) -> bool:
+        """Whether the rule needs separate rows in each network that uses the ACL."""
+        return self.direction == "egress" or self.in_network or bool(self.named_acls)
 
 
 @dataclass(frozen=True)
 class Acl:
-    """C(group) is what the names of its groups begin with."""
+    """An ACL. C(group) is the prefix of the names of its port groups."""
 
     name: str
     group: str
@@ -90,13 +102,33 @@ class Acl:
     def everybody(self) -> str:
         return self.flavor.everybody(self.group)
 
+    @cached_property
+    def address_groups(self) -> list[str]:
+        """Return the groups whose members rules can match by address. Each has a member group in every network that uses the ACL."""
+        return list(dict.fromkeys([self.everybody, *(variant.group for variant in self.flavor.variants(self.group, "egress"))]))
+
+    @cached_property
+    def enabled_rules(self) -> list[Rule]:
+        """Return the rules that are written to OVN."""
+        return [rule for rule in self.rules if rule.state != "disabled"]
+
+    @cached_property
+    def matched_acls(self) -> set[str]:
+        """Return the ACLs whose members the rules match by address: the named ones, and this one if it has egress rules."""
+        own = {self.name for rule in self.enabled_rules if rule.direction == "egress"}
+        return own.union(*(rule.named_acls for rule in self.enabled_rules))
+
+    def groups_in(self, names: Names) -> list[str]:
+        """Return all port groups that the ACL has in one network."""
+        return [self.network_group(names), *(member_group(group, names) for group in self.address_groups)]
+
     def network_group(self, names: Names) -> str:
-        """The group of the rules that mean something else in each network; the maker's prefix stands in it once."""
+        """Return the name of the port group that holds the @internal and @external rules for one network, as LXD names it."""
         maker = self.group.partition("_")[0]
         return f"{self.group}_{names.port_group.removeprefix(f'{maker}_')}"
 
     def subjects(self) -> Iterator[tuple[str, Subject]]:
-        """Whom its rules speak of, each with the option that does."""
+        """Yield the option path and the subject of every source and destination."""
         for rule in self.rules:
             for option, subjects in (("source", rule.source), ("destination", rule.destination)):
                 yield from ((f"{rule.where}.{option}", subject) for subject in subjects)
@@ -104,7 +136,7 @@ class Acl:
 
 @dataclass(frozen=True)
 class AddressSet:
-    """C(base) is what the names of its rows begin with."""
+    """An address set. C(base) is the prefix of the names of its rows."""
 
     name: str
     base: str

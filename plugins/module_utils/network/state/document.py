@@ -147,6 +147,8 @@ class Document:
     inside: tuple[str, ...] = ()
     # It goes on where it takes something from those who have it.
     force: bool = False
+    # The stored ACLs that have no member groups yet (acl/members.py).
+    outdated_acls: frozenset[str] = frozenset()
 
     def __post_init__(self) -> None:
         self._users: dict[str, dict[Address, list[tuple]]] = {}

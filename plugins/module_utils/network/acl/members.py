@@ -1,0 +1,66 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Member groups: the NICs that have an ACL within one network.
+
+OVN derives two address sets from every port group. Those of an ACL's own groups mix the addresses of all networks, whose subnets may
+overlap, so no rule uses them. Rules use the address sets of the member groups of one network and its peers instead.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+from ...model import northbound as nb
+from ...model.edits import Members, Merge
+from ...model.marks import ACL_LAYOUT, ACL_MARK, ACL_NETWORK_MARK
+from ...model.rows import Ref, Row, row
+from ..base.memory import Remembered
+from ..base.uses import Address
+from ..state.acl import Acl, member_group
+from ..state.document import Document, Network
+from ..state.nic import Nic
+from .rule import DIRECTIONS
+
+
+def outdated_acls(homes: Mapping[Address, list[Remembered]]) -> frozenset[str]:
+    """Return the names of the stored ACLs that were written by a release without member groups."""
+    return frozenset(identity[0] for (kind, identity), rows in homes.items() if kind == "network_acls" and ACL_LAYOUT not in rows[0].marks.items())
+
+
+def peer_networks(network: Network, document: Document) -> list[Network]:
+    """Return the peers of a network, in an order that survives renaming a network."""
+    return sorted((other for _peering, other in document.peers_of(network.name)), key=lambda other: other.names.base)
+
+
+def networks_using(acl: Acl, networks: Iterable[Network], document: Document) -> list[Network]:
+    """Return those of the networks that have member groups of the ACL."""
+    return [network for network in networks if document.is_in_force(acl.name, network.name)]
+
+
+def network_marks_of(acl: Acl, network: Network) -> Merge:
+    """Return the external_ids of the rows that an ACL has in one network."""
+    return Merge({ACL_MARK: acl.group, ACL_NETWORK_MARK: network.names.base})
+
+
+def member_group_rows(acl: Acl, network: Network, document: Document) -> list[Row]:
+    """Return the member groups of an ACL in a network.
+
+    Each NIC normally adds its own port. The groups of an outdated ACL are filled here, because the task may not include its NICs.
+    """
+    nics = document.nics_of(network.name) if acl.name in document.outdated_acls else []
+    members = [(nic.port, joined_groups(acl, nic, network)) for nic in nics if nic.is_known and acl.name in (*network.settings.acls, *nic.acls)]
+    rows = []
+    for group in acl.address_groups:
+        ports = frozenset(Ref(nb.LOGICAL_SWITCH_PORT, (port,)) for port, joined in members if group in joined)
+        columns = {"external_ids": network_marks_of(acl, network), **({"ports": Members(add=ports)} if ports else {})}
+        rows.append(row(nb.PORT_GROUP, (member_group(group, network.names),), columns))
+    return rows
+
+
+def joined_groups(acl: Acl, nic: Nic, network: Network) -> set[str]:
+    """Return the groups of an ACL that a NIC belongs in, given its default actions."""
+    return acl.flavor.joined(acl.group, {
+        direction: nic.options.get(f"security_acls_default_{direction}_action") or network.settings.defaults[direction].action
+        for direction in DIRECTIONS
+    })
