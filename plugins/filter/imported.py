@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Whose run it is that a playbook is part of."""
+"""Detect whether a playbook was imported by another playbook."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ OURS = "overlay.ovn."
 
 
 def is_imported(playbook_dir: str) -> bool:
-    """Whether the playbooks that the command line names are others than those of a folder."""
+    """Return whether none of the playbooks on the command line belongs to this collection or to `playbook_dir`."""
     started = context.CLIARGS.get("args") or ()
     return not any(name.startswith(OURS) or _folder(name) == os.path.realpath(playbook_dir) for name in started)
 

@@ -68,7 +68,7 @@ def extra_lists(hostvars: Mapping[str, Mapping], host: str, extra: str | Mapping
     try:
         return {"lists": with_extra(hostvars, host, yaml.safe_load(str(extra)) if isinstance(extra, str) else extra, only), "faults": ""}
     except yaml.YAMLError as exc:
-        return {"lists": {}, "faults": told([Fault("ovn_extra", f"is no YAML: {' '.join(str(exc).split())}. Correct it there.")])}
+        return {"lists": {}, "faults": told([Fault("ovn_extra", f"is not valid YAML: {' '.join(str(exc).split())}.")])}
     except InvalidInput as exc:
         return {"lists": {}, "faults": str(exc)}
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Pictures that need no database. Each filter has its documentation in a file of its name."""
+"""Filters that draw diagrams from the inventory. Each filter is documented in the YAML file of its name."""
 
 from __future__ import annotations
 
@@ -19,12 +19,14 @@ def inventory_graph(
 ) -> str:
     for name, given, choices in (("form", form, FORMATS), ("view", view, ("logical", "physical"))):
         if given not in choices:
-            raise AnsibleFilterError(f"{name}: {given!r} is none of {', '.join(choices)}.")
+            raise AnsibleFilterError(f"{name}: must be one of {', '.join(choices)}, got {given!r}.")
     try:
         views = [logical(variables), physical(variables, chassis, gateways)]
     except KeyError as exc:
-        raise AnsibleFilterError(f"An entry of the inventory has no {exc}. A check run of the playbook site says which.") from None
-    return drawn(form, "OVN, by the inventory", views[1:] if view == "physical" else views, [])
+        raise AnsibleFilterError(
+            f"A resource in the inventory is missing the option {exc}. Run overlay.ovn.site with --check to find it."
+        ) from None
+    return drawn(form, "OVN topology from the inventory", views[1:] if view == "physical" else views, [])
 
 
 class FilterModule:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whom a run would leave behind: where a database listens no longer, and which chassis are not told. Pure."""
+"""Find the database listeners that a run would close, and the chassis that would lose their connection."""
 
 from __future__ import annotations
 
@@ -19,20 +19,19 @@ ANY = "0.0.0.0"
 
 @dataclass(frozen=True)
 class Listener:
-    """A port that a server has open for others."""
+    """A TCP or TLS socket on which a database server listens."""
 
     how: str
     port: str
     address: ipaddress.IPv4Address | ipaddress.IPv6Address
 
     def serves(self, other: Listener) -> bool:
-        """Whether who connects to the other one can connect to this one as well."""
+        """Return whether the clients of `other` can also connect to this listener."""
         everywhere = self.address.is_unspecified and self.address.version >= other.address.version
         return (self.how, self.port) == (other.how, other.port) and (everywhere or self.address == other.address)
 
     def places(self, addresses: Collection[str]) -> list[Listener]:
-        """Where somebody can connect, on a host with these addresses: what nobody can listen on there is none. All are where they are not
-        known."""
+        """Return one listener for each of the host's addresses that this listener covers, or itself if the addresses are unknown."""
         if not addresses or self.address.is_loopback:
             return [self]
         theirs = map(ipaddress.ip_address, addresses)
@@ -42,7 +41,7 @@ class Listener:
 
 
 def _listener(target: str) -> Listener | None:
-    """None for what is no port, and for an address that no server can listen on."""
+    """Parse a ptcp: or pssl: target. Return None for other targets and for invalid addresses."""
     found = LISTENER.fullmatch(target)
     try:
         return Listener(found["how"], found["port"], ipaddress.ip_address(found["address"] or ANY)) if found else None
@@ -51,15 +50,17 @@ def _listener(target: str) -> Listener | None:
 
 
 def listeners_lost(now: Iterable[str], then: Iterable[str], addresses: Collection[str] = ()) -> list[str]:
-    """Where a server of a host with these addresses listens now, and will not then."""
+    """Return the targets in `now` that the targets in `then` do not cover, on a host with the given addresses."""
     kept = [each for each in map(_listener, then) if each]
     found = ((target, _listener(target)) for target in now)
     return [target for target, each in found if each and not all(any(other.serves(place) for other in kept) for place in each.places(addresses))]
 
 
 def southbound_lost(database: Mapping, wanted: list[str], addresses: Collection[str] = ()) -> list[str]:
-    """The same of a database that cluster_info tells of, when the role has it listen at C(wanted). Rows of others stay. Where the role's own
-    row is for all addresses, chassis were told of the host's one."""
+    """Return the listeners that a database from cluster_info loses when the role configures the `wanted` targets.
+
+    Unmanaged Connection rows are kept. Narrowing the role's own wildcard listener loses nothing, because chassis use the host's address.
+    """
     others = [each["target"] for each in database["connections"] if each["owner"] != OWNER]
     own = [each["target"] for each in database["connections"] if each["owner"] == OWNER and each["role"]]
     narrowed = [target for target in own if wanted and not listeners_lost(wanted, [target])]
@@ -67,7 +68,7 @@ def southbound_lost(database: Mapping, wanted: list[str], addresses: Collection[
 
 
 def chassis_left(chassis: Iterable[Mapping], identities: Iterable[Mapping], told: Collection[str]) -> list[str]:
-    """The registered chassis that do not hear of a change, and why. C(told) are the hosts that would, if they answer."""
+    """Return the registered chassis that this run will not reconfigure, each with the reason. `told` are the hosts in the run."""
     hosts = {each["system_id"]: each for each in identities}
     # Those of other zones have a database of their own.
     found = ((each["name"], _reason(each, hosts.get(each["name"]), told)) for each in chassis if each["registered"] and not each["remote"])
@@ -80,5 +81,5 @@ def _reason(chassis: Mapping, identity: Mapping | None, told: Collection[str]) -
     if chassis["evacuated"]:
         return "evacuated"
     if identity["host"] not in told:
-        return "left out of this run"
-    return "" if identity["running"] else "does not answer"
+        return "excluded from this run"
+    return "" if identity["running"] else "unreachable"

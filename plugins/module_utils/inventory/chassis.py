@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Chassis of the southbound database as hosts of an inventory. Pure."""
+"""Convert southbound Chassis rows to inventory hosts."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ COLUMNS = {"Chassis": ["name", "hostname", "other_config", "external_ids"], "Enc
 
 
 def hosts(chassis: Iterable[dict], tunnels: Iterable[dict]) -> dict[str, dict]:
-    """The variables of each host, by its name: the chassis' system-id."""
+    """Return the host variables of each local chassis, by system ID."""
     tunnels = sorted(tunnels, key=lambda row: row["ip"])
     found = {}
     for row in sorted(chassis, key=lambda row: row["name"]):

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Hosts whose packages have other names, or are somebody else's affair. Pure."""
+"""Check the distribution of each host, and whether the roles manage its packages and services."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ CENTRAL = re.compile(r"(openvswitch-)?ovn[\d.]*-central")
 
 
 def manages(variables: Mapping, what: str) -> bool:
-    """Whether the C(packages), or the C(services), of a host are left to the roles."""
+    """Return whether the roles manage a host's packages or services, as selected by `what`."""
     return _is_on(variables, f"ovn_manage_{what}")
 
 
@@ -27,7 +27,7 @@ def _is_on(variables: Mapping, name: str) -> bool:
 
 
 def lacks_central(variables: Mapping) -> bool:
-    """Whether somebody has looked for the central packages on a host, and they are still to be installed."""
+    """Return whether package facts show that the central packages still have to be installed on a host."""
     packages = facts_of(variables).get(PACKAGES)
     if packages is None or "ovn-central" in packages or not manages(variables, "packages"):
         return False
@@ -36,7 +36,7 @@ def lacks_central(variables: Mapping) -> bool:
 
 
 def distribution_faults(hostvars: Mapping[str, Mapping], hosts: Iterable[str], central: Collection[str], known: Collection[str]) -> Iterator[Fault]:
-    """What keeps the roles from working on these hosts. C(known) are the distributions that they have names for."""
+    """Yield an error for each unsupported distribution or service setting. `known` are the supported distributions."""
     unknown: dict[str, list[str]] = {}
     for host in hosts:
         variables = hostvars[host]
@@ -44,8 +44,13 @@ def distribution_faults(hostvars: Mapping[str, Mapping], hosts: Iterable[str], c
         if name and name not in known and (manages(variables, "packages") or manages(variables, "services")):
             unknown.setdefault(name, []).append(host)
         if host in central and not manages(variables, "services") and _is_on(variables, "ovn_tls"):
-            yield Fault("ovn_tls", f"by ovn_manage_services the databases on {host} are not ours, and would not take certificates that the roles "
-                                   "make. Set ovn_tls: false, and name theirs in ovn_ca_cert, ovn_certificate and ovn_private_key.")
+            yield Fault("ovn_tls", (
+                f"ovn_manage_services is false on {host}, so the roles cannot configure its databases to accept the certificates that "
+                "they issue. Set ovn_tls: false, and set ovn_ca_cert, ovn_certificate and ovn_private_key to your existing files."
+            ))
     for name, some in unknown.items():
-        yield Fault("ovn_distribution", f"the roles do not know the packages and services of {name}, on {first_few(some)}. Say which of "
-                                        f"{', '.join(known)} it is like, or set ovn_manage_packages and ovn_manage_services to false.")
+        yield Fault("ovn_distribution", (
+            f"the OS family {name} on {first_few(some)} is not supported. "
+            f"Set ovn_distribution to the most similar of {', '.join(known)}, or set ovn_manage_packages and ovn_manage_services to "
+            "false."
+        ))

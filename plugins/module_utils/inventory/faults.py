@@ -38,8 +38,10 @@ def chassis_faults(identities: Iterable[dict], southbound: bool) -> list[Fault]:
 def _strangers(chassis: list[str], gateways: Collection[str]) -> Iterable[Fault]:
     found = [host for host in gateways if host not in set(chassis)]
     if found:
-        yield Fault("ovn_gateways", f"{capped(found)} {'is' if len(found) == 1 else 'are'} in the group of gateways, but not in the group of "
-                                    "chassis. A gateway is a chassis too: add it there.")
+        yield Fault("ovn_gateways", (
+            f"{capped(found)} {'is' if len(found) == 1 else 'are'} in the gateway group but not in the chassis group. "
+            "Add every gateway host to the chassis group."
+        ))
 
 
 def _unlinked(networks: list[dict], uplinks: list[dict]) -> Iterable[Fault]:
@@ -52,39 +54,53 @@ def _unlinked(networks: list[dict], uplinks: list[dict]) -> Iterable[Fault]:
             wrong.setdefault(uplink, []).append(each["name"])
     for uplink, names in wrong.items():
         if uplink in going:
-            yield Fault("ovn_uplinks", f"{uplink} is marked absent, and network is {uplink} for {capped(names)}. Lead them elsewhere, or keep it.")
+            yield Fault("ovn_uplinks", (
+                f"uplink {uplink} has state: absent but is still used by these networks: {capped(names)}. "
+                "Move them to another uplink, or keep this one."
+            ))
             continue
-        yield Fault("ovn_networks", f"network is {uplink} for {capped(names)}; ovn_uplinks knows {capped(known)} only. "
-                                    "Add it there, or correct its name.")
+        yield Fault("ovn_networks", (
+            f"uplink {uplink}, used by {capped(names)}, is not defined in ovn_uplinks (defined: {capped(known)}). "
+            "Add the uplink, or correct the network option."
+        ))
 
 
 def _homeless(instances: list[dict], chassis: list[str], networks: list[dict], state: str | None) -> Iterable[Fault]:
     hosts, names = set(chassis), {each["name"] for each in networks}
     # What goes may have been on a host that is gone.
     lost = [
-        f"{each['name']} is on the host {each['host']}" for each in instances
+        f"{each['name']} on {each['host']}" for each in instances
         if each["host"] not in hosts and any(_state(each, nic, state) != ABSENT for nic in each["nics"])
     ]
     if lost:
-        yield Fault("ovn_instances", f"{capped(lost)}, which is no chassis. The chassis are {capped(chassis)}. Correct the host, or mark an "
-                                     "instance that went with its host with state: absent.")
+        yield Fault("ovn_instances", (
+            f"these instances are on hosts outside the chassis group: {capped(lost)}. "
+            f"Set host to a chassis ({capped(chassis)}), or set state: absent if the instance no longer exists."
+        ))
     lost = [
-        f"{each['name']} has {nic.get('name', ETH0)} in {nic['network']}"
+        f"{each['name']} {nic.get('name', ETH0)} in {nic['network']}"
         for each in instances for nic in each["nics"] if nic["network"] not in names
     ]
     if lost:
-        yield Fault("ovn_instances", f"{capped(lost)}, which is no network. ovn_networks knows {capped(sorted(names))}.")
+        yield Fault("ovn_instances", (
+            f"these NICs are in undefined networks: {capped(lost)}. "
+            f"Add the network to ovn_networks, or use a defined one ({capped(sorted(names))})."
+        ))
 
 
 def _linkless(instances: list[dict], state: str | None) -> Iterable[Fault]:
     coming = [(each, nic, nic.get("type", "veth")) for each in instances for nic in each["nics"] if _state(each, nic, state) != ABSENT]
     spaceless = [(each, nic) for each, nic, kind in coming if kind == "veth" and nic.get("enabled", True) and not {"netns", "nested"} & nic.keys()]
     if spaceless:
-        yield Fault("ovn_instances", f"{_nics(spaceless)}: there is no netns. Name the network namespace of the container, or say type tap for a "
-                                     "virtual machine.")
+        yield Fault("ovn_instances", (
+            f"{_nics(spaceless)}: netns is missing. Set it to the container's network namespace, or set type: tap for a virtual machine."
+        ))
     nameless = [(each, nic) for each, nic, kind in coming if kind == "link" and "host_name" not in nic]
     if nameless:
-        yield Fault("ovn_instances", f"{_nics(nameless)}: there is no host_name. Say what the instance's own tool calls its link on the host.")
+        yield Fault("ovn_instances", (
+            f"{_nics(nameless)}: host_name is required with type: link. "
+            "Set it to the name of the interface that the container or VM manager creates on the host."
+        ))
 
 
 def _nics(nics: list[tuple[dict, dict]]) -> str:
@@ -98,7 +114,7 @@ def _divided(instances: list[dict], state: str | None) -> Iterable[Fault]:
             hosts.setdefault(str(each.get("id", each["name"])), {})[each["host"]] = None
     lost = [f"{name} is on {' and on '.join(some)}" for name, some in hosts.items() if len(some) > 1]
     if lost:
-        yield Fault("ovn_instances", f"{capped(lost)}. An instance is on one host: correct that, or give each of these an id of its own.")
+        yield Fault("ovn_instances", f"{capped(lost)}. An instance can be on only one host. Correct host, or set a unique id on each instance.")
 
 
 def _state(instance: dict, nic: dict, state: str | None) -> str | None:
@@ -112,18 +128,24 @@ def _twice(identities: list[dict], key: str, variable: str) -> Iterable[Fault]:
             owners.setdefault(value, []).append(each["host"])
     for value, hosts in owners.items():
         if len(hosts) > 1:
-            yield Fault(variable, f"{' and '.join(hosts[:NAMED])}{_more(hosts)} have the same {variable}, {value}. Each chassis needs a system-id "
-                                  f"and tunnel addresses of its own: set {variable} for these hosts.")
+            yield Fault(variable, (
+                f"{' and '.join(hosts[:NAMED])}{_more(hosts)} have the same {variable}, {value}. "
+                f"Set a unique {variable} for each chassis."
+            ))
 
 
 def _addresses(identities: list[dict], southbound: bool) -> Iterable[Fault]:
     lost = [each["host"] for each in identities if each["running"] and not each["encap_ips"]]
     if lost:
-        yield Fault("ovn_encap_ip", f"the tunnel address of {capped(lost)} is not known, as ansible_host is not an IP address and no facts were "
-                                    "gathered. Set it.")
+        yield Fault("ovn_encap_ip", (
+            f"cannot determine the tunnel address of {capped(lost)}, because ansible_host is not an IP address and no facts were "
+            "gathered. Set ovn_encap_ip."
+        ))
     if not southbound and any(each["running"] for each in identities):
-        yield Fault("ovn_southbound_connection", "the address of the central host is not known, as its ansible_host is not an IP address and no "
-                                                 "facts of it were gathered. Set ovn_central_address for it, or this.")
+        yield Fault("ovn_southbound_connection", (
+            "cannot determine the address of the central host, because its ansible_host is not an IP address and no facts were gathered. "
+            "Set ovn_central_address on that host, or set ovn_southbound_connection."
+        ))
 
 
 def capped(names: list[str]) -> str:

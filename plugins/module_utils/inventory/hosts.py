@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Who the chassis of an inventory are: their names and addresses. Pure.
+"""Derive the system IDs and addresses of chassis from host variables.
 
-C(hostvars) are the variables of all hosts. To look at those of one costs something, so that each host's are looked at once.
+Each lookup in `hostvars` is expensive, so every function reads a host only once.
 """
 
 from __future__ import annotations
@@ -25,8 +25,10 @@ ADDRESS = re.compile(r"\d+\.\d+\.\d+\.\d+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")
 
 
 def told(variables: Mapping, name: str, default=None):
-    """What a host's variable says, else C(default). It is empty where some of it follows from facts that nobody has: those of a host that is
-    dead, or not in this run."""
+    """Return a host variable, or `default` if it is unset.
+
+    Return an empty string if the value depends on facts that were not gathered, as for an unreachable or excluded host.
+    """
     value = variables.get(name, default)
     try:
         return "" if _is_open(value) else default if value is None else value
@@ -35,24 +37,24 @@ def told(variables: Mapping, name: str, default=None):
 
 
 def _is_open(value) -> bool:
-    """Whether a template has come to nothing. ansible-core before 2.19 gives its text then; later ones fail where it stands in a list."""
+    """Return whether a value contains an unresolved template, which ansible-core before 2.19 leaves as text."""
     if isinstance(value, (Mapping, list)):
         return any(map(_is_open, value.values() if isinstance(value, Mapping) else value))
     return isinstance(value, NOTHING) or isinstance(value, str) and "{{" in value
 
 
 def system_id(host: str, variables: Mapping) -> str:
-    """An inventory may have a number there."""
+    """Return the system ID of a host as a string, even if the inventory has a number."""
     return str(told(variables, "ovn_system_id", host) or host)
 
 
 def system_ids(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict[str, str]:
-    """What chassis are called, by host. Who is not in the inventory is meant by this name."""
+    """Return the system ID of each host. A name that is not in the inventory is taken as a system ID."""
     return {host: system_id(host, hostvars[host]) if host in hostvars else host for host in hosts}
 
 
 def address(given: str, variables: Mapping) -> str:
-    """What is C(given), where that is an address, else the host's default IPv4 address, which is empty without facts."""
+    """Return `given` if it is an IP address, otherwise the host's default IPv4 address, which is empty without facts."""
     return given if ADDRESS.fullmatch(str(given)) else facts_of(variables).get("default_ipv4", {}).get("address", "")
 
 
@@ -65,7 +67,7 @@ def reached_by(host: str, variables: Mapping) -> str:
 
 
 def tunnel_addresses(host: str, variables: Mapping) -> list[str]:
-    """Where others send their packets; none where that is not known yet."""
+    """Return the tunnel endpoint addresses of a host, or an empty list if they are not known yet."""
     given = told(variables, "ovn_encap_ip")
     if given is None:
         given = address(reached_by(host, variables), variables)
@@ -73,7 +75,7 @@ def tunnel_addresses(host: str, variables: Mapping) -> list[str]:
 
 
 def chassis_identities(hostvars: Mapping[str, Mapping], hosts: Iterable[str], running: Collection[str] = ()) -> list[dict]:
-    """Who each chassis is, and whether this run is for it: whether it is among C(running)."""
+    """Return the host name, system ID and tunnel addresses of each chassis, and whether it is in `running`."""
     running = set(running)
     return [
         {"host": host, "system_id": system_id(host, variables), "encap_ips": tunnel_addresses(host, variables), "running": host in running}

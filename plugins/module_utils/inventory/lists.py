@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Lists as operators write them, and as hosts leave them. Pure."""
+"""Read and combine the lists in role variables and registered results."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ LISTS = ("ovn_uplinks", "ovn_networks", "ovn_network_acls", "ovn_network_address
          "ovn_network_peers", "ovn_instances", "ovn_expectations")
 
 
-def names(given: str | Iterable) -> list[str]:
-    """Those of a list, or of a text with commas or lines."""
-    parts = ",".join(given.splitlines()).split(",") if isinstance(given, str) else given
+def names(given: str | float | Iterable | None) -> list[str]:
+    """Return the non-empty names in a list, or in a string separated by commas or newlines."""
+    parts = ",".join(str(given).splitlines()).split(",") if isinstance(given, (str, int, float)) else given or ()
     return [name for part in parts if (name := str(part).strip())]
 
 
 def texts_for_lists(hostvars: Mapping[str, Mapping], host: str) -> list[str]:
-    """The lists of the roles that are texts there. What follows from facts that nobody has yet is none."""
+    """Return the resource list variables that are strings on a host, ignoring unresolved templates."""
     variables = hostvars[host]
 
     def is_text(name: str) -> bool:
@@ -35,10 +35,11 @@ def texts_for_lists(hostvars: Mapping[str, Mapping], host: str) -> list[str]:
 
 
 def with_extra(hostvars: Mapping[str, Mapping], host: str, extra: object, only: str | None = None) -> dict[str, list]:
-    """The lists that C(extra) names, or C(only) one, as they are on a host, with its entries after those that are there. Raises InvalidInput."""
+    """Return a host's resource lists with the items of `extra` appended. `only` selects one list. Raises InvalidInput."""
     if not isinstance(extra, Mapping):
-        raise InvalidInput([Fault("ovn_extra", "must name the lists that it adds to. Begin it with a line such as ovn_networks:")])
-    faults = [Fault(f"ovn_extra.{name}", f"is none of the lists {', '.join(LISTS)}. Correct the name.") for name in extra if name not in LISTS]
+        raise InvalidInput([Fault("ovn_extra", "must be a dictionary of resource lists. Begin it with a line such as ovn_networks:")])
+    extra = {name: [] if items is None else items for name, items in extra.items()}
+    faults = [Fault(f"ovn_extra.{name}", f"is not a resource list. Use one of {', '.join(LISTS)}.") for name in extra if name not in LISTS]
     faults += [Fault(f"ovn_extra.{name}", "must be a list. Begin each entry with a dash.") for name, each in extra.items() if not isinstance(each, list)]
     if faults:
         raise InvalidInput(faults)
@@ -51,5 +52,5 @@ def without_key(entries: Iterable[Mapping], key: str) -> list[dict]:
 
 
 def host_values(hostvars: Mapping[str, Mapping], hosts: Iterable[str], variable: str, key: str) -> dict:
-    """A key of a result that hosts have registered, by host, of those where it holds something."""
+    """Return one key of a registered result by host, omitting the hosts on which it is empty."""
     return {host: value for host in hosts if (value := (hostvars[host].get(variable) or {}).get(key))}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What networks get of the hosts of an inventory: gateways, room for tunnels, and the way back to what was. Pure."""
+"""Derive network settings from the inventory's hosts: gateway chassis, underlay MTU and the location of rollback data."""
 
 from __future__ import annotations
 
@@ -12,14 +12,16 @@ from .hosts import facts_of, tunnel_addresses
 
 
 def network_entries(networks: Iterable[dict], wired: Mapping[str, list[str]], underlay: Mapping) -> list[dict]:
-    """The networks as the module networks takes them. C(wired) and C(underlay) come of wired_gateways() and tunnel_underlay()."""
+    """Return the input of the networks module. `wired` and `underlay` come from wired_gateways() and tunnel_underlay()."""
     return [{"chassis": wired.get(each.get("network", "none"), []), **underlay, **each} for each in networks]
 
 
 def tunnel_underlay(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict:
-    """The smallest MTU of all interfaces that carry a tunnel's address, and an address where there are some of IPv6, whose headers are
-    larger: so a host that gets another address changes no network. Empty unless the facts of all hosts are known: then the networks keep to
-    what was found last."""
+    """Return the smallest MTU of the tunnel interfaces as encap_mtu, and an IPv6 tunnel address, if there is one, as encap_ip.
+
+    Only IPv6 needs encap_ip, for its larger header, so changing a host's IPv4 address changes no network. The result is empty unless all
+    hosts have facts; networks then keep their stored values.
+    """
     found = {}
     for host in hosts:
         variables = hostvars[host]
@@ -32,7 +34,7 @@ def tunnel_underlay(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> di
 
 
 def _mtu(facts: Mapping, address: str) -> int:
-    """That of the interface with this address; 0 where none is known."""
+    """Return the MTU of the interface that has an address, or 0 if it is unknown."""
     for name in facts.get("interfaces", []):
         link = facts.get(name.replace("-", "_"), {})
         carried = [link.get("ipv4", {}), *link.get("ipv4_secondaries", []), *link.get("ipv6", [])]
@@ -42,7 +44,6 @@ def _mtu(facts: Mapping, address: str) -> int:
 
 
 def change_keeper(hostvars: Mapping[str, Mapping], hosts: Iterable[str], asked: str) -> str | None:
-    """The host that keeps a change which is to be taken back: the one that is named, else (C(last)) the last of all. None where no host has
-    it."""
+    """Return the host that stores the rollback data of the change `asked` (a name, or last), or None."""
     kept = {PurePath(file["path"]).stem: host for host in hosts for file in (hostvars[host].get("__network_kept") or {}).get("files", [])}
     return kept.get(max(kept, default="") if asked == "last" else PurePath(asked).stem)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The uplinks of an inventory on its hosts: how they are wired, who is, and how routers learn the way outside. Pure."""
+"""Derive the uplink configuration of each host, the gateway chassis of each uplink, and neighbour-cache warm-up pings."""
 
 from __future__ import annotations
 
@@ -15,19 +15,21 @@ SHARED = ("name", "parent", "vlan", "gvrp", "mtu")
 
 
 def uplink_wishes(uplinks: Iterable[dict], parents: Mapping[str, str | Mapping] | None, all_go: bool) -> list[dict]:
-    """The uplinks as a host has them: what all hosts share, and over it what C(ovn_uplink_parents) says there. Those that are marked absent
-    go last of all, or with everything (C(all_go))."""
-    found = [_wish(each, (parents or {}).get(each["name"], {})) for each in uplinks if all_go or each.get("state") != ABSENT]
+    """Return the uplinks of one host: the shared options, overridden by its ovn_uplink_parents.
+
+    Uplinks with state: absent are deleted at the end of a run, so they are only included during teardown (`all_go`).
+    """
+    parents = {str(name): parent for name, parent in (parents or {}).items()}
+    found = [_wish(each, parents.get(each["name"], {})) for each in uplinks if all_go or each.get("state") != ABSENT]
     return [each for each in found if each.get("parent") != "none"]
 
 
 def unwired_gateways(
     hostvars: Mapping[str, Mapping], hosts: Iterable[str], uplinks: list[dict], networks: Iterable[dict], gateways: Iterable[dict],
 ) -> dict[str, list[str]]:
-    """The chassis that are gateways of networks whose uplink is C(none) on their host: for each the networks on such uplinks.
+    """Return, by gateway chassis, the networks whose uplink has the parent none on that host.
 
-    C(networks) are those that the database remembers, then C(ovn_networks), which go before. C(gateways) are those of a result of
-    chassis_membership_info.
+    `networks` are the stored networks followed by ovn_networks, which take precedence. `gateways` comes from chassis_membership_info.
     """
     places = {each["name"]: each.get("network") for each in networks}
     members = {(each["name"], gateway["network"]) for gateway in gateways for each in gateway["chassis"]}
@@ -50,8 +52,10 @@ def _wish(uplink: dict, here: str | Mapping) -> dict:
 
 
 def wired_gateways(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict[str, list[str]]:
-    """For each uplink the system-ids of the gateways that wired all of theirs in this run. Hosts only ever join here: one that failed, or
-    that this run was not about, keeps the place it has."""
+    """Return, by uplink, the system IDs of the gateways that attached all their uplinks in this run.
+
+    The result only adds gateways: a failed or excluded host keeps its existing memberships.
+    """
     found: dict[str, list[str]] = {}
     for host in hosts:
         variables = hostvars[host]
@@ -65,8 +69,7 @@ def _done(wired: Mapping) -> list[Mapping]:
 
 
 def uplink_lessons(wired: Mapping, made: Mapping) -> list[dict]:
-    """What to ping from a host so that a router learns the way outside: its address, and the bridge behind which it is. Only where
-    something has just changed, on the host (C(wired)) or in the networks (C(made))."""
+    """Return the router addresses to ping, with their interfaces, to warm up neighbour caches after an uplink or network change."""
     return list(_lessons(wired, made)) if wired.get("changed") or made.get("changed") else []
 
 
@@ -82,12 +85,12 @@ def _lessons(wired: Mapping, made: Mapping) -> Iterator[dict]:
 
 
 def gateway_members(membership: Mapping) -> list[str]:
-    """The chassis that are gateways of networks, by what chassis_membership_info says."""
+    """Return the gateway chassis of all networks in a result of chassis_membership_info."""
     return list(dict.fromkeys(each["name"] for gateway in membership.get("gateways", ()) if gateway["network"] for each in gateway["chassis"]))
 
 
 def free_uplinks(uplinks: Iterable[Mapping], document: Mapping, networks: Iterable[Mapping]) -> list[Mapping]:
-    """Those that nobody needs when these networks are gone: the C(document) of the database may have others on them."""
+    """Return the uplinks that no network in the stored `document` uses once `networks` are deleted."""
     going = {each["name"] for each in networks}
     needed = {each.get("network") for each in document.get("networks", ()) if each["name"] not in going}
     return [each for each in uplinks if each["name"] not in needed]

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The DNS zones of an inventory. Pure."""
+"""Validate the DNS zones of an inventory."""
 
 from __future__ import annotations
 
@@ -9,6 +9,6 @@ from collections.abc import Iterable
 
 
 def anonymous_peers(zones: Iterable[dict]) -> list[str]:
-    """Peers of zones that anybody could be, as they have neither address nor key; each with its zone."""
+    """Return the zone and name of each zone transfer peer that has neither an address nor a key."""
     return [f"{zone['name']} {peer['name']}" for zone in zones for peer in zone.get("peers") or []
             if not (peer.get("address") or peer.get("key"))]

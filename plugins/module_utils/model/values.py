@@ -105,14 +105,15 @@ def network(value: str) -> str:
         raise ValueError(f"{value!r} is not a network in CIDR form{_remedy(value, is_network=True)}") from None
 
 
-def interface(value: str) -> str:
+def interface(value: str, version: int = 4) -> str:
     """An address with its prefix length, as a router port has it."""
     try:
         parsed = _without_zone(ipaddress.ip_interface, value)
     except ValueError:
-        raise ValueError(f"{value!r} is not an address with a prefix length, such as 10.0.0.1/24{_remedy(value)}") from None
+        example = "fd42::1/64" if version == 6 or ":" in value else "10.0.0.1/24"
+        raise ValueError(f"{value!r} is not an address with a prefix length, such as {example}{_remedy(value)}") from None
     if "/" not in value:
-        raise ValueError(f"{value!r} has no prefix length. Use a value such as {parsed.ip}/24.")
+        raise ValueError(f"{value!r} has no prefix length. Use a value such as {parsed.ip}/{24 if parsed.version == 4 else 64}.")
     return str(parsed)
 
 

@@ -51,4 +51,4 @@ def test_chassis_that_are_not_told_are_named_with_the_reason():
     identities = [{"host": host, "system_id": name, "running": host != "h1"}
                   for host, name in (("h0", "node0"), ("h1", "node1"), ("h2", "h2"), ("h3", "h3"))]
     assert chassis_left(chassis, identities, ["h0", "h1", "h3"]) == [
-        "node1 (does not answer)", "h2 (left out of this run)", "h3 (evacuated)", "lost (not in this inventory)"]
+        "node1 (unreachable)", "h2 (excluded from this run)", "h3 (evacuated)", "lost (not in this inventory)"]

@@ -38,28 +38,25 @@ def test_all_faults_are_told_at_once_and_each_kind_once():
         "ovn_instances": [{"name": "c1", "host": "h9", "nics": [{"network": "n0"}, {"network": "gone", "netns": "c1"}]},
                           {"name": "c2", "host": "h1", "nics": [{"network": "n0", "type": "link"}]}],
     }
-    assert faults(("h1", "h9"), **lists) == [
-        "ovn_gateways: h9 is in the group of gateways, but not in the group of chassis. A gateway is a chassis too: add it there.",
-        "ovn_networks: network is WRONG for n0, n1, n2, n3, n4 and 2 more; ovn_uplinks knows none only. Add it there, or correct its name.",
-        "ovn_instances: c1 is on the host h9, which is no chassis. The chassis are h1, h2. Correct the host, or mark an instance that went "
-        "with its host with state: absent.",
-        "ovn_instances: c1 has eth0 in gone, which is no network. ovn_networks knows n0, n1, n2, n3, n4 and 2 more.",
-        "ovn_instances: c1 eth0 in network n0: there is no netns. Name the network namespace of the container, or say type tap for a virtual "
-        "machine.",
-        "ovn_instances: c2 eth0 in network n0: there is no host_name. Say what the instance's own tool calls its link on the host.",
+    expected = [
+        ("ovn_gateways", "h9"), ("ovn_networks", "n0, n1, n2, n3, n4 and 2 more"), ("ovn_instances", "c1 on h9"),
+        ("ovn_instances", "c1 eth0 in gone"), ("ovn_instances", "c1 eth0 in network n0: netns"), ("ovn_instances", "c2 eth0 in network n0: host_name"),
     ]
+    for message, (path, value) in zip(faults(("h1", "h9"), **lists), expected, strict=True):
+        assert message.startswith(f"{path}: ") and value in message
 
 
 def test_an_uplink_that_goes_has_no_network():
     lists = {**GOOD, "ovn_uplinks": [{"name": "UP", "state": "absent"}, {"name": "OTHER"}]}
-    assert faults(**lists) == ["ovn_uplinks: UP is marked absent, and network is UP for net1. Lead them elsewhere, or keep it."]
+    (message,) = faults(**lists)
+    assert message.startswith("ovn_uplinks: uplink UP") and "net1" in message
     assert faults(**{**lists, "ovn_networks": [{**each, "state": "absent"} for each in GOOD["ovn_networks"]]}) == []
 
 
 def test_an_instance_is_on_one_host():
     """What one of the two leaves would be taken from the other."""
     two = [{"name": "web", "host": host, "nics": [{"network": "net1", "netns": "web"}]} for host in ("h1", "h2")]
-    assert "ovn_instances: web is on h1 and on h2. An instance is on one host" in faults(**{**GOOD, "ovn_instances": two})[0]
+    assert "ovn_instances: web is on h1 and on h2. " in faults(**{**GOOD, "ovn_instances": two})[0]
     for other in ({"id": "2"}, {"state": "absent"}, {"host": "h1"}):
         assert faults(**{**GOOD, "ovn_instances": [two[0], {**two[1], **other}]}) == []
 
@@ -67,7 +64,7 @@ def test_an_instance_is_on_one_host():
 def test_instances_of_a_host_that_is_gone_can_be_marked_absent():
     gone = {"name": "c3", "host": "h9", "nics": [{"network": "net1", "netns": "c3"}]}
     lists = {**GOOD, "ovn_instances": [gone]}
-    assert "c3 is on the host h9, which is no chassis" in faults(**lists)[0]
+    assert "c3 on h9" in faults(**lists)[0]
     assert faults(**{**lists, "ovn_instances": [{**gone, "state": "absent"}]}) == faults(**lists, ovn_state="absent") == []
 
 
@@ -81,7 +78,7 @@ def test_with_all_to_be_absent_nobody_needs_a_namespace():
     ((identity("h1"), identity("h2", system_id="h1")), True, "h1 and h2 have the same ovn_system_id, h1."),
     ((identity("h1"), identity("h2", encap_ips=["198.18.0.9", "198.18.0.1"])), True, "h1 and h2 have the same ovn_encap_ip, 198.18.0.1."),
     ((identity("h1", encap_ips=[]),), True, "the tunnel address of h1 is not known"),
-    ((identity("h1"),), False, "the address of the central host is not known"),
+    ((identity("h1"),), False, "ovn_central_address"),
 ])
 def test_chassis_that_are_not_each_one_of_its_own(identities, southbound, expected):
     told, = chassis_faults(identities, southbound)

@@ -24,7 +24,7 @@ def test_extra_entries_are_added_once_however_many_playbooks_run():
 
 
 @pytest.mark.parametrize(("extra", "words"), [
-    ([{"name": "a"}], "must name the lists"), ({"ovn_state": []}, "is none of the lists"), ({"ovn_networks": {"name": "a"}}, "must be a list"),
+    ([{"name": "a"}], "ovn_extra: "), ({"ovn_state": []}, "ovn_extra.ovn_state: "), ({"ovn_networks": {"name": "a"}}, "must be a list"),
 ])
 def test_extra_sets_nothing_but_entries(extra, words):
     with pytest.raises(InvalidInput, match=words):

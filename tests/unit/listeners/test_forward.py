@@ -107,13 +107,13 @@ def test_an_address_of_the_subnet_may_be_listened_at_and_no_instance_gets_it():
 
 
 @pytest.mark.parametrize(("port", "option", "words"), [
-    ({"listen_port": []}, "listen_port", "must name one port at least"),
+    ({"listen_port": []}, "listen_port", "at least one port"),
     ({"listen_port": "0"}, "listen_port[0]", "'0' is neither a port nor a range of ports"),
     ({"listen_port": "65536"}, "listen_port[0]", "'65536' is neither a port"),
-    ({"listen_port": "80,90-80"}, "listen_port[1]", "'90-80' is neither a port nor a range of ports. Write 1 to 65535"),
+    ({"listen_port": "80,90-80"}, "listen_port[1]", "'90-80' is neither a port nor a range of ports"),
     ({"listen_port": "http"}, "listen_port[0]", "'http' is neither a port"),
     ({"target_port": "1-70000"}, "target_port[0]", "'1-70000' is neither a port"),
-    ({"listen_port": "80-82", "target_port": "90-91"}, "target_port", "2 ports cannot answer for 3. Give as many as listen_port has"),
+    ({"listen_port": "80-82", "target_port": "90-91"}, "target_port", "3 listen ports to 2"),
     ({"listen_port": "80,80"}, "listen_port", "port 80 of tcp is given twice"),
     ({"target_address": "10.10.1"}, "target_address", "'10.10.1' is not an IP address"),
     ({"target_address": "10.10.2.11"}, "target_address", "10.10.2.11 does not lie in 10.10.1.0/24, the subnet of network net1"),

@@ -72,12 +72,12 @@ def test_a_network_without_an_uplink_is_ready_for_one():
 
 
 @pytest.mark.parametrize(("site", "entry", "option", "words"), [
-    (SITE, peer("net1", "net1"), "target_network", "net1 is the network itself"),
+    (SITE, peer("net1", "net1"), "target_network", "net1 cannot be peered"),
     (SITE, peer("net1", "nope"), "target_network", "there is no network nope"),
     (SITE, peer("nope", "net1"), "network", "there is no network nope"),
-    ({**SITE, "networks": [*NETWORKS, SIX]}, peer("net2", "six"), "target_network", "net2 and six have subnets of no common family"),
+    ({**SITE, "networks": [*NETWORKS, SIX]}, peer("net2", "six"), "target_network", "net2 and six"),
     ({**SITE, "networks": [*NETWORKS, {**NETWORKS[2], "name": "twin"}]}, peer("alone", "twin"), "target_network",
-     "10.10.3.0/24 of twin overlaps 10.10.3.0/24 of alone. Peers need subnets apart"),
+     "10.10.3.0/24 of twin overlaps 10.10.3.0/24 of alone"),
 ])
 def test_what_is_wrong_is_refused(site, entry, option, words):
     assert words in faults(site, entry)[f"network_peers[0].{option}"]

@@ -91,7 +91,7 @@ def test_gateways_swap_by_their_order(cluster):
         members = cluster.members()["overlay-net1"]
         assert sorted(members, key=members.get, reverse=True)[:2] == order
         assert not cluster.network("net1", *ALL, chassis_order=order)["changed"]
-    with pytest.raises(InvalidInput, match=r"chassis_order\[1\]: host1 is in the list already. Give it once."):
+    with pytest.raises(InvalidInput, match=r"chassis_order\[1\]: host1"):
         cluster.network("net1", chassis_order=["host1", "host1"])
 
 

@@ -48,4 +48,4 @@ def test_a_distribution_that_is_not_known_is_refused_first(tmp_path_factory, sch
     cloud = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=0, networks=1)
     run = cloud.play("site.yml", "-e", "ovn_distribution=Alpine")
     cloud.stop()
-    assert run.status != 0 and "do not know the packages and services of Alpine" in run.text and "PLAY [Configure" not in run.text, run.text
+    assert run.status != 0 and "OS family Alpine" in run.text and "PLAY [Configure" not in run.text, run.text

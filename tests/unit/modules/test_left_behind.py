@@ -39,7 +39,7 @@ def test_tls_is_refused_where_chassis_would_not_hear_of_it(cloud):
     run = cloud.play("site.yml", *TLS, "--limit", "central,h0")
     assert run.status != 0 and not run.on("pki_certificate"), run.text
     said = " ".join(run.text.split())
-    assert "chassis: h1 (left out of this run)." in said and "listen on ptcp:6642:198.18.0.1 no longer" in said
+    assert "chassis: h1 (excluded from this run)." in said and "listen on ptcp:6642:198.18.0.1 no longer" in said
 
 
 @pytest.mark.parametrize("tags", ["central,chassis", pytest.param("all,central", marks=pytest.mark.long)])

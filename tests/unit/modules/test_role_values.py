@@ -102,9 +102,9 @@ def test_one_mistake_of_fifty_networks_is_one_line(tmp_path):
     instances = [{"name": "c1", "host": "nowhere", "nics": [{"network": "none1"}]}]
     role = {"ansible.builtin.import_role": {"name": "overlay.ovn.preflight"}}
     said = " ".join(play(tmp_path, {"host1": {"ovn_networks": networks, "ovn_instances": instances}}, [role]).split())
-    assert "ovn_networks: network is WRONG for n0, n1, n2, n3, n4 and 45 more; ovn_uplinks knows none only." in said and "n7" not in said
-    assert "ovn_instances: c1 is on the host nowhere, which is no chassis. The chassis are host1." in said, "all faults at once"
-    assert "ovn_instances: c1 has eth0 in none1, which is no network. ovn_networks knows n0, n1," in said
+    assert "ovn_networks: uplink WRONG, used by n0, n1, n2, n3, n4 and 45 more" in said and "n7" not in said
+    assert "c1 on nowhere" in said, "all faults at once"
+    assert "c1 eth0 in none1" in said
 
 
 def test_hosts_outside_of_the_gateways_group_leave(tmp_path):

@@ -40,7 +40,7 @@ def test_an_uplink_goes_with_its_last_network(cloud):
     assert remembered(cloud) == {"overlay-uplink-UPLINK", "overlay-uplink-OTHER"}
     cloud.variables["ovn_uplinks"][1]["state"] = "absent"
     used = cloud.play("site.yml", *STAGES)
-    assert used.status != 0 and "OTHER is marked absent, and network is OTHER for net1" in " ".join(used.text.split()), used.text
+    assert used.status != 0 and "ovn_uplinks: uplink OTHER has state: absent" in " ".join(used.text.split()), used.text
     assert "changed: [" not in used.text
     cloud.variables["ovn_networks"][1]["network"] = "UPLINK"
     assert cloud.play("site.yml", *STAGES, "--check").status == 0, "the network will have left"

@@ -84,11 +84,11 @@ def test_a_router_that_is_taken_over_keeps_its_ethernet_address():
 
 def test_ranges_are_checked_in_a_subnet_that_was_chosen():
     found = faults({**AUTO, "ipv4_dhcp_ranges": ["192.168.1.5-192.168.1.9"]})
-    assert "192.168.1.5-192.168.1.9 does not lie in the subnet 10." in found["networks[0].ipv4_dhcp_ranges[0]"]
+    assert "192.168.1.5-192.168.1.9 is outside the subnet 10." in found["networks[0].ipv4_dhcp_ranges[0]"]
 
 
 def test_no_subnet_is_left():
-    with pytest.raises(ValueError, match="no IPv4 subnet was found that overlaps no other"):
+    with pytest.raises(ValueError, match="unused IPv4 subnet"):
         free_subnet(4, "net1", [ipaddress.ip_network("10.0.0.0/8")])
 
 

@@ -232,14 +232,14 @@ def test_rows_of_others_survive_everything(tasks):
     ({"ipv4_address": "198.18.1.65/26"}, "ipv4_address", "198.18.1.64/26 overlaps 198.18.1.0/24"),
     ({"ipv4_address": "10.10.1.300/24"}, "ipv4_address", "'10.10.1.300/24' is not an address with a prefix length"),
     ({"ipv4_address": "10.10.1.1"}, "ipv4_address", "has no prefix length"),
-    ({"ipv4_address": "10.10.1.0/24"}, "ipv4_address", "is the network's own address"),
+    ({"ipv4_address": "10.10.1.0/24"}, "ipv4_address", "is the network address"),
     ({"ipv4_address": "fd42::1/64"}, "ipv4_address", "is not an IPv4 address"),
     ({"bridge_hwaddr": "00:16:3e"}, "bridge_hwaddr", "is not a MAC address"),
     ({"bridge_hwaddr": "01:00:5e:00:00:01"}, "bridge_hwaddr", "unicast"),
-    ({"bridge_mtu": 20}, "bridge_mtu", "is out of range, which is 68 to 16384"),
-    ({"base_name": "my net"}, "base_name", "cannot name rows that stand in matches"),
-    ({"ipv4_dhcp_ranges": ["10.10.2.5-10.10.2.9"]}, "ipv4_dhcp_ranges[0]", "does not lie in the subnet 10.10.1.0/24"),
-    ({"volatile_network_ipv4_address": "198.18.1.9"}, "volatile_network_ipv4_address", "lies in none of the uplink's ranges"),
+    ({"bridge_mtu": 20}, "bridge_mtu", "is out of range (68 to 16384"),
+    ({"base_name": "my net"}, "base_name", "is not a valid prefix"),
+    ({"ipv4_dhcp_ranges": ["10.10.2.5-10.10.2.9"]}, "ipv4_dhcp_ranges[0]", "is outside the subnet 10.10.1.0/24"),
+    ({"volatile_network_ipv4_address": "198.18.1.9"}, "volatile_network_ipv4_address", "is outside the uplink's ranges"),
     ({"uplinks": [{"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24"}]}, "uplinks[0].ipv4_ovn_ranges", "is needed with"),
     ({"uplinks": [{"name": "UPLINK"}]}, "uplinks[0]", "has neither ipv4_gateway nor ipv6_gateway"),
     ({"network": "none"}, "ipv4_nat", "needs an uplink"),
@@ -263,7 +263,7 @@ def test_all_faults_are_named_at_once(tasks):
 def test_ranges_that_are_used_up_are_an_error(tasks):
     for number in range(3):
         tasks.network(name=f"net{number}", ipv4_address=f"10.10.{number}.1/24", ipv6_address=f"fd42:10:{number}::1/64")
-    with pytest.raises(InvalidInput, match="every address of uplink UPLINK is in use.*Widen the ranges"):
+    with pytest.raises(InvalidInput, match="every address of uplink UPLINK is in use.*ipv4_ovn_ranges"):
         tasks.network(name="net9", ipv4_address="10.10.9.1/24", ipv6_address="fd42:10:9::1/64")
     assert len(tasks.rows("Logical_Router")) == 3
 

@@ -90,13 +90,13 @@ def test_a_network_in_use_is_not_removed_unless_forced(tasks):
 
 @pytest.mark.parametrize(("options", "path", "words"), [
     ({"network": "nope"}, "network", "there is no network nope"),
-    ({"ipv4_address": "10.10.2.50"}, "ipv4_address", "does not lie in the network's subnet 10.10.1.0/24"),
-    ({"ipv4_address": "10.10.1.1"}, "ipv4_address", "is the router's"),
+    ({"ipv4_address": "10.10.2.50"}, "ipv4_address", "is outside the network's subnet 10.10.1.0/24"),
+    ({"ipv4_address": "10.10.1.1"}, "ipv4_address", "is the router"),
     ({"ipv4_address": "10.10.1.255"}, "ipv4_address", "broadcast"),
     ({"ipv4_address": "10.10.1"}, "ipv4_address", "is not an IP address"),
     ({"hwaddr": "00:16:3e:zz"}, "hwaddr", "is not a MAC address"),
-    ({"ipv4_address": "10.10.1.9", "ipv6_address": "fd42:10:1::9"}, "ipv6_address", "set the network's ipv6_dhcp_stateful"),
-    ({"ipv6_address": "fd42:10:1::9"}, "ipv6_address", "needs ipv4_address too"),
+    ({"ipv4_address": "10.10.1.9", "ipv6_address": "fd42:10:1::9"}, "ipv6_address", "ipv6_dhcp_stateful"),
+    ({"ipv6_address": "fd42:10:1::9"}, "ipv6_address", "needs ipv4_address"),
     ({"instance": "c2", "ipv4_address": "10.10.1.50"}, "ipv4_address", "is in use by NIC c1 eth0"),
     ({"instance": "c2", "hwaddr": "00:16:3e:00:00:50"}, "hwaddr", "is in use by NIC c1 eth0"),
 ])

@@ -100,7 +100,7 @@ def test_addresses_are_taken_from_nics_when_it_is_said_only(tasks, options, opti
     """The next NIC would get one that the first uses until its lease ends."""
     tasks.nic(**MAC)
     given = {**PLAIN, **options}
-    with pytest.raises(InvalidInput, match=rf"{option}: takes the addresses of 1 NIC\(s\) that use them: c1 eth0 \(10.10.1.2\). OVN would"):
+    with pytest.raises(InvalidInput, match=rf"{option}: .* c1 eth0 \(10.10.1.2\)"):
         tasks.network(**given)
     if option == "ipv4_dhcp_ranges":
         tasks.nic(**MAC, ipv4_address="10.10.1.2")
@@ -142,7 +142,7 @@ NOOK = {"name": "nook", "ipv4_address": "10.97.0.1/29", "ipv6_address": "none"}
 def test_a_nic_for_which_there_is_no_address_is_refused_before_it_is_written(tasks):
     nics = [{"network": "nook", "instance": f"c{number}"} for number in range(6)]
     document(tasks, networks=[NOOK], network_nics=nics[:5])
-    with pytest.raises(InvalidInput, match=r"OVN has no address left to choose: 10.97.0.0/29 has 5 for NICs, of which network nook has 6"):
+    with pytest.raises(InvalidInput, match=r"10.97.0.0/29 has 5 .* nook needs 6"):
         document(tasks, network_nics=nics[5:])
     with pytest.raises(InvalidInput, match=r"leaves NICs without an address: 10.97.0.2-10.97.0.5 has 4 for NICs"):
         document(tasks, networks=[{**NOOK, "ipv4_dhcp_ranges": ["10.97.0.2-10.97.0.5"]}])

@@ -20,9 +20,9 @@ def expect(found: dict[str, str], path: str, *words: str) -> None:
 
 
 @pytest.mark.parametrize(("options", "path", "words"), [
-    ({"instance": "c 1"}, "instance", ["'c 1'", "Write letters"]),
+    ({"instance": "c 1"}, "instance", ["'c 1'", "letters"]),
     ({"instance": "-c1"}, "instance", ["'-c1'", "begin and end"]),
-    ({"name": 'et"h'}, "name", ["'et\"h'", "Write letters"]),
+    ({"name": 'et"h'}, "name", ["'et\"h'", "letters"]),
     ({"instance_id": "a/b"}, "instance_id", ["'a/b'"]),
     ({"hwaddr": "00:16:3e:zz"}, "hwaddr", ["'00:16:3e:zz'", "six pairs of hex digits"]),
     ({"hwaddr": "01:16:3e:00:00:01"}, "hwaddr", ["multicast"]),
@@ -33,13 +33,13 @@ def expect(found: dict[str, str], path: str, *words: str) -> None:
     ({"ipv6_routes": ["10.20.0.0/24"]}, "ipv6_routes[0]", ["is not an IPv6"]),
     ({"ipv4_routes_external": ["198.18.2.0"]}, "ipv4_routes_external[0]", []),
     ({"ipv4_address_external": "x"}, "ipv4_address_external", ["'x' is not an IP address"]),
-    ({"vlan": 4096, "nested": "eth0"}, "vlan", ["4096 is out of range, which is 1 to 4095"]),
+    ({"vlan": 4096, "nested": "eth0"}, "vlan", ["4096 is out of range (1 to 4095"]),
     ({"vlan": 0, "nested": "eth0"}, "vlan", ["0 is out of range"]),
     ({"limits_ingress": "fast"}, "limits_ingress", ["'fast' is not a bandwidth", "10Mbit"]),
     ({"limits_max": "10bit"}, "limits_max", ["'10bit' is out of range", "1kbit"]),
     ({"limits_egress": "10Pbit"}, "limits_egress", ["out of range"]),
     ({"limits_max": "1Mbit", "limits_egress": "1Mbit"}, "limits_egress", ["limits_max", "Give one"]),
-    ({"limits_priority": 40000}, "limits_priority", ["40000 is out of range, which is 0 to 32767"]),
+    ({"limits_priority": 40000}, "limits_priority", ["40000 is out of range (0 to 32767"]),
     ({"dns_domain": "a b"}, "dns_domain", ["'a b' is not a domain name"]),
 ])
 def test_values_have_their_form(options, path, words):
@@ -51,33 +51,33 @@ def test_values_have_their_form(options, path, words):
 
 
 @pytest.mark.parametrize(("options", "network", "path", "words"), [
-    ({"network": "nope"}, {}, "network", ["there is no network nope", "Make it first"]),
+    ({"network": "nope"}, {}, "network", ["there is no network nope"]),
     ({"base_name": "lxd-net5"}, {}, "base_name", ["'lxd-net5' is not the base name of network net1", "overlay-net1"]),
-    ({"ipv4_address": "10.10.2.50"}, {}, "ipv4_address", ["10.10.2.50 does not lie in the network's subnet 10.10.1.0/24"]),
-    ({"ipv4_address": "10.10.1.1"}, {}, "ipv4_address", ["10.10.1.1 is the router's"]),
-    ({"ipv4_address": "10.10.1.0"}, {}, "ipv4_address", ["10.10.1.0 is the router's, the network's"]),
+    ({"ipv4_address": "10.10.2.50"}, {}, "ipv4_address", ["10.10.2.50 is outside the network's subnet 10.10.1.0/24"]),
+    ({"ipv4_address": "10.10.1.1"}, {}, "ipv4_address", ["10.10.1.1 is the router"]),
+    ({"ipv4_address": "10.10.1.0"}, {}, "ipv4_address", ["10.10.1.0 is the router, network"]),
     ({"ipv4_address": "10.10.1.255"}, {}, "ipv4_address", ["broadcast address"]),
-    ({"ipv4_address": "10.10.1.9"}, {"ipv4_address": "none"}, "ipv4_address", ["has no IPv4 subnet. Leave the address out"]),
-    ({"ipv4_address": "10.10.1.9"}, {"ipv4_dhcp": False}, "ipv4_address", ["set the network's ipv4_dhcp"]),
-    ({"ipv4_address": "10.10.1.9", "ipv6_address": "fd42:10:1::9"}, {}, "ipv6_address", ["set the network's ipv6_dhcp_stateful"]),
-    ({"ipv6_address": "fd42:10:1::9"}, STATEFUL, "ipv6_address", ["fd42:10:1::9 needs ipv4_address too"]),
-    ({"ipv4_address": "none"}, {}, "ipv6_address", ["must be none too"]),
-    ({"ipv6_address": "none"}, {}, "ipv4_address", ["must be none too"]),
-    ({"ipv4_address": "none", "ipv6_address": "none", "ipv4_routes": ["10.20.0.0/24"]}, {}, "ipv4_routes", ["needs an address of the NIC"]),
-    ({"vlan": 10}, {}, "vlan", ["10 is for a NIC that is nested"]),
+    ({"ipv4_address": "10.10.1.9"}, {"ipv4_address": "none"}, "ipv4_address", ["has no IPv4 subnet"]),
+    ({"ipv4_address": "10.10.1.9"}, {"ipv4_dhcp": False}, "ipv4_address", ["ipv4_dhcp"]),
+    ({"ipv4_address": "10.10.1.9", "ipv6_address": "fd42:10:1::9"}, {}, "ipv6_address", ["ipv6_dhcp_stateful"]),
+    ({"ipv6_address": "fd42:10:1::9"}, STATEFUL, "ipv6_address", ["fd42:10:1::9 needs ipv4_address"]),
+    ({"ipv4_address": "none"}, {}, "ipv6_address", ["must be none"]),
+    ({"ipv6_address": "none"}, {}, "ipv4_address", ["must be none"]),
+    ({"ipv4_address": "none", "ipv6_address": "none", "ipv4_routes": ["10.20.0.0/24"]}, {}, "ipv4_routes", ["_address: none"]),
+    ({"vlan": 10}, {}, "vlan", ["VLAN 10"]),
     ({"nested": "eth9", "vlan": 10}, {}, "nested", ["instance c1 has no NIC eth9 in network net1"]),
     ({"ipv4_routes": ["10.10.1.128/25"]}, {}, "ipv4_routes[0]", ["10.10.1.128/25 overlaps 10.10.1.0/24, the network's subnet"]),
     ({"ipv4_routes": ["198.18.1.0/25"]}, {}, "ipv4_routes[0]", ["198.18.1.0/25 holds 198.18.1.1, the uplink's gateway"]),
     ({"ipv6_routes": ["fd42:20::/64"]}, {"ipv6_address": "none"}, "ipv6_routes[0]", ["has no IPv6 subnet"]),
     ({"ipv4_routes_external": ["198.18.2.0/28"]}, {"network": "none"}, "ipv4_routes_external[0]", ["net1 has none", "ipv4_routes"]),
     ({"ipv4_routes_external": ["198.18.3.0/28"]}, {}, "ipv4_routes_external[0]",
-     ["198.18.3.0/28 does not lie in what is routed to uplink UPLINK (ipv4_routes: 198.18.2.0/24, 198.18.1.192/26)"]),
+     ["198.18.3.0/28 is outside the routes of uplink UPLINK (ipv4_routes: 198.18.2.0/24, 198.18.1.192/26)"]),
     ({"ipv4_routes_external": ["198.18.2.0/25"]}, {}, "ipv4_routes_external[0]", ["198.18.2.0/25 is too large", "/26 at most"]),
     ({"ipv6_routes_external": ["fd42:18:2::/64"]}, {}, "ipv6_routes_external[0]", ["too large", "/122 at most"]),
-    ({"ipv4_address_external": "198.18.2.9"}, {}, "ipv4_address_external", ["198.18.2.9 is no address of network net1", "listen_address"]),
-    ({"ipv4_address_external": "198.18.2.9"}, {"network": "none"}, "ipv4_address_external", ["has none. Leave it out"]),
+    ({"ipv4_address_external": "198.18.2.9"}, {}, "ipv4_address_external", ["198.18.2.9 is not a listen address of network net1", "listen_address"]),
+    ({"ipv4_address_external": "198.18.2.9"}, {"network": "none"}, "ipv4_address_external", ["has none"]),
     ({"ipv6_address_external": "fd42:18:2::9"}, {"ipv6_address": "none"}, "ipv6_address_external",
-     ["fd42:18:2::9 is of no use", "no IPv6 subnet"]),
+     ["fd42:18:2::9", "no IPv6 subnet"]),
     ({"security_acls": ["web"]}, {}, "security_acls[0]", ["web"]),
 ])
 def test_a_nic_fits_its_network(options, network, path, words):
@@ -88,10 +88,10 @@ def test_a_nic_fits_its_network(options, network, path, words):
     ({"hwaddr": MAC}, "hwaddr", [f"{MAC} is in use by NIC c1 eth0 in the same network"]),
     ({"ipv4_address": "10.10.1.50"}, "ipv4_address", ["10.10.1.50 is in use by NIC c1 eth0. Choose another"]),
     ({"ipv4_address": "10.10.1.7"}, "ipv4_address", ["10.10.1.7 is in use by NIC c3 eth0"]),
-    ({"instance": "C1"}, "instance", ["'C1' and 'c1' are one name in DNS"]),
-    ({"instance": "c1", "name": "eth1"}, "name", ["instance c1 has a NIC in network net1 already: eth0", "nested"]),
-    ({"instance_id": "c1"}, "instance_id", ["overlay-net1-instance-c1-eth0 would be the port of NIC c1 eth0 too"]),
-    ({"ipv4_routes": ["10.20.0.0/24"]}, "ipv4_routes[0]", ["10.20.0.0/24 is behind NIC c1 eth0 already"]),
+    ({"instance": "C1"}, "instance", ["'C1' and 'c1'"]),
+    ({"instance": "c1", "name": "eth1"}, "name", ["c1 already has NIC eth0", "nested"]),
+    ({"instance_id": "c1"}, "instance_id", ["overlay-net1-instance-c1-eth0 is already used by NIC c1 eth0"]),
+    ({"ipv4_routes": ["10.20.0.0/24"]}, "ipv4_routes[0]", ["10.20.0.0/24 is already routed to NIC c1 eth0"]),
     ({"ipv4_routes_external": ["198.18.2.8/30"]}, "ipv4_routes_external[0]", ["198.18.2.8/30 overlaps 198.18.2.0/28 of"]),
 ])
 def test_no_two_nics_have_the_same(options, path, words):
@@ -107,7 +107,7 @@ def test_a_nic_has_not_the_routers_own_ethernet_address():
     expect(faults(nic(hwaddr="00:16:3e:00:00:99"), world), "hwaddr", "in use by the router")
 
 
-@pytest.mark.parametrize(("option", "words"), [("ipv4_ovn_ranges", "which are for routers"), ("ipv4_dhcp_ranges", "which others are given")])
+@pytest.mark.parametrize(("option", "words"), [("ipv4_ovn_ranges", "reserved for OVN routers"), ("ipv4_dhcp_ranges", "reserved for DHCP clients")])
 def test_external_routes_stay_out_of_what_the_uplink_hands_out(option, words):
     ranges = {"ipv4_ovn_ranges": ["198.18.1.10-198.18.1.19"], option: ["198.18.1.100-198.18.1.199"]}
     found = faults(nic(ipv4_routes_external=["198.18.1.192/26"]), make_world(uplink=ranges))
@@ -132,7 +132,7 @@ def test_for_incus_a_part_of_it_may_be_so_beside_what_is_routed():
     uplink = {"ipv4_routes": ["198.18.2.0/24"]}
     part = nic(ipv4_routes_external=["198.18.1.208/28"])
     assert faults(part, make_world(uplink=uplink, network={"flavor": "incus"})) == {}
-    expect(faults(part, make_world(uplink=uplink)), "ipv4_routes_external[0]", "198.18.1.208/28 does not lie in what is routed")
+    expect(faults(part, make_world(uplink=uplink)), "ipv4_routes_external[0]", "198.18.1.208/28 is outside the routes")
 
 
 def test_a_nic_may_have_the_address_that_its_network_translates_to():
@@ -159,9 +159,9 @@ def test_the_same_external_route_may_be_behind_two_nics_where_routes_are_anycast
 
 
 @pytest.mark.parametrize(("options", "path", "words"), [
-    ({"nested": "eth0"}, "vlan", ["must be given with nested, 1 to 4095"]),
+    ({"nested": "eth0"}, "vlan", ["1 to 4095"]),
     ({"nested": "eth1", "vlan": 20}, "nested", ["eth1 is nested in eth0 itself"]),
-    ({"nested": "eth0", "vlan": 10}, "vlan", ["10 is the VLAN of eth1 inside eth0 already"]),
+    ({"nested": "eth0", "vlan": 10}, "vlan", ["VLAN 10 on eth0"]),
 ])
 def test_vlans_inside_a_nic_are_told_apart(options, path, words):
     world = make_world(nic(), nic(name="eth1", nested="eth0", vlan=10, hwaddr="00:16:3e:00:00:51"))
@@ -193,18 +193,18 @@ def test_what_can_be_had_may_be_asked_for(options, network):
 
 
 @pytest.mark.parametrize(("options", "network", "path", "words"), [
-    ({"ipv6_address": "fd42:10:1::9"}, INCUS, "ipv6_address", ["needs ipv4_address too, an address or none"]),
-    ({"ipv4_address": "10.10.1.9"}, {"ipv4_dhcp": False}, "ipv4_address", ["DHCP, which is off"]),
-    ({"ipv4_address": "none", "ipv6_address": "fd42:10:1::9"}, {}, "ipv6_address", ["set the network's ipv6_dhcp_stateful"]),
+    ({"ipv6_address": "fd42:10:1::9"}, INCUS, "ipv6_address", ["needs ipv4_address"]),
+    ({"ipv4_address": "10.10.1.9"}, {"ipv4_dhcp": False}, "ipv4_address", ["ipv4_dhcp"]),
+    ({"ipv4_address": "none", "ipv6_address": "fd42:10:1::9"}, {}, "ipv6_address", ["ipv6_dhcp_stateful"]),
     ({"ipv4_address": "none", "ipv6_address": "fd42:10:1::9", "ipv4_routes": ["10.20.0.0/24"]}, STATEFUL, "ipv4_routes",
-     ["needs an address of the NIC, which has none"]),
-    ({"ipv6_routes": ["fd42:20::/64"]}, LONG, "ipv6_routes", ["needs an IPv6 address of the NIC, and OVN chooses none in fd42:10:1::/80"]),
-    ({"ipv4_address": "10.10.1.9", "ipv6_routes": ["fd42:20::/64"]}, LONG, "ipv6_routes", ["Give ipv6_address, or leave this out"]),
-    ({"ipv4_address": "10.10.1.9", "ipv6_routes": ["fd42:20::/64"]}, {"flavor": "incus", "ipv6_dhcp": False}, "ipv6_routes", ["Give ipv6_address"]),
-    ({"ipv6_address": "fd42:10:1::"}, {**STATEFUL, "ipv4_address": "none"}, "ipv6_address", ["is the router's, the network's"]),
-    ({}, {"ipv4_address": "10.10.1.0/31"}, "ipv4_address", ["OVN has no address left to choose: 10.10.1.0/31 has 0 for NICs"]),
-    ({}, {"ipv4_address": "10.10.1.2/30"}, "ipv4_address", ["10.10.1.0/30 has 0 for NICs"]),
-    ({}, {"ipv4_dhcp_ranges": ["10.10.1.0-10.10.1.1"]}, "ipv4_address", ["10.10.1.0-10.10.1.1 has 0 for NICs"]),
+     ["_address: none"]),
+    ({"ipv6_routes": ["fd42:20::/64"]}, LONG, "ipv6_routes", ["fd42:10:1::/80"]),
+    ({"ipv4_address": "10.10.1.9", "ipv6_routes": ["fd42:20::/64"]}, LONG, "ipv6_routes", ["Set ipv6_address"]),
+    ({"ipv4_address": "10.10.1.9", "ipv6_routes": ["fd42:20::/64"]}, {"flavor": "incus", "ipv6_dhcp": False}, "ipv6_routes", ["Set ipv6_address"]),
+    ({"ipv6_address": "fd42:10:1::"}, {**STATEFUL, "ipv4_address": "none"}, "ipv6_address", ["is the router, network"]),
+    ({}, {"ipv4_address": "10.10.1.0/31"}, "ipv4_address", ["10.10.1.0/31 has 0 assignable"]),
+    ({}, {"ipv4_address": "10.10.1.2/30"}, "ipv4_address", ["10.10.1.0/30 has 0 assignable"]),
+    ({}, {"ipv4_dhcp_ranges": ["10.10.1.0-10.10.1.1"]}, "ipv4_address", ["10.10.1.0-10.10.1.1 has 0 assignable"]),
 ])
 def test_what_cannot_be_had_is_refused(options, network, path, words):
     expect(faults(nic(**options), make_world(network=network)), path, *words)

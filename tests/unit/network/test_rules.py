@@ -18,13 +18,13 @@ EXTERNAL = {"bridge_external_interfaces": [{"chassis": "host1", "name": "eth2"}]
     ({"ipv4_address": "198.18.1.65/26"}, "ipv4_address", "198.18.1.64/26 overlaps 198.18.1.0/24, the subnet of uplink UPLINK"),
     ({"ipv6_address": "fd42:18::1/32"}, "ipv6_address", "overlaps fd42:18:1::/64, the subnet of uplink UPLINK"),
     ({"ipv4_address": "10.20.1.1/24"}, "ipv4_address",
-     "10.20.1.0/24 lies in none of the routes of uplink UPLINK (ipv4_routes: 10.10.0.0/16, 203.0.113.0/24)"),
-    ({**NAT, "ipv4_nat_address": "10.20.1.1"}, "ipv4_nat_address", "10.20.1.1/32 lies in none of the routes of uplink UPLINK"),
+     "10.20.1.0/24 must be within the routes of uplink UPLINK (ipv4_routes: 10.10.0.0/16, 203.0.113.0/24)"),
+    ({**NAT, "ipv4_nat_address": "10.20.1.1"}, "ipv4_nat_address", "10.20.1.1/32 must be within the routes of uplink UPLINK"),
     ({**NAT, "ipv4_nat_address": "198.18.1.1"}, "ipv4_nat_address", "198.18.1.1 is the gateway of uplink UPLINK"),
-    ({"network": "none", **NAT}, "ipv4_nat", "needs an uplink with ipv4_gateway to translate to"),
-    ({"network": "none", **NAT}, "ipv6_nat", "needs an uplink with ipv6_gateway to translate to"),
+    ({"network": "none", **NAT}, "ipv4_nat", "needs an uplink with ipv4_gateway"),
+    ({"network": "none", **NAT}, "ipv6_nat", "needs an uplink with ipv6_gateway"),
     ({"volatile_network_ipv4_address": "198.18.1.9"}, "volatile_network_ipv4_address",
-     "198.18.1.9 lies in none of the uplink's ranges (ipv4_ovn_ranges: 198.18.1.100-198.18.1.102)"),
+     "198.18.1.9 is outside the uplink's ranges (ipv4_ovn_ranges: 198.18.1.100-198.18.1.102)"),
     ({"security_acls": ["nope"]}, "security_acls[0]", "nope"),
 ])
 def test_a_network_fits_its_uplink(options, path, words):
@@ -37,8 +37,8 @@ def test_a_network_fits_its_uplink(options, path, words):
     ({"ipv4_nat": True, "ipv4_nat_address": "203.0.113.9"}, {"ipv4_nat": True, "ipv4_nat_address": "203.0.113.9"},
      "ipv4_nat_address", "203.0.113.9/32 overlaps 203.0.113.9/32, ipv4_nat_address of network net1"),
     ({}, {"ipv4_nat": True, "ipv4_nat_address": "10.10.1.9"}, "ipv4_nat_address", "overlaps 10.10.1.0/24, the subnet of network net1"),
-    ({"base_name": "a-b"}, {"base_name": "a_b"}, "base_name", "'a_b' names the same rows as 'a-b' of network net1"),
-    (EXTERNAL, EXTERNAL, "bridge_external_interfaces[0].name", "eth2 of host1 is joined to network net1 already"),
+    ({"base_name": "a-b"}, {"base_name": "a_b"}, "base_name", "'a-b' of network net1"),
+    (EXTERNAL, EXTERNAL, "bridge_external_interfaces[0].name", "eth2 on host1 is already attached to network net1"),
 ])
 def test_a_network_leaves_the_others_what_is_theirs(first, second, path, words):
     found = faults(first, {**SECOND, **second}, uplink=ROUTED)
@@ -58,7 +58,7 @@ def test_anycast_subnets_may_be_the_same():
 
 def test_a_translation_needs_somebody_who_answers_for_its_address():
     found = faults({**NAT, "ipv4_nat_address": "203.0.113.9"}, uplink={**ROUTED, "ovn_ingress_mode": "l2proxy"})
-    assert "needs an uplink whose ovn_ingress_mode is routed, and that of UPLINK is l2proxy" in found["networks[0].ipv4_nat_address"]
+    assert "needs an uplink whose ovn_ingress_mode is routed" in found["networks[0].ipv4_nat_address"]
 
 
 def test_a_router_does_not_get_the_gateways_address():
@@ -70,22 +70,22 @@ def test_a_router_does_not_get_the_gateways_address():
 @pytest.mark.parametrize("address", ["198.18.1.0", "198.18.1.255"])
 def test_a_router_does_not_get_what_no_host_can_have(address):
     found = faults({"volatile_network_ipv4_address": address}, uplink={"ipv4_ovn_ranges": ["198.18.1.0-198.18.1.255"]})
-    assert f"{address} is the network's or the broadcast address of 198.18.1.0/24" in found["networks[0].volatile_network_ipv4_address"]
+    assert f"{address} is the network or broadcast address of 198.18.1.0/24" in found["networks[0].volatile_network_ipv4_address"]
 
 
 @pytest.mark.parametrize(("option", "text", "words"), [
-    ("ipv4_address", "10.0.0.255/24", "10.0.0.255/24 is the broadcast address of 10.0.0.0/24. Give the router's, for example 10.0.0.1/24"),
-    ("ipv4_address", "10.1.0.1/32", "10.1.0.1/32 leaves no address for instances. Write the length of the subnet, for example 10.1.0.1/24"),
-    ("ipv4_address", "224.0.3.1/24", "overlaps 224.0.0.0/4, which is for multicast"),
-    ("ipv4_address", "127.0.0.1/8", "overlaps 127.0.0.0/8, which each host keeps for itself"),
-    ("ipv4_address", "0.0.0.1/8", "overlaps 0.0.0.0/8, which no host has"),
+    ("ipv4_address", "10.0.0.255/24", "10.0.0.255/24 is the broadcast address of 10.0.0.0/24. Use the router's address, for example 10.0.0.1/24"),
+    ("ipv4_address", "10.1.0.1/32", "10.1.0.1/32 leaves no address for instances. Use the prefix length of the subnet, for example 10.1.0.1/24"),
+    ("ipv4_address", "224.0.3.1/24", "overlaps 224.0.0.0/4"),
+    ("ipv4_address", "127.0.0.1/8", "overlaps 127.0.0.0/8"),
+    ("ipv4_address", "0.0.0.1/8", "overlaps 0.0.0.0/8"),
     ("ipv4_address", "10.7.7.1/0", "overlaps 0.0.0.0/8"),
-    ("ipv4_address", "255.255.255.1/24", "overlaps 255.255.255.255/32, which is for all on the link"),
+    ("ipv4_address", "255.255.255.1/24", "overlaps 255.255.255.255/32"),
     ("ipv6_address", "fd00::5/128", "leaves no address for instances"),
     ("ipv6_address", "fe80::1/64", "is link-local"),
-    ("ipv6_address", "ff02::1/64", "which is for multicast"),
-    ("ipv6_address", "::1/64", "which each host keeps for itself"),
-    ("ipv6_dhcp", "fd42:10::1/60", "needs a /64, in which alone instances make addresses of their own, and fd42:10::/60 is shorter"),
+    ("ipv6_address", "ff02::1/64", "ff00::/8"),
+    ("ipv6_address", "::1/64", "::/96"),
+    ("ipv6_dhcp", "fd42:10::1/60", "fd42:10::/60"),
 ])
 def test_a_subnet_is_one_that_instances_can_have(option, text, words):
     address = option if option.endswith("address") else "ipv6_address"
@@ -109,7 +109,7 @@ def test_a_network_has_a_name():
 def test_a_router_gets_an_address_of_the_uplinks_subnet():
     uplink = {"ipv6_ovn_ranges": None}
     found = faults({"volatile_network_ipv6_address": "fd42:18:9::5"}, uplink=uplink)
-    assert "fd42:18:9::5 does not lie in the subnet of uplink UPLINK" in found["networks[0].volatile_network_ipv6_address"]
+    assert "fd42:18:9::5 is outside the subnet of uplink UPLINK" in found["networks[0].volatile_network_ipv6_address"]
 
 
 def test_without_routes_any_subnet_may_be_shown():

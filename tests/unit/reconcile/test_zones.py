@@ -59,5 +59,5 @@ def test_no_rule_of_an_acl_takes_one(text):
 
 
 def test_no_range_takes_one():
-    with pytest.raises(ValueError, match="is not a range of addresses"):
+    with pytest.raises(ValueError, match="is not an IP address range"):
         parse_range("fd42::1%a-fd42::9")

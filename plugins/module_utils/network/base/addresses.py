@@ -45,9 +45,9 @@ def parse_range(text: str, version: int | None = None) -> Range:
     try:
         result = Range(values.address(first), values.address(last))
     except ValueError:
-        raise ValueError(f"{text!r} is not a range of addresses. Write FIRST-LAST, for example 10.0.0.10-10.0.0.99.") from None
+        raise ValueError(f"{text!r} is not an IP address range. Use FIRST-LAST, for example 10.0.0.10-10.0.0.99.") from None
     if not dash or result.first.version != result.last.version or int(result.first) > int(result.last):
-        raise ValueError(f"{text!r} is not a range of addresses: it must go from a lower to a higher one of one family.")
+        raise ValueError(f"{text!r} is not an IP address range. Use two addresses of the same IP version, the lower one first.")
     if version and result.first.version != version:
         raise ValueError(f"{text!r} is not a range of IPv{version} addresses.")
     return result
@@ -137,14 +137,14 @@ def free_subnet(version: int, seed: str, taken: Iterable[Prefix]) -> Interface:
         found = ipaddress.ip_interface(text)
         if not any(found.network.overlaps(each) for each in taken):
             return found
-    raise ValueError(f"no IPv{version} subnet was found that overlaps no other. Give one.")
+    raise ValueError(f"cannot find an unused IPv{version} subnet. Set the subnet explicitly.")
 
 
 def eui64(mac: str, network: Prefix) -> Address:
     """The address that SLAAC gives an interface of this MAC in this /64 (RFC 4291, appendix A); or in the first /64 of what is
     shorter. Raises ValueError for a longer prefix, in which there is no such address."""
     if network.prefixlen > 64:
-        raise ValueError(f"{network} is longer than /64, and an Ethernet address makes no address in it.")
+        raise ValueError(f"cannot derive an EUI-64 address in {network}, because the prefix is longer than /64.")
     octets = [int(part, 16) for part in mac.split(":")]
     octets[0] ^= 2
     return network.network_address + int.from_bytes(bytes([*octets[:3], 0xFF, 0xFE, *octets[3:]]), "big")

@@ -93,6 +93,7 @@ def base_name(name: str, given: str | None) -> str:
     base = given or PREFIX + name
     if not BASE.fullmatch(base):
         raise ValueError(
-            f"{base!r} cannot name rows that stand in matches. Begin with a letter, go on with letters, digits, - _ or ."
+            f"{base!r} is not a valid prefix for OVN object names. "
+            "Start with a letter, and use only letters, digits, hyphens, underscores and dots."
         )
     return base

@@ -18,13 +18,16 @@ def read_ports(reading: Reading, option: str) -> tuple[int, ...]:
     given = reading.get(option, [])
     words = given if isinstance(given, (list, tuple)) else str(given).split(",")
     found = [reading.checked(f"{option}[{index}]", parse_ports, str(word)) or range(0) for index, word in enumerate(words)]
+    if (count := sum(map(len, found))) > HIGHEST:
+        reading.fault(option, f"contains {count} ports, but the limit is {HIGHEST}. Remove the overlapping ranges.")
+        return ()
     return tuple(port for each in found for port in each)
 
 
 def read_listen(reading: Reading) -> tuple[int, ...]:
     """The ports of an entry that are listened on; one at least."""
     if not reading.get("listen_port"):
-        reading.fault("listen_port", "must name one port at least.")
+        reading.fault("listen_port", "must contain at least one port.")
     return read_ports(reading, "listen_port")
 
 
@@ -34,8 +37,7 @@ def parse_ports(text: str) -> range:
     first = int(found["first"]) if found else 0
     last = int(found["last"] or first) if found else 0
     if not 1 <= first <= last <= HIGHEST:
-        raise ValueError(f"{text!r} is neither a port nor a range of ports. Write 1 to {HIGHEST}, or FIRST-LAST from the lower to the "
-                         "higher.")
+        raise ValueError(f"{text!r} is neither a port nor a range of ports. Use 1 to {HIGHEST}, or FIRST-LAST with the lower port first.")
     return range(first, last + 1)
 
 
@@ -46,6 +48,8 @@ def paired(listen: tuple[int, ...], target: tuple[int, ...]) -> dict[int, int]:
     if len(target) == 1:
         return dict.fromkeys(listen, target[0])
     if len(target) != len(listen):
-        raise ValueError(f"{len(target)} ports cannot answer for {len(listen)}. Give as many as listen_port has, one for all, or "
-                         "none for the same.")
+        raise ValueError(
+            f"cannot map {len(listen)} listen ports to {len(target)} target ports. "
+            "Set one target port for each listen port, set a single target port, or omit target_port to keep the port numbers."
+        )
     return dict(zip(listen, target))

@@ -192,6 +192,7 @@ def _allocated(
     if address:
         return address
     ranges = ", ".join(map(str, side.ranges)) or "none"
-    reading.fault("network", f"every address of uplink {uplink.name} is in use (ipv{version}_ovn_ranges: {ranges}). "
-                             "Widen the ranges, or remove a network.")
+    reading.fault("network", (
+        f"every address of uplink {uplink.name} is in use (ipv{version}_ovn_ranges: {ranges}). Extend the ranges, or delete a network."
+    ))
     return None

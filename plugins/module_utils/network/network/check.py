@@ -15,7 +15,7 @@ from ..listener.uplink_use import uses
 from ..nic.capacity import check_capacity_of, check_kept
 from ..state.document import Document, Network
 from ..state.settings import Settings, Side
-from .options import check_addresses, require_own_addresses
+from .options import check_addresses, require_ipv6_mtu, require_own_addresses
 
 
 def check_network(settings: Settings, document: Document, reading: Reading) -> None:
@@ -24,6 +24,7 @@ def check_network(settings: Settings, document: Document, reading: Reading) -> N
     check_capacity_of(settings, document, reading)
     check_kept(settings, document, reading)
     reading.judged("ipv6_dhcp", require_own_addresses, settings)
+    reading.judged("bridge_mtu" if reading.get("bridge_mtu") else "encap_mtu", require_ipv6_mtu, settings)
     _check_names(settings, document, reading)
     check_acls(settings.acls, "security_acls", settings.name, document, reading)
     _check_external_ports(settings, document, reading)
@@ -45,8 +46,10 @@ def _check_names(settings: Settings, document: Document, reading: Reading) -> No
             groups.setdefault(each.names.port_group, []).append(each)
     for other in document.cache[key].get(settings.names.port_group, ()):
         if other.name != settings.name:
-            reading.fault("base_name", f"{settings.names.base!r} names the same rows as {other.names.base!r} of network "
-                                       f"{other.name}. Choose another name.")
+            reading.fault("base_name", (
+                f"{settings.names.base!r} produces the same OVN object names as {other.names.base!r} of network {other.name}. "
+                "Choose another name."
+            ))
 
 
 def _check_external_ports(settings: Settings, document: Document, reading: Reading) -> None:
@@ -58,13 +61,15 @@ def _check_external_ports(settings: Settings, document: Document, reading: Readi
     }
     for index, each in enumerate(settings.external_ports):
         if (each.chassis, each.name) in taken:
-            reading.fault(f"bridge_external_interfaces[{index}].name", f"{each.name} of {each.chassis} is joined to network "
-                          f"{taken[each.chassis, each.name]} already. Take it out there first.")
+            reading.fault(f"bridge_external_interfaces[{index}].name", (
+                f"interface {each.name} on {each.chassis} is already attached to network {taken[each.chassis, each.name]}. "
+                "Remove it from that network first."
+            ))
 
 
 def _check_isolated(version: int, side: Side, reading: Reading) -> None:
     if side.nat and side.subnet:
-        reading.fault(f"ipv{version}_nat", f"needs an uplink with ipv{version}_gateway to translate to.")
+        reading.fault(f"ipv{version}_nat", f"NAT needs an uplink with ipv{version}_gateway. Set network to such an uplink, or disable NAT.")
 
 
 def _check_at_uplink(settings: Settings, version: int, side: Side, document: Document, reading: Reading) -> None:
@@ -74,15 +79,17 @@ def _check_at_uplink(settings: Settings, version: int, side: Side, document: Doc
         reading.fault(f"ipv{version}_address", f"{side.subnet} overlaps {outer.network}, the subnet of uplink {uplink.name}, "
                                                "on the same router. Choose another subnet.")
     elif side.subnet and not side.nat:
-        _check_published(settings, f"ipv{version}_address", side.subnet, document, reading, what="without translation")
+        _check_published(settings, f"ipv{version}_address", side.subnet, document, reading, what="when NAT is disabled")
     if side.nat_address and not uplink.is_routed:
-        reading.fault(f"ipv{version}_nat_address", f"needs an uplink whose ovn_ingress_mode is routed, and that of {uplink.name} "
-                                                   f"is {uplink.ingress_mode}: nobody would answer for it.")
+        reading.fault(f"ipv{version}_nat_address", (
+            f"needs an uplink whose ovn_ingress_mode is routed, but uplink {uplink.name} uses {uplink.ingress_mode}. "
+            "Replies to the NAT address would not reach the router."
+        ))
     elif side.nat_address and outer and side.nat_address == outer.ip:
-        reading.fault(f"ipv{version}_nat_address", f"{outer.ip} is the gateway of uplink {uplink.name}. Choose another.")
+        reading.fault(f"ipv{version}_nat_address", f"{outer.ip} is the gateway of uplink {uplink.name}. Choose another address.")
     elif side.nat_address:
         prefix = ipaddress.ip_network(side.nat_address)
-        _check_published(settings, f"ipv{version}_nat_address", prefix, document, reading, what="to translate to")
+        _check_published(settings, f"ipv{version}_nat_address", prefix, document, reading, what="for use as a NAT address")
     _check_fixed(settings, version, reading)
 
 
@@ -91,15 +98,17 @@ def _check_published(settings: Settings, option: str, prefix: Prefix, document: 
     uplink = sure(settings.uplink)
     routes = uplink.sides[prefix.version].routes
     if routes and not uplink.sides[prefix.version].routed(prefix):
-        reading.fault(option, f"{prefix} lies in none of the routes of uplink {uplink.name} (ipv{prefix.version}_routes: "
-                              f"{', '.join(map(str, routes))}), as it must {what}. Choose another, or add it to the routes.")
+        reading.fault(option, (
+            f"{prefix} must be within the routes of uplink {uplink.name} (ipv{prefix.version}_routes: {', '.join(map(str, routes))}) "
+            f"{what}. Choose another value, or add it to the uplink's routes."
+        ))
     if uplink.anycast(prefix.version):
         return
     for use in uses(uplink, prefix, document, publishes=True):
         # It may translate to an address that one of its NICs has too.
         own = use.network == settings.name and (use.entry[0] != "network_nics" or prefix.prefixlen == prefix.max_prefixlen)
         if not own:
-            reading.fault(option, f"{prefix} overlaps {use.prefix}, {use.who}, on uplink {uplink.name}. Choose another.")
+            reading.fault(option, f"{prefix} overlaps {use.prefix}, {use.who}, on uplink {uplink.name}. Choose another value.")
 
 
 def _check_fixed(settings: Settings, version: int, reading: Reading) -> None:
@@ -111,10 +120,10 @@ def _check_fixed(settings: Settings, version: int, reading: Reading) -> None:
     option = f"volatile_network_ipv{version}_address"
     if side.ranges and not any(address in each for each in side.ranges) or version == 4 and not side.ranges:
         listed = ", ".join(map(str, side.ranges)) or "none"
-        reading.fault(option, f"{address} lies in none of the uplink's ranges (ipv{version}_ovn_ranges: {listed}).")
+        reading.fault(option, f"{address} is outside the uplink's ranges (ipv{version}_ovn_ranges: {listed}).")
     elif side.gateway is None or address not in side.gateway.network:
-        reading.fault(option, f"{address} does not lie in the subnet of uplink {uplink.name}.")
+        reading.fault(option, f"{address} is outside the subnet of uplink {uplink.name}.")
     elif not is_host(address, side.gateway.network):
-        reading.fault(option, f"{address} is the network's or the broadcast address of {side.gateway.network}. Choose another.")
+        reading.fault(option, f"{address} is the network or broadcast address of {side.gateway.network}. Choose another address.")
     elif address == side.gateway.ip:
-        reading.fault(option, f"{address} is the gateway of uplink {uplink.name}. Choose another.")
+        reading.fault(option, f"{address} is the gateway of uplink {uplink.name}. Choose another address.")

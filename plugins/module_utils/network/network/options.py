@@ -34,6 +34,7 @@ ISOLATED = "none"
 AUTO = "auto"
 DEFAULT_DOMAIN = "ovn"
 UNDERLAY_RANGE = range(MTU_RANGE.start + max(OVERHEAD.values()), 65537)
+IPV6_MIN_MTU = 1280
 TUNNEL_RANGES = {"port": range(65536), "id": range(2**24), "ttl": range(256)}
 # What a task says of hosts and not of the network: it is not remembered.
 PASSING = ("chassis", "chassis_absent")
@@ -114,8 +115,10 @@ class _NetworkReader:
             return None
         if (name,) not in self.uplinks:
             listed = ", ".join(sorted(known for (known,) in self.uplinks)) or "none"
-            self.reading.fault("network", Lack(f"there is no uplink {name!r} (uplinks known: {listed}). Add it to uplinks, "
-                                               f"correct the name, or write {ISOLATED} for a network without one."))
+            self.reading.fault("network", Lack(
+                f"there is no uplink {name!r} (uplinks known: {listed}). "
+                f"Add it to uplinks, correct the name, or set network: {ISOLATED} for an isolated network."
+            ))
         return self.uplinks.get((name,))
 
     def _is_auto(self, version: int) -> bool:
@@ -156,11 +159,11 @@ class _NetworkReader:
         names = self.get(option, [])
         for index, name in enumerate(names):
             if not name.strip():
-                self.reading.fault(f"{option}[{index}]", "is empty. Name a chassis, by its system-id.")
+                self.reading.fault(f"{option}[{index}]", "is empty. Set it to the system ID of a chassis.")
             elif name in names[:index] and option == "chassis_order":
-                self.reading.fault(f"{option}[{index}]", f"{name} is in the list already. Give it once.")
+                self.reading.fault(f"{option}[{index}]", f"{name} is listed twice. Remove the duplicate.")
             elif name in self.get("chassis", ()) and option == "chassis_absent":
-                self.reading.fault(f"{option}[{index}]", f"{name} is in chassis, too. Say whether it joins or leaves.")
+                self.reading.fault(f"{option}[{index}]", f"{name} is in both chassis and chassis_absent. Remove it from one list.")
         return tuple(names)
 
     def _lease(self, side: Side) -> Lease:
@@ -175,7 +178,7 @@ class _NetworkReader:
         option = "ipv4_dhcp_routes"
         words = [(where, word.strip()) for where, text in self.reading.items(option) for word in text.split(",")]
         if len(words) % 2:
-            self.reading.fault(option, "must be pairs: each network with its gateway after it, for example 10.20.0.0/16,10.10.1.9.")
+            self.reading.fault(option, "must be pairs of a destination subnet and a gateway, for example 10.20.0.0/16,10.10.1.9.")
             return []
         found = [
             (self.reading.checked(where, forms.prefix, net, 4), self.reading.checked(at, forms.address, gateway, 4))
@@ -190,10 +193,10 @@ class _NetworkReader:
             if each.get("vlan") is not None:
                 each.checked("vlan", forms.within, each.get("vlan"), range(1, 4095))
             if bool(each.get("parent")) != (each.get("vlan") is not None):
-                each.fault("vlan", "belongs to parent: give both, for an interface that shall be made, or none.")
+                each.fault("vlan", "vlan and parent are required together. Set both to create a VLAN interface, or omit both.")
             port = ExternalPort(each.get("chassis"), each.get("name"), each.get("parent"), each.get("vlan"))
             if any((port.chassis, port.name) == (other.chassis, other.name) for other in found):
-                each.fault("name", f"{port.name} of {port.chassis} is in the list already. Give it once.")
+                each.fault("name", f"interface {port.name} on {port.chassis} is listed twice. Remove the duplicate.")
             if None not in names:
                 found.append(port)
         return tuple(found)
@@ -220,19 +223,26 @@ class _NetworkReader:
             for where, text in each.items("remote"):
                 each.checked(where, forms.address, text)
             if each.get("protocol") == "gre" and not (each.get("local") and each.get("remote")):
-                each.fault("remote", "a tunnel of protocol gre needs local and remote, the addresses of its ends.")
+                each.fault("remote", "a GRE tunnel needs local and remote, the IP addresses of its endpoints.")
 
 
 def check_addresses(settings: Settings, reading: Reading) -> None:
     """What must hold between the addresses of a network and its options, once they are known."""
     if not settings.subnets() and not settings.auto and settings.uplink and not reading.faults:
-        reading.fault("ipv4_address", "a network needs a subnet: give ipv4_address, ipv6_address or both.")
+        reading.fault("ipv4_address", "a network needs a subnet to use an uplink. Set ipv4_address, ipv6_address or both.")
     _check_ranges(settings, reading)
     _check_dhcpv6(settings, reading)
     four = settings.sides[4]
     if settings.is_incus and four.subnet and four.router == last_usable(four.subnet):
-        reading.fault("ipv4_address", f"{four.router} is the last address of {four.subnet}, which Incus keeps for health checks. "
-                                      "Choose another.")
+        reading.fault("ipv4_address", (
+            f"{four.router} is the last address of {four.subnet}, which Incus reserves for health checks. Choose another address."
+        ))
+
+
+def require_ipv6_mtu(settings: Settings) -> None:
+    """Raise ValueError if router advertisements cannot announce the network's MTU (RFC 8200, section 5)."""
+    if settings.mtu < IPV6_MIN_MTU and settings.sides[6].subnet and settings.advertised:
+        raise ValueError(f"the network's MTU is {settings.mtu}, but IPv6 needs at least {IPV6_MIN_MTU}. Increase the MTU, or set ipv6_address: none.")
 
 
 def _check_ranges(settings: Settings, reading: Reading) -> None:
@@ -241,7 +251,7 @@ def _check_ranges(settings: Settings, reading: Reading) -> None:
         with suppress(ValueError):
             each = parse_range(text, 4)
             if subnet and not (each.first in subnet and each.last in subnet):
-                reading.fault(where, f"{text} does not lie in the subnet {subnet}.")
+                reading.fault(where, f"{text} is outside the subnet {subnet}.")
 
 
 def _check_dhcpv6(settings: Settings, reading: Reading) -> None:
@@ -249,16 +259,19 @@ def _check_dhcpv6(settings: Settings, reading: Reading) -> None:
     if 6 in settings.auto:
         return
     if side.subnet and side.dhcp and not settings.dhcpv6():
-        reading.fault("ipv6_dhcp", f"needs a prefix of /64 or shorter, and {side.subnet} is longer: instances could not make "
-                                   "addresses in it. Choose another subnet, or say ipv6_dhcp: false.")
+        reading.fault("ipv6_dhcp", (
+            f"needs a prefix of /64 or shorter to derive instance addresses, but the subnet is {side.subnet}. "
+            "Choose another subnet, or set ipv6_dhcp: false."
+        ))
     if side.l3only and side.dhcp and not settings.stateful:
-        reading.fault("ipv6_l3only", "needs ipv6_dhcp_stateful: instances that make their own addresses would take the "
-                                     "whole subnet to be on their link.")
+        reading.fault("ipv6_l3only", "needs ipv6_dhcp_stateful: true, because instances that use SLAAC treat the whole subnet as on-link.")
 
 
 def require_own_addresses(settings: Settings) -> None:
     """Raises ValueError where instances would have to make addresses of their own and cannot (RFC 4862, section 5.5.3)."""
     side = settings.sides[6]
     if side.subnet and side.subnet.prefixlen < 64 and side.dhcp and not settings.stateful:
-        raise ValueError(f"needs a /64, in which alone instances make addresses of their own, and {side.subnet} is shorter. Choose "
-                         "another subnet, or say ipv6_dhcp_stateful: true or ipv6_dhcp: false.")
+        raise ValueError(
+            f"needs a /64 subnet for stateless address autoconfiguration (SLAAC), but the subnet is {side.subnet}. "
+            "Choose a /64, or set ipv6_dhcp_stateful: true or ipv6_dhcp: false."
+        )

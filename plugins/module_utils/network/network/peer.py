@@ -29,7 +29,7 @@ def read_peer(reading: Reading, _things: dict | None = None) -> Peer:
     """The peer of an entry; what is wrong with it goes to the reading."""
     peer = Peer(reading.get("network"), reading.get("target_network"), reading.options)
     if peer.network == peer.target_network:
-        reading.fault("target_network", f"{peer.network} is the network itself, and a peer is another one. Name that.")
+        reading.fault("target_network", f"network {peer.network} cannot be peered with itself. Choose another network.")
     return peer
 
 
@@ -38,12 +38,12 @@ def check_peer(peer: Peer, document: Document, reading: Reading) -> None:
     both = [(option, getattr(peer, option)) for option in ("network", "target_network")]
     for option, name in both:
         if name not in document.networks:
-            reading.fault(option, Lack(f"there is no network {name}. Make it first, or correct the name."))
+            reading.fault(option, Lack(f"there is no network {name}. Create it first, or correct the name."))
     if any(name not in document.networks for _option, name in both):
         return
     one, two = (document.networks[name] for _option, name in both)
     if not _families(one, two):
-        reading.fault("target_network", f"{one.name} and {two.name} have subnets of no common family. Give both IPv4 or IPv6.")
+        reading.fault("target_network", f"networks {one.name} and {two.name} have no IP version in common. Configure IPv4 or IPv6 on both.")
     _check_apart(two, one, one.name, reading)
     for network, other in ((one, two), (two, one)):
         for _peer, third in document.peers_of(network.name):
@@ -56,8 +56,9 @@ def _check_apart(network: Network, other: Network, who: str, reading: Reading) -
     for mine in network.settings.subnets():
         for theirs in other.settings.subnets():
             if mine.version == theirs.version and mine.overlaps(theirs):
-                reading.fault("target_network", f"{mine} of {network.name} overlaps {theirs} of {who}. Peers need subnets apart: "
-                                                "change one.")
+                reading.fault("target_network", (
+                    f"{mine} of {network.name} overlaps {theirs} of {who}. Peered networks must not overlap. Change one of the subnets."
+                ))
 
 
 def _families(one: Network, two: Network) -> list[int]:

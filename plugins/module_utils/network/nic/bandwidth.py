@@ -23,10 +23,10 @@ def read_bandwidth(reading: Reading) -> Bandwidth:
     most = reading.get("limits_max")
     for option in ("limits_ingress", "limits_egress"):
         if most and reading.get(option):
-            reading.fault(option, f"{reading.get(option)!r} stands beside limits_max, which limits both directions. Give one of them.")
+            reading.fault(option, f"{reading.get(option)!r} conflicts with limits_max, which limits both directions. Set only one of them.")
     priority = reading.get("limits_priority", PRIORITY)
     if not 0 <= priority <= PRIORITY_MOST:
-        reading.fault("limits_priority", f"{priority} is out of range, which is 0 to {PRIORITY_MOST}.")
+        reading.fault("limits_priority", f"{priority} is out of range (0 to {PRIORITY_MOST}).")
     return Bandwidth(_rate(reading, "limits_ingress", most), _rate(reading, "limits_egress", most), priority)
 
 
@@ -41,12 +41,12 @@ def kilobits(text: str) -> int:
     """A rate such as 10Mbit (10 000 kbit/s) or 10Mibit (10 485); a plain number is bit/s. Raises ValueError."""
     match = RATE.fullmatch(str(text).strip())
     if not match:
-        raise ValueError(f"{text!r} is not a bandwidth. Write a number and a unit, for example 10Mbit (kbit, Mbit, Gbit; Kibit, Mibit).")
+        raise ValueError(f"{text!r} is not a bandwidth. Use a number and a unit (kbit, Mbit, Gbit, Kibit or Mibit), for example 10Mbit.")
     number, unit, _bit = match.groups(default="")
     base = 1024 if unit.endswith("i") else 1000
     rate = int(number) * base ** POWERS[unit[:1].lower()] // 1000
     if not 1 <= rate <= RATE_MOST:
-        raise ValueError(f"{text!r} is out of range: OVN limits to 1kbit at least and {RATE_MOST}kbit at most.")
+        raise ValueError(f"{text!r} is out of range (1kbit to {RATE_MOST}kbit).")
     return rate
 
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether NICs get, and keep, the IPv4 addresses that OVN chooses for them. In IPv6 these follow from their Ethernet addresses."""
+"""Check that NICs get and keep their dynamic IPv4 addresses. IPv6 addresses are derived from MAC addresses."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from ..state.settings import Settings
 
 @dataclass(frozen=True)
 class Capacity:
-    """C(places) are the addresses that OVN may choose among; C(served) NICs have one of them, C(waiting) NICs ask for one."""
+    """The number of assignable addresses (`places`), of NICs that have one (`served`) and of NICs that need one (`waiting`)."""
 
     places: int
     served: int
@@ -28,35 +28,42 @@ class Capacity:
 
     @property
     def missing(self) -> int:
-        """For how many NICs there is none."""
+        """Return the number of NICs for which no address is available."""
         return max(0, self.served + self.waiting - self.places)
 
 
 def check_capacity_for(nic: Nic, document: Document, reading: Reading) -> None:
-    """A NIC that is given and has no address yet must get one."""
+    """Record an error if no dynamic address is available for a new NIC."""
     settings = document.networks[nic.network].settings
     if reading.is_remembered or not settings.sides[4].subnet or addressing(nic, document).addresses is not None:
         return
     capacity = _capacity(nic.network, document)
     if capacity.missing:
-        reading.fault("ipv4_address", f"OVN has no address left to choose: {_counted(capacity, settings)}. Give the NIC an address, remove a "
-                                      "NIC, or widen the network's subnet or ranges.")
+        reading.fault("ipv4_address", (
+            f"no dynamic IPv4 address is available: {_counted(capacity, settings)}. "
+            "Set a static address, delete a NIC, or extend the network's subnet or DHCP ranges."
+        ))
 
 
 def check_capacity_of(settings: Settings, document: Document, reading: Reading) -> None:
-    """A network that is given and changed must not take their addresses from NICs that it has."""
+    """Record an error if a change to a network leaves too few addresses for its NICs."""
     former = document.former_network(settings.identity)
     if reading.is_remembered or former is None or former.addressing == settings.addressing or not settings.sides[4].subnet:
         return
     capacity = _capacity(settings.name, document)
     if capacity.missing > _measured(former, document).missing:
         option = "ipv4_dhcp_ranges" if settings.sides[4].ranges else "ipv4_address"
-        reading.fault(option, f"leaves NICs without an address: {_counted(capacity, settings)}. Choose a wider one, or remove NICs first.")
+        reading.fault(option, (
+            f"this change leaves NICs without an address: {_counted(capacity, settings)}. "
+            "Use a larger subnet or range, or delete NICs first."
+        ))
 
 
 def check_kept(settings: Settings, document: Document, reading: Reading) -> None:
-    """A network that is given and changed must not take addresses from NICs unasked: OVN gives them to others at once, and whoever
-    has one goes on with it until the lease ends."""
+    """Record an error if a change to a network revokes dynamic addresses, unless it is forced.
+
+    OVN reassigns such addresses immediately, but the instances keep using them until their leases expire.
+    """
     former = document.former_network(settings.identity)
     if reading.is_remembered or document.force or former is None or former.sides[4].subnet != settings.sides[4].subnet:
         return
@@ -64,23 +71,26 @@ def check_kept(settings: Settings, document: Document, reading: Reading) -> None
     if losing:
         option = "ipv4_address" if settings.sides[4].router in [address for _nic, address in losing] else "ipv4_dhcp_ranges"
         names = first_few(f"{nic.instance} {nic.device} ({address})" for nic, address in losing)
-        reading.fault(option, f"takes the addresses of {len(losing)} NIC(s) that use them: {names}. OVN would give these to others at once. "
-                              "Give the NICs their addresses as ipv4_address, or say force: true (-e ovn_networks_force=true).")
+        reading.fault(option, (
+            f"this change revokes the dynamic addresses of {len(losing)} NIC(s): {names}. "
+            "OVN could reassign them while they are still in use. "
+            "Set ipv4_address on these NICs to keep their addresses, or set force: true (-e ovn_networks_force=true)."
+        ))
 
 
 def _lost(nic: Nic, former: Settings, settings: Settings, document: Document) -> list[Address]:
-    """The IPv4 address that OVN chose for a NIC and would take back."""
+    """Return the dynamic IPv4 addresses that a NIC would lose with the new settings."""
     known = assigned(nic, former, document.dynamic.get(nic.port)) if is_dynamic(nic, former) and is_dynamic(nic, settings) else None
     return [each for each in known or () if each.version == 4 and not is_free(each, settings)]
 
 
 def _counted(capacity: Capacity, settings: Settings) -> str:
     where = ", ".join(map(str, settings.sides[4].ranges)) or settings.sides[4].subnet
-    return f"{where} has {capacity.places} for NICs, of which network {settings.name} has {capacity.served + capacity.waiting} that ask for one"
+    return f"{where} has {capacity.places} assignable addresses, but network {settings.name} needs {capacity.served + capacity.waiting}"
 
 
 def _capacity(name: str, document: Document) -> Capacity:
-    """The same each time, however many NICs are checked."""
+    """Return the capacity of a network, cached so that it is computed once for all its NICs."""
     settings, key = document.networks[name].settings, ("room", name)
     known = document.cache.get(key)
     if known is None or known[0] is not settings:
@@ -89,7 +99,7 @@ def _capacity(name: str, document: Document) -> Capacity:
 
 
 def _measured(settings: Settings, document: Document) -> Capacity:
-    """The room of a network if it had these settings."""
+    """Compute the capacity that a network has with the given settings."""
     if not settings.sides[4].subnet:
         return Capacity(0, 0, 0)
     waiting = served = 0

@@ -29,7 +29,7 @@ MOST_PUBLISHED_BITS = 6
 def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
     network = document.networks.get(nic.network)
     if network is None:
-        reading.fault("network", Lack(f"there is no network {nic.network}. Make it first, or correct the name."))
+        reading.fault("network", Lack(f"there is no network {nic.network}. Create it first, or correct the name."))
         return
     others = neighbours(nic.network, document)
     _check_base(nic, reading)
@@ -51,39 +51,49 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
 def _check_base(nic: Nic, reading: Reading) -> None:
     given = reading.get("base_name")
     if given and given != nic.names.base:
-        reading.fault("base_name", f"{given!r} is not the base name of network {nic.network}, which is {nic.names.base}. Leave it out.")
+        reading.fault("base_name", f"{given!r} is not the base name of network {nic.network}, which is {nic.names.base}. Omit base_name.")
 
 
 def _check_identity(nic: Nic, others: Neighbours, reading: Reading) -> None:
     """One NIC of an instance in a network, and one instance of a name: DNS knows no case."""
     same = others.other(others.labels, nic.instance.lower(), nic)
     if same and same.instance != nic.instance:
-        reading.fault("instance", f"{nic.instance!r} and {same.instance!r} are one name in DNS, and both are in network {nic.network}. "
-                                  "Rename one.")
+        reading.fault("instance", (
+            f"{nic.instance!r} and {same.instance!r} would have the same DNS name in network {nic.network}. Rename one of the instances."
+        ))
     beside = next((each for each in others.instances[nic.instance] if each.identity != nic.identity and not each.nested), None)
     if beside and not nic.nested:
-        reading.fault("name", f"instance {nic.instance} has a NIC in network {nic.network} already: {beside.device}. Choose another "
-                              "network, or make one NIC nested in the other.")
+        reading.fault("name", (
+            f"instance {nic.instance} already has NIC {beside.device} in network {nic.network}. "
+            "Choose another network, or set nested on one of the NICs."
+        ))
     holder = others.other(others.ports, nic.port, nic)
     if holder:
-        reading.fault("instance_id", f"{nic.port} would be the port of NIC {holder.instance} {holder.device} too. Choose other names.")
+        reading.fault("instance_id", (
+            f"the port name {nic.port} is already used by NIC {holder.instance} {holder.device}. Change the instance ID or the NIC name."
+        ))
 
 
 def _check_mac(nic: Nic, settings: Settings, others: Neighbours, reading: Reading) -> None:
     holder = others.other(others.macs, nic.mac, nic)
     if holder or nic.mac == settings.mac:
         who = f"NIC {holder.instance} {holder.device}" if holder else "the router"
-        reading.fault("hwaddr", f"{nic.mac} is in use by {who} in the same network. Choose another.")
+        reading.fault("hwaddr", f"{nic.mac} is in use by {who} in the same network. Choose another MAC address.")
 
 
 def _check_denied(nic: Nic, settings: Settings, reading: Reading) -> None:
     """A family in which the NIC shall have no address, and the other one."""
     for version in VERSIONS:
         if version in _left_open(nic, settings):
-            reading.fault(f"ipv{version}_address", "must be none too, or an address: OVN assigns addresses in both families or in none.")
+            reading.fault(f"ipv{version}_address", (
+                "must be none or a static address when the other IP version is none. "
+                "OVN cannot assign a dynamic address for only one IP version."
+            ))
         for option in BEHIND if version in nic.denied else ():
             if reading.get(option.format(version)):
-                reading.fault(option.format(version), "needs an address of the NIC, which has none. Leave this out, or give it addresses.")
+                reading.fault(option.format(version), (
+                    f"cannot be used with ipv{version}_address: none. Remove this option, or assign an address to the NIC."
+                ))
 
 
 def _left_open(nic: Nic, settings: Settings) -> set[int]:
@@ -97,8 +107,10 @@ def _check_unserved(nic: Nic, settings: Settings, reading: Reading) -> None:
     for version in sorted(unserved(nic, settings) - nic.denied):
         for option in BEHIND if settings.sides[version].subnet else ():
             if reading.get(option.format(version)):
-                reading.fault(option.format(version), f"needs an IPv{version} address of the NIC, and OVN chooses none in "
-                              f"{settings.sides[version].subnet}. Give ipv{version}_address, or leave this out.")
+                reading.fault(option.format(version), (
+                    f"needs an IPv{version} address on the NIC, but OVN assigns no dynamic addresses in {settings.sides[version].subnet}. "
+                    f"Set ipv{version}_address, or remove this option."
+                ))
 
 
 def _fixed(nic: Nic, version: int, address: Address, document: Document) -> None:
@@ -107,45 +119,48 @@ def _fixed(nic: Nic, version: int, address: Address, document: Document) -> None
     side = settings.sides[version]
     subnet = side.subnet
     if subnet is None:
-        raise ValueError(f"{address} is of no use: the network has no IPv{version} subnet. Leave the address out.")
+        raise ValueError(f"{address} cannot be used, because the network has no IPv{version} subnet. Remove the address.")
     if address not in subnet:
-        raise ValueError(f"{address} does not lie in the network's subnet {subnet}.")
+        raise ValueError(f"{address} is outside the network's subnet {subnet}.")
     if address == side.router or not is_host(address, subnet):
-        raise ValueError(f"{address} is the router's, the network's or the broadcast address. Choose another.")
+        raise ValueError(f"{address} is the router, network or broadcast address of the subnet. Choose another address.")
     if version == 4 and not side.dhcp and not settings.is_incus:
-        raise ValueError(f"{address} would be handed out by DHCP, which is off: set the network's ipv4_dhcp.")
+        raise ValueError(f"the static address {address} requires DHCP. Set ipv4_dhcp: true on the network.")
     if version == 6 and not settings.stateful and not settings.is_incus:
-        raise ValueError(f"{address} would be handed out by DHCPv6: set the network's ipv6_dhcp_stateful.")
+        raise ValueError(f"the static address {address} requires stateful DHCPv6. Set ipv6_dhcp_stateful: true on the network.")
     if address in reserved(nic.network, document):
-        raise ValueError(f"{address} is kept for a forward or a load balancer of network {nic.network}. Choose another.")
+        raise ValueError(f"{address} is reserved for a forward or a load balancer of network {nic.network}. Choose another address.")
     others = neighbours(nic.network, document)
     holder = others.other(others.addresses, spelt(address), nic)
     if holder:
-        raise ValueError(f"{address} is in use by NIC {holder.instance} {holder.device}. Choose another.")
+        raise ValueError(f"{address} is in use by NIC {holder.instance} {holder.device}. Choose another address.")
 
 
 def _check_families(nic: Nic, settings: Settings, reading: Reading) -> None:
     if 6 in nic.fixed and 4 not in {*nic.fixed, *nic.denied} and settings.sides[4].subnet:
-        reading.fault("ipv6_address", f"{nic.fixed[6]} needs ipv4_address too, an address or none: OVN cannot assign one family and fix the "
-                                      "other.")
+        reading.fault("ipv6_address", (
+            f"{nic.fixed[6]} needs ipv4_address to be a static address or none. "
+            "OVN cannot combine a static IPv6 address with a dynamic IPv4 address."
+        ))
 
 
 def _check_nesting(nic: Nic, others: Neighbours, reading: Reading) -> None:
     if nic.nested is None:
         if nic.vlan is not None:
-            reading.fault("vlan", f"{nic.vlan} is for a NIC that is nested in another. Say in which with nested, or leave it out.")
+            reading.fault("vlan", f"VLAN {nic.vlan} can only be set on a nested NIC. Set nested to the parent NIC, or remove vlan.")
         return
     parent = next((each for each in others.instances[nic.instance] if each.device == nic.nested and each.identity != nic.identity), None)
     if parent is None:
-        reading.fault("nested", f"instance {nic.instance} has no NIC {nic.nested} in network {nic.network}. Make it first, or correct "
-                                "the name.")
+        reading.fault("nested", (
+            f"instance {nic.instance} has no NIC {nic.nested} in network {nic.network}. Create it first, or correct the name."
+        ))
     elif parent.nested:
-        reading.fault("nested", f"{nic.nested} is nested in {parent.nested} itself. Name a NIC that is not.")
+        reading.fault("nested", f"{nic.nested} is nested in {parent.nested} itself. Choose a parent NIC that is not nested.")
     if nic.vlan is None:
-        reading.fault("vlan", "must be given with nested, 1 to 4095: the VLAN that tells this NIC from others inside the same one.")
+        reading.fault("vlan", "is required for a nested NIC. Set a VLAN ID from 1 to 4095 that is unique on the parent NIC.")
     for each in others.instances[nic.instance] if parent else ():
         if each.identity != nic.identity and each.nested == nic.nested and each.vlan == nic.vlan:
-            reading.fault("vlan", f"{nic.vlan} is the VLAN of {each.device} inside {nic.nested} already. Choose another.")
+            reading.fault("vlan", f"VLAN {nic.vlan} on {nic.nested} is already used by NIC {each.device}. Choose another VLAN ID.")
 
 
 def _check_routes(nic: Nic, settings: Settings, others: Neighbours, document: Document, reading: Reading) -> None:
@@ -164,19 +179,21 @@ def _check_duplicates(nic: Nic, version: int, others: Neighbours, reading: Readi
     for index, prefix in enumerate(nic.routes[version]):
         holder = others.other(others.routes, prefix, nic)
         if holder:
-            reading.fault(f"ipv{version}_routes[{index}]", f"{prefix} is behind NIC {holder.instance} {holder.device} already. Keep one.")
+            reading.fault(f"ipv{version}_routes[{index}]", (
+                f"{prefix} is already routed to NIC {holder.instance} {holder.device}. Remove one of the routes."
+            ))
 
 
 def _route(prefix: Prefix, settings: Settings, taken: list[tuple[Prefix, str]]) -> None:
     """Raises ValueError where a route could not lead to the NIC, or would lead astray what is not behind it."""
     if settings.sides[prefix.version].subnet is None:
-        raise ValueError(f"{prefix} cannot be routed to the NIC: the network has no IPv{prefix.version} subnet. Leave it out.")
+        raise ValueError(f"{prefix} cannot be routed to the NIC: the network has no IPv{prefix.version} subnet. Remove the route.")
     for subnet, what in taken:
         if subnet.overlaps(prefix):
-            raise ValueError(f"{prefix} overlaps {subnet}, {what}. Choose a prefix beside it.")
+            raise ValueError(f"{prefix} overlaps {subnet}, {what}. Choose a prefix outside that subnet.")
     gateway = settings.uplink.sides[prefix.version].gateway if settings.uplink else None
     if gateway and gateway.ip in prefix:
-        raise ValueError(f"{prefix} holds {gateway.ip}, the uplink's gateway, which is not behind the NIC. Choose a prefix without it.")
+        raise ValueError(f"{prefix} contains {gateway.ip}, the uplink's gateway. Choose a prefix that excludes the gateway.")
 
 
 def _check_external(nic: Nic, settings: Settings, document: Document, reading: Reading) -> None:
@@ -184,8 +201,9 @@ def _check_external(nic: Nic, settings: Settings, document: Document, reading: R
         for index, prefix in enumerate(nic.external[version]):
             where = f"ipv{version}_routes_external[{index}]"
             if settings.uplink is None:
-                reading.fault(where, f"{prefix} can be reached through an uplink only, and network {nic.network} has none. "
-                                     f"Write it to ipv{version}_routes.")
+                reading.fault(where, (
+                    f"the external route {prefix} needs an uplink, but network {nic.network} has none. Use ipv{version}_routes instead."
+                ))
             else:
                 reading.checked(where, _external, nic, prefix, settings, document)
 
@@ -197,18 +215,20 @@ def _external(nic: Nic, prefix: Prefix, settings: Settings, document: Document) 
     near = settings.is_incus and side.gateway and lies_in(prefix, side.gateway.network)
     if not (near or side.routed(prefix)):
         listed = ", ".join(map(str, side.routes)) or "none"
-        raise ValueError(f"{prefix} does not lie in what is routed to uplink {uplink.name} (ipv{version}_routes: {listed}).")
-    for option, ranges in (("ovn_ranges, which are for routers", side.ranges), ("dhcp_ranges, which others are given", side.leased)):
+        raise ValueError(f"{prefix} is outside the routes of uplink {uplink.name} (ipv{version}_routes: {listed}).")
+    for option, ranges in (("ovn_ranges, reserved for OVN routers", side.ranges), ("dhcp_ranges, reserved for DHCP clients", side.leased)):
         for each in ranges:
             if prefix[0] in each or each.first in prefix:
-                raise ValueError(f"{prefix} overlaps {each} of the uplink's ipv{version}_{option}. Choose another.")
+                raise ValueError(f"{prefix} overlaps {each} of the uplink's ipv{version}_{option}. Choose another prefix.")
     if not uplink.is_routed and prefix.max_prefixlen - prefix.prefixlen > MOST_PUBLISHED_BITS:
-        raise ValueError(f"{prefix} is too large: with ovn_ingress_mode l2proxy the router answers for each address, for a "
-                         f"/{prefix.max_prefixlen - MOST_PUBLISHED_BITS} at most.")
+        raise ValueError(
+            f"{prefix} is too large for ovn_ingress_mode: l2proxy, which proxies each address separately. "
+            f"Use a /{prefix.max_prefixlen - MOST_PUBLISHED_BITS} or a smaller subnet, or set ovn_ingress_mode: routed on the uplink."
+        )
     for use in uses(uplink, prefix, document, publishes=True):
         own = use.entry == ("network_nics", nic.identity) or use.network == nic.network and use.is_source
         if not own and not uplink.anycast(version):
-            raise ValueError(f"{prefix} overlaps {use.prefix} of {use.who}. Choose another.")
+            raise ValueError(f"{prefix} overlaps {use.prefix} of {use.who}. Choose another prefix.")
 
 
 def _check_egress(nic: Nic, settings: Settings, document: Document, reading: Reading) -> None:
@@ -216,9 +236,11 @@ def _check_egress(nic: Nic, settings: Settings, document: Document, reading: Rea
         option = f"ipv{version}_address_external"
         heard = [listen_address(each, document) for each in listeners(nic.network, document)]
         if settings.uplink is None:
-            reading.fault(option, f"{address} is an address on an uplink, and network {nic.network} has none. Leave it out.")
+            reading.fault(option, f"the external address {address} needs an uplink, but network {nic.network} has none. Remove this option.")
         elif settings.sides[version].subnet is None:
-            reading.fault(option, f"{address} is of no use: the network has no IPv{version} subnet. Leave it out.")
+            reading.fault(option, f"{address} cannot be used, because the network has no IPv{version} subnet. Remove this option.")
         elif address not in heard:
-            reading.fault(option, f"{address} is no address of network {nic.network} on the uplink. Make a forward or a load balancer "
-                                  "with that listen_address first; it needs no targets.")
+            reading.fault(option, (
+                f"{address} is not a listen address of network {nic.network}. "
+                "Create a forward or a load balancer with that listen_address first; it needs no targets."
+            ))

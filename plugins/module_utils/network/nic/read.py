@@ -69,8 +69,10 @@ def network_around(settings: Settings) -> tuple[Names, bool, bool, str | None]:
 
 def _name(text: str) -> str:
     if not NAME.fullmatch(text):
-        raise ValueError(f"{text!r} cannot stand in the name of a port. Write letters, digits, - _ and dots, and begin and end "
-                         "with a letter or a digit.")
+        raise ValueError(
+            f"{text!r} cannot be used in a logical port name. "
+            "Use letters, digits, hyphens, underscores and dots, and begin and end with a letter or a digit."
+        )
     return text
 
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The entries of a document, checked as Ansible checks the options of a module."""
+"""Validate the resources of a network configuration as Ansible validates module options."""
 
 from __future__ import annotations
 
@@ -11,8 +11,7 @@ TYPES = {"str": str, "bool": bool, "int": int}
 
 
 class Checker:
-    """Checks entries of one kind, of which a cloud has thousands. Nearly all are right as they are written: that is seen in a small part
-    of the time that Ansible takes to copy and convert one."""
+    """Validates resources of one type, skipping Ansible's much slower validator for those that need no conversion."""
 
     def __init__(self, options: dict):
         self.options = options
@@ -21,7 +20,7 @@ class Checker:
         self.required = {name for name, spec in options.items() if spec.get("required")}
 
     def check(self, entry: dict) -> tuple[dict, list[str]]:
-        """The entry with the defaults of its options, and what is wrong with it."""
+        """Return the resource with its defaults added, and its error messages."""
         if self.required <= entry.keys() <= self.options.keys() and all(_is_right(self.options[name], value) for name, value in entry.items()):
             return {**self.defaults, **entry}, []
         checked = self.validator.validate(entry)
@@ -29,7 +28,7 @@ class Checker:
 
 
 def _is_right(spec: dict, value) -> bool:
-    """Whether a value is one that Ansible would leave as it is."""
+    """Return whether Ansible would accept a value unchanged."""
     if value is None:
         return not (spec.get("required") or "default" in spec or "choices" in spec)
     if spec["type"] == "list":
