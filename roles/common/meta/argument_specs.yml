@@ -4,9 +4,10 @@
 # No entry main: all roles depend on this one, and each host would be asked for its arguments, which are none, in each play.
 argument_specs:
   evacuated:
-    short_description: Learn which hosts were evacuated
+    short_description: Find the evacuated hosts
     description:
-      - Sets C(__common_evacuated), the list of these hosts. To be run once.
+      - Sets C(__common_evacuated), the list of evacuated hosts. Use it with C(run_once).
+      - In a playbook that also uses the C(preflight) entry point of this role, the variable is a boolean for each host instead.
     author:
       - overlay.ovn contributors
     options:
@@ -42,18 +43,35 @@ argument_specs:
           - The host's name in the southbound database, its name in the inventory by default.
         type: str
   select_hosts:
-    short_description: Find the hosts that a playbook is run for
+    short_description: Select the hosts listed in ovn_hosts
     description:
       - Puts the hosts of C(ovn_hosts) into the group C(ovn_chosen).
     author:
       - overlay.ovn contributors
     options:
-      ovn_hosts:
+      ovn_hosts: &hosts
         description:
-          - The hosts, a list or a text with commas or lines.
+          - Inventory names of the chassis hosts to select, as a list or as a string separated by commas or newlines.
         type: raw
-      ovn_chassis_group:
+      ovn_chassis_group: &chassis_group
         description:
           - The inventory group of the hosts that run ovn-controller.
         type: str
         default: ovn_chassis
+  chosen:
+    short_description: Alias of the select_hosts entry point
+    description:
+      - Former name of C(select_hosts), kept for existing playbooks.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_hosts: *hosts
+      ovn_chassis_group: *chassis_group
+  preflight:
+    short_description: Alias of the preflight role
+    description:
+      - Runs the role P(overlay.ovn.preflight#role), which documents and validates the inventory variables. Kept for existing playbooks.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_chassis_group: *chassis_group

@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: What the other roles of this collection share. Not to be used on its own.
+  description: Tasks and variables shared by the other overlay.ovn roles. Not intended for direct use.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

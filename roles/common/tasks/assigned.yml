@@ -3,7 +3,7 @@
 ---
 # What belongs to which host, for all hosts at once. In a template that each host goes through for itself, it would cost hosts times
 # instances. Sets __common_assigned on each host.
-- name: See which NICs belong to which host
+- name: Group the instance NICs by host
   ansible.builtin.set_fact:
     __common_assigned: >-
       {{ ovn_instances | default([])

@@ -2,18 +2,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # To be run once for all hosts. Sets __common_evacuated: those that playbooks/evacuate.yml took out of service.
-- name: Look who is in which gateway group
+# After preflight.yml, it runs on every host and sets a boolean instead.
+- name: Read the gateway memberships
   ansible.builtin.include_tasks: membership.yml
   when: not __common_northbound_missing
 
-- name: Note which hosts were evacuated, and which chassis are gateways of networks
+- name: Record the evacuated hosts and the gateway chassis
   ansible.builtin.set_fact:
     __common_evacuated: >-
+      {{ inventory_hostname in __common_evacuated_now if __common_evacuated_as_flag | default(false) else __common_evacuated_now }}
+    __common_evacuated_hosts: "{{ __common_evacuated_now }}"
+    __common_gateway_members: "{{ __common_membership | default({}) | overlay.ovn.gateway_members }}"
+  vars:
+    __common_evacuated_now: >-
       {{ __common_system_ids | dict2items | selectattr('value', 'in', __common_membership.evacuated | default([])) | map(attribute='key')
          | list }}
-    __common_gateway_members: "{{ __common_membership | default({}) | overlay.ovn.gateway_members }}"
 
-- name: Say which hosts are left alone
+- name: Report the evacuated hosts that this run skips
   ansible.builtin.debug:
-    msg: "{{ item }} was evacuated and is left alone. playbooks/restore.yml -e ovn_hosts={{ item }} brings it back."
-  loop: "{{ __common_evacuated | select('in', ansible_play_hosts) | list }}"
+    msg: "Skipping evacuated host {{ item }}. To end its evacuation, run overlay.ovn.return_to_service with -e ovn_hosts={{ item }}."
+  loop: "{{ __common_evacuated_hosts | select('in', ansible_play_hosts) | list }}"
+  run_once: true

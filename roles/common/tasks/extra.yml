@@ -2,18 +2,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # To be run by one host for all: to skip it would take each of them a turn, in every run.
-- name: Read ovn_extra
+- name: Parse ovn_extra
   ansible.builtin.set_fact:
     __common_extra: "{{ hostvars | overlay.ovn.extra_lists(__common_some_chassis, ovn_extra) }}"
 
-- name: Refuse what is no list of entries
+- name: Validate ovn_extra
   ansible.builtin.assert:
     that: __common_extra.faults == ''
     fail_msg: "{{ __common_extra.faults }}"
     quiet: true
 
 # The names are those of the roles' lists: the filter lets no others through.
-- name: Add them to the lists of the inventory
+- name: Merge ovn_extra into the inventory variables
   ansible.builtin.set_fact:
     "{{ item[1] }}": "{{ (hostvars | overlay.ovn.extra_lists(item[0], ovn_extra, item[1])).lists[item[1]] }}"  # noqa: var-naming[no-jinja]
   loop: "{{ ansible_play_hosts_all | product(__common_extra.lists | default([]) | reject('eq', 'ovn_instances')) | list }}"
@@ -21,14 +21,14 @@
   delegate_facts: true
 
 # The name is that of the roles' list. One host reads it for all: a copy for each would cost hosts times instances.
-- name: Add them to the instances
+- name: Merge the instances from ovn_extra into ovn_instances
   ansible.builtin.set_fact:
     ovn_instances: "{{ __common_extra.lists.ovn_instances }}"  # noqa: var-naming[no-role-prefix]
   when: __common_extra.lists.ovn_instances is defined
 
-- name: Refuse to add to a list that -e has set
+- name: Check that no extra variable overrides ovn_extra
   ansible.builtin.assert:
     that: hostvars[__common_some_chassis][item] == __common_extra.lists[item]
-    fail_msg: "{{ item }} is given with -e, which hides what ovn_extra adds. Give all its entries in one of the two. Nothing was changed."
+    fail_msg: "{{ item }} is set with -e, which overrides its items in ovn_extra. Set it in only one of the two. Nothing was changed."
     quiet: true
   loop: "{{ __common_extra.lists | default([]) | list }}"

@@ -1,13 +1,6 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# common_packages: those to look for, beside OVN's.
-- name: Learn which distribution this is
-  ansible.builtin.setup:
-    gather_subset: ["!all", min]
-  when: ansible_facts['os_family'] is not defined
-
-- name: Look for the packages
-  overlay.ovn.package_facts:
-    names: "{{ ['*ovn*-central'] + __common_central_packages + __common_chassis_packages + common_packages | default([]) }}"
-  when: __common_manages_packages
+# Former name of gather.
+- name: Check for OVN packages and the northbound database file
+  ansible.builtin.import_tasks: gather.yml

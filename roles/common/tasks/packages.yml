@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # common_packages: the packages to install. common_start: whether they may start their services, as those of Debian do.
-- name: See what is there
-  ansible.builtin.import_tasks: look.yml
+- name: Check which required packages are installed
+  ansible.builtin.import_tasks: package_facts.yml
 
-- name: Install what is not
+- name: Install missing packages
   ansible.builtin.include_tasks: install.yml
   when: __common_manages_packages and common_packages | difference(__common_installed) | length > 0

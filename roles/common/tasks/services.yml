@@ -3,14 +3,14 @@
 ---
 # common_services: the services, each with its name and whether it is enabled, in the order in which they start.
 # All of them are looked at in one go, as they mostly run.
-- name: Look whether the services run
+- name: Check the state of the systemd services
   ansible.builtin.command:
     argv: "{{ ['systemctl', 'show', '--property=ActiveState,UnitFileState'] + common_services | map(attribute='name') }}"
   register: __common_units
   changed_when: false
   check_mode: false
 
-- name: Start the services
+- name: Start and enable the systemd services
   ansible.builtin.systemd_service:
     name: "{{ item.name }}.service"
     state: started

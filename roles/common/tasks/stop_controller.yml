@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Learn what the service of ovn-controller is called
+- name: Gather distribution facts
   ansible.builtin.setup:
     gather_subset: ["!all", min]
   when: ansible_facts['os_family'] is not defined

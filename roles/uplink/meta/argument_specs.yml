@@ -204,3 +204,12 @@ argument_specs:
     options:
       ovn_chassis_group: *chassis_group
       ovn_gateways_group: *gateways_group
+  learn:
+    short_description: Alias of the warm_neighbours entry point
+    description:
+      - Former name of C(warm_neighbours), kept for existing playbooks.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_chassis_group: *chassis_group
+      ovn_gateways_group: *gateways_group

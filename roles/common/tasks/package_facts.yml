@@ -1,0 +1,13 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# common_packages: those to look for, beside OVN's.
+- name: Gather distribution facts
+  ansible.builtin.setup:
+    gather_subset: ["!all", min]
+  when: ansible_facts['os_family'] is not defined
+
+- name: Check which required packages are installed
+  overlay.ovn.package_facts:
+    names: "{{ ['*ovn*-central'] + __common_central_packages + __common_chassis_packages + common_packages | default([]) }}"
+  when: __common_manages_packages
