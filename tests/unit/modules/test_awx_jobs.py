@@ -178,7 +178,7 @@ def test_instances_of_a_text_area_join_those_that_the_chassis_know(cloud, monkey
 
 @pytest.mark.parametrize(("given", "words"), [
     ({"ovn_extra": "ovn_networks: [a"}, "ovn_extra: is no YAML"),
-    ({"ovn_extra": "ovn_networks: [{name: guests}]", "ovn_networks": []}, "hides what ovn_extra adds"),
+    ({"ovn_extra": "ovn_networks: [{name: guests}]", "ovn_networks": []}, "ovn_networks is set with -e"),
 ])
 def test_a_text_area_that_cannot_be_added_is_refused(cloud, given, words):
     run = cloud.play("site.yml", "-e", json.dumps(given))
@@ -187,7 +187,7 @@ def test_a_text_area_that_cannot_be_added_is_refused(cloud, given, words):
 
 def test_a_text_in_place_of_a_list_is_refused_in_a_line(cloud):
     run = cloud.play("site.yml", "-e", json.dumps({"ovn_networks": "- name: guests\n"}))
-    assert run.status != 0 and "ovn_networks is a text" in run.text and not run.modules, run.text
+    assert run.status != 0 and "ovn_networks must be a list" in run.text and not run.modules, run.text
 
 
 def has_networks(cloud: Cloud) -> bool:

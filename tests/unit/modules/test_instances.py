@@ -109,7 +109,7 @@ def test_what_was_on_a_host_that_is_gone_goes(cloud, playbook):
 
 
 @pytest.mark.parametrize(("arguments", "told"), [
-    ((), "No instance is named"), (("-e", "ovn_only=c1,c77"), "ovn_instances has no c77. Say which are meant"),
+    ((), "ovn_only is required"), (("-e", "ovn_only=c1,c77"), "ovn_instances: c77"),
 ])
 def test_instances_that_are_not_known_are_refused(cloud, arguments, told):
     run = cloud.play("instances.yml", *arguments)
@@ -118,7 +118,7 @@ def test_instances_that_are_not_known_are_refused(cloud, arguments, told):
 
 def test_a_tag_that_selects_nothing_says_so(cloud):
     run = cloud.play("site.yml", "--tags", "nic")
-    assert run.status != 0 and "There is no tag nic. The parts of this playbook are central, chassis, uplinks, networks, nics." in " ".join(
+    assert run.status != 0 and "tag nic. This playbook supports the tags central, chassis, uplinks, networks, nics." in " ".join(
         run.text.split())
 
 
