@@ -8,6 +8,7 @@ action_groups:
     - metadata:
         extend_group: [northbound, southbound, open_vswitch, central, pki]
     - package_facts
+    - undo_history
   # Options of the connection to OVN's databases, once for all:
   #   module_defaults:
   #     group/overlay.ovn.northbound: {nb_connection: ["tcp:198.18.0.11:6641"]}

@@ -37,6 +37,8 @@
       run_once: true
 
 - name: Configure instance NICs
+  vars:
+    __common_origin: "{{ ovn_origin | default('inventory', true) }}"
   hosts: ovn_touched
   gather_facts: false
   tasks:

@@ -56,6 +56,8 @@
         tasks_from: return_to_service
 
 - name: Configure instance NICs
+  vars:
+    __common_origin: "{{ ovn_origin | default('inventory', true) }}"
   hosts: ovn_chosen
   gather_facts: false
   roles:

@@ -8,6 +8,7 @@
 #   uplinks    uplinks on the gateway hosts. To add or remove gateways of networks, use --tags uplinks,networks
 #   networks   networks, ACLs, address sets, forwards, load balancers, peerings and the logical ports of NICs
 #   nics       the logical ports of NICs and their host interfaces
+# Resources that were removed from the inventory are listed in the summary. To delete them: -e ovn_prune=true
 # A change that would disconnect chassis from the databases is rejected. To apply it anyway: -e ovn_central_force=true
 # To update chassis and uplinks in batches, for changes that interrupt traffic: -e ovn_serial=1 (or 20%)
 # To use other group names: -e ovn_central_group=NAME -e ovn_chassis_group=NAME -e ovn_gateways_group=NAME
@@ -25,6 +26,8 @@
         common_limit: true
 
 - name: Validate hosts and inventory variables
+  vars:
+    __common_origin: "{{ ovn_origin | default('inventory', true) }}"
   hosts: &certified >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
@@ -117,6 +120,8 @@
     - role: overlay.ovn.uplink
 
 - name: Configure networks
+  vars:
+    __common_origin: "{{ ovn_origin | default('inventory', true) }}"
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   tags: [networks]
   gather_facts: false
@@ -124,6 +129,17 @@
     - name: Skip evacuated hosts
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
+
+    - name: Find the NICs to be pruned
+      ansible.builtin.include_role:
+        name: overlay.ovn.network
+        tasks_from: plan_prune
+        apply:
+          tags: [networks]
+      when:
+        - ovn_prune | default(false) | bool
+        - __network_validated.orphans is not defined or __network_validated.orphans | selectattr('lsp', 'defined') | length > 0
+      run_once: true
 
     - name: Detach deleted NICs from their instances
       ansible.builtin.import_role:
@@ -143,6 +159,8 @@
         rolespec_validate: false
 
 - name: Configure instance NICs
+  vars:
+    __common_origin: "{{ ovn_origin | default('inventory', true) }}"
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   tags: [nics]
   gather_facts: false
@@ -202,16 +220,6 @@
         tasks_from: report_unserved
       when: __common_assigned.present
 
-- name: Verify network reachability
-  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
-  tags: [networks, nics]
-  gather_facts: false
-  tasks:
-    - name: Verify the reachability rules in ovn_expectations
-      ansible.builtin.import_role:
-        name: overlay.ovn.network
-        tasks_from: expect
-
 - name: Summarize the changes
   hosts: *certified
   gather_facts: false
@@ -228,3 +236,14 @@
       ansible.builtin.debug:
         msg: "{{ handed.ansible_stats.data.ovn_plan.lines }}"
       run_once: true
+
+# After the summary, because a failed expectation ends the run although the changes were applied.
+- name: Verify network reachability
+  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  tags: [networks, nics]
+  gather_facts: false
+  tasks:
+    - name: Verify the reachability rules in ovn_expectations
+      ansible.builtin.import_role:
+        name: overlay.ovn.network
+        tasks_from: expect

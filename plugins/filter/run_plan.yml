@@ -36,4 +36,5 @@ RETURN:
       - Whether anything C(changed); how many things were there to C(add), to C(change) and to C(destroy), entries of the networks and
         what is on hosts; and the C(lines) that say so.
       - There is a line for the networks, one for each host on which something changed, 20 at most, and one that counts the others.
+      - If resources remain that the inventory does not list, C(orphans) contains them in the format of M(overlay.ovn.networks).
     type: dict

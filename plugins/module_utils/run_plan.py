@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from fnmatch import fnmatchcase
 
 from .errors import first_few
 from .reconcile.summary import NOTHING, VERBS, together
@@ -18,11 +19,22 @@ OF_HOST = (
 )
 # Results without rows, and what is said of the hosts on which they have changed something.
 OTHERS = {
-    "__pki_looked": "Certificates: new ones, or other authorities, on", "__central_options": "Databases: other options on",
-    "__central_joined": "Databases: new members on", "__central_rules": "Databases: other rules of the firewall on",
+    "__pki_looked": "Certificates: host certificates or trusted CAs updated on", "__central_options": "Databases: service options changed on",
+    "__central_joined": "Databases: new cluster members on", "__central_rules": "Databases: firewall rules changed on",
 }
 # How many hosts are told one by one.
 MOST_HOSTS = 20
+MOST_ORPHANS = 20
+# Why a resource that is not in the inventory was kept, by its status.
+KEPT = {
+    "reported": "To delete them, run with -e ovn_prune=true.",
+    "unknown_origin": "They are never pruned, because nothing records who created them. List them with state: absent to delete them, "
+                      "or in ovn_prune_ignore to hide them.",
+    "in_use": "They were not pruned, because other resources depend on them.",
+    "type_excluded": "They were not pruned: NICs require the tag nics; uplinks require the tag uplinks and all gateway hosts in service.",
+    "chassis_excluded": "They were not pruned, because their hosts are unreachable, failed, evacuated or not in the inventory. If a host was "
+                        "removed permanently, list its instances with state: absent.",
+}
 
 
 def run_plan(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict:
@@ -33,14 +45,45 @@ def run_plan(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict:
     plans = {host: plan for host, variables in known.items() if (plan := _plan(variables, OF_HOST))}
     others = {text: [host for host, variables in known.items() if (variables.get(name) or {}).get("changed")] for name, text in OTHERS.items()}
     each = [plan for plan in (shared, *plans.values()) if plan]
+    orphans, skipped = _orphans(known)
     return {
+        **({"orphans": orphans} if orphans else {}),
         "changed": any(others.values()) or any(plan["text"] != NOTHING["text"] for plan in each),
         **{verb: sum(plan.get("entries", plan)[verb] for plan in each) for verb in VERBS.values()},
         "lines": [
             *(f"{text} {first_few(some, MOST_HOSTS)}." for text, some in others.items() if some),
-            f"Networks: {_told(shared) if shared else 'not looked at.'}", *_of_hosts(plans),
+            f"Networks: {_told(shared) if shared else 'not checked.'}", *_of_hosts(plans), *_orphan_lines(orphans, skipped),
         ],
     }
+
+
+def _orphans(known: Mapping[str, Mapping]) -> tuple[list[dict], str]:
+    """Return the resources that remain although the inventory does not list them, and the reason if pruning was skipped."""
+    for name in ("__network_made", "__network_validated"):
+        for variables in known.values():
+            found = (variables.get(name) or {}).get("orphans")
+            if found is not None:
+                scope = variables["__network_prune"]
+                stored = (variables.get("__common_remembered") or {}).get("document", {}).get("uplinks", ())
+                remaining = [each for each in found if each["status"] != "deleted"]
+                return remaining + _host_only_uplinks(known, {each["name"] for each in stored}, scope["ignore"]), scope["skipped"]
+    return [], ""
+
+
+def _host_only_uplinks(known: Mapping[str, Mapping], stored: set[str], ignore: list[str]) -> list[dict]:
+    """Return unlisted uplinks that exist only on hosts. The database stores an uplink and its origin only once a network has used it."""
+    attached = {name for variables in known.values() for name in (variables.get("__chassis_registered") or {}).get("uplinks", ())}
+    return [{"type": "uplinks", "name": name, "label": f"uplink {name}", "status": "unknown_origin"} for name in sorted(attached - stored)
+            if not any(fnmatchcase(f"uplink {name}", pattern) for pattern in ignore)]
+
+
+def _orphan_lines(orphans: list[dict], skipped: str) -> Iterator[str]:
+    """Yield one summary line for each reason that unlisted resources were kept."""
+    for status, remedy in KEPT.items():
+        names = [each["label"] + (f" (used by {each['used_by']})" if "used_by" in each else "") for each in orphans if each["status"] == status]
+        if names:
+            reason = f"Pruning was skipped because {skipped}." if skipped and status == "reported" else remedy
+            yield f"Resources still active but not in the inventory ({len(names)}): {first_few(names, MOST_ORPHANS)}. {reason}"
 
 
 def _of_hosts(plans: dict[str, dict]) -> list[str]:

@@ -78,19 +78,50 @@ options:
       - Whether the entries go that O(owner) made and that are not named any more. Uplinks stay while networks are on them.
     type: bool
     default: false
+  origin:
+    description:
+      - Name of the source that defines the listed resources, such as an inventory. It is stored in C(external_ids:overlay_origin)
+        and used by O(prune). A resource can override it with its own key C(origin).
+      - If not set, existing resources keep their origin and new ones get the origin V(task).
+    type: str
+  prune:
+    description:
+      - Report, and optionally delete, resources of O(owner) and O(origin) that the task does not list. They are returned in RV(orphans).
+      - Resources without a stored origin, which an earlier release created, are reported but never deleted. A resource is also kept
+        while a remaining resource depends on it.
+      - Requires O(origin). Cannot be combined with O(purge).
+    type: dict
+    suboptions:
+      delete:
+        description:
+          - Delete the unlisted resources in the same transaction as the other changes, subject to O(max_deletes) and O(allow_empty).
+        type: bool
+        default: false
+      types:
+        description:
+          - Resource types that may be pruned. By default all types may be pruned.
+        type: list
+        elements: str
+        choices: [uplinks, networks, network_address_sets, network_acls, network_forwards, network_load_balancers, network_peers, network_nics]
+      chassis:
+        description:
+          - Chassis whose NICs may be pruned. A NIC with a different C(requested_chassis) is kept. By default NICs on any chassis may be pruned.
+        type: list
+        elements: str
   max_deletes:
     description:
-      - The most entries that O(purge) may remove, as a number such as V(10), or as a share of the owner's entries such as V(20%).
+      - The most entries that O(purge) or O(prune) may delete, as a number such as V(10) or a percentage such as V(20%). The percentage
+        refers to the resources of O(owner) for O(purge), and to those of O(origin) for O(prune).
       - If more would go, the task fails, and nothing is changed. There is no limit if this is not set.
     type: str
   ignore:
     description:
-      - Entries that O(purge) never removes, as patterns such as V(network lab-*) or V(NIC net1 *).
+      - Entries that O(purge) and O(prune) neither delete nor report, as patterns such as V(network lab-*) or V(NIC net1 *).
     type: list
     elements: str
   allow_empty:
     description:
-      - Whether an empty document with O(purge=true) is meant. It removes everything that O(owner) made.
+      - Allow O(purge) or O(prune) to delete resources when the task lists none, which deletes all resources of O(owner) or O(origin).
     type: bool
     default: false
   adopt:
@@ -131,6 +162,7 @@ options:
       - What is noted with the way back, such as who made the change.
     type: str
   restore:
+    aliases: [rollback]
     description:
       - Takes a change back that was made with O(backup). V(last) is the last one, others are known by the names of their files; a name that
         is none shows all of them.
@@ -142,6 +174,7 @@ options:
         the uplink's ranges.
     type: dict
   restore_since:
+    aliases: [rollback_since]
     description:
       - Whether O(restore) takes all later changes back, too, in one transaction. The networks are then as they were before that change.
     type: bool
@@ -210,7 +243,7 @@ EXAMPLES = r"""
 
 - name: Take back what the last task did that kept a backup
   overlay.ovn.networks:
-    restore: last
+    rollback: last
 
 - name: One more NIC; everything else stays as it is
   overlay.ovn.networks:
@@ -271,6 +304,42 @@ previous:
   description: The way back. Its lists are options of the task that takes the change back.
   returned: when something was written with O(return_previous)
   type: dict
+orphans:
+  description: Resources of O(origin), or without a stored origin, that the task does not list.
+  returned: with O(prune)
+  type: list
+  elements: dict
+  contains:
+    type:
+      description: Resource type, as in O(prune.types).
+      type: str
+      sample: network_nics
+    name:
+      description: The values that identify the resource, separated by spaces.
+      type: str
+      sample: net1 c1 eth0
+    label:
+      description: Resource type and name as shown in summaries and matched by O(ignore).
+      type: str
+      sample: NIC net1 c1 eth0
+    status:
+      description:
+        - V(deleted) if the task deletes the resource.
+        - Otherwise the reason for keeping it, which is V(reported) without O(prune.delete), V(unknown_origin), V(in_use),
+          V(type_excluded) by O(prune.types), or V(chassis_excluded) by O(prune.chassis).
+      type: str
+    used_by:
+      description: Label of a remaining resource that depends on this one.
+      returned: for the status V(in_use)
+      type: str
+    lsp:
+      description: Name of the NIC's logical switch port.
+      returned: for NICs
+      type: str
+    chassis:
+      description: The chassis that the NIC is assigned to.
+      returned: for NICs with C(requested_chassis)
+      type: str
 backup_file:
   description: Where the way back is kept.
   returned: when something was changed with O(backup)

@@ -115,6 +115,7 @@ options:
       - What is noted with the way back, such as who made the change.
     type: str
   restore:
+    aliases: [rollback]
     description:
       - Takes a change back that was made with O(backup). V(last) is the last one, others are known by the names of their files; a name that
         is none shows all of them.
@@ -198,7 +199,7 @@ EXAMPLES = r"""
 
 - name: Take back what the last task did that kept a backup
   overlay.ovn.topology:
-    restore: last
+    rollback: last
 
 - name: Remove a switch and its ports
   overlay.ovn.topology:

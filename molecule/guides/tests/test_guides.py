@@ -23,7 +23,7 @@ LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2}]}"
 # What is said to commands that the tutorial's site has nothing for.
 REFUSED = {
     "central_recover": "there is nothing to recover", "central_remove -e ovn_hosts=host3": "host3 is no central host",
-    "central_restore -e ovn_restore=last": "To do it: -e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "say which change",
+    "central_restore -e ovn_restore=last": "To do it: -e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "no change is selected",
     "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is no instance", "instances -e ovn_only=web": "ovn_instances has no web",
 }
 # What check runs say where there is no OVN yet; the others succeed.
@@ -31,7 +31,7 @@ ON_BARE_HOSTS = {
     **dict.fromkeys(("decommission", "drift", "explain", "graph", "instances", "restore", "return_to_service", "status"), "Check that the server listens there"),
     "backup": "No server of OVN_Northbound runs", "central_recover": "nothing to recover", "central_remove": "host2 is no central host",
     "central_restore": "no backup is named", "dns": "ovn_dns", "evacuate": "Install python3-ovsdbapp", "rotate": "Run the playbook site first",
-    "undo": "no change is kept",
+    "undo": "the undo history in",
 }
 LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="some twenty runs: make test-long")
 PLAY = "$ ansible-playbook -i inventory.yml overlay.ovn."

@@ -45,6 +45,8 @@ KIND_MARK = "overlay_kind"
 CONFIG_MARK = "overlay_config"
 # Before each entry that it speaks of.
 USES_MARK = "overlay_uses_"
+# Which source defines the resource, such as an inventory. Missing on resources that an earlier release created.
+ORIGIN_MARK = "overlay_origin"
 # On an ACL that has member groups in all networks that use it.
 ACL_LAYOUT = ("overlay_acl_layout", "2")
 

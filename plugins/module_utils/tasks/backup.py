@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The ways back of the last changes: a file each, in a folder of the host that the task runs on.
+"""The undo history: one file of rollback data per change, in a directory on the host that runs the task.
 
-Those of networks and those of topologies may share the folder: C(kind) is what the names of the latter begin with.
+Network and topology changes can share the directory. C(kind) is the file name prefix of topology changes.
 """
 
 from __future__ import annotations
@@ -22,63 +22,65 @@ ARGUMENTS = {
     "backup_comment": {"type": "str"},
     "backup_keep": {"type": "int", "default": 50},
     **PREVIOUS,
-    "restore": {"type": "str"},
+    "restore": {"type": "str", "aliases": ["rollback"]},
 }
 LAST = "last"
-# Names stand in the order of the changes, also of those that are made within a second.
+# File names sort chronologically, even for changes within the same second.
 FORM = "%Y-%m-%dT%H-%M-%S-%fZ"
 
 
 def require_folder(params: dict) -> None:
-    """Before anything is written: the way back can be kept."""
+    """Validate C(backup_keep) and create the history directory, before the database is changed."""
     if params["backup_keep"] < 1:
-        raise InvalidInput([Fault("backup_keep", f"{params['backup_keep']} would keep nothing. Keep 1 at least, or set backup: false.")])
+        raise InvalidInput([Fault("backup_keep", f"{params['backup_keep']} is less than 1. Keep at least 1 change, or set backup: false.")])
     try:
         Path(params["backup_dir"]).mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as exc:
-        raise Refused(f"backup_dir: {params['backup_dir']} cannot be made: {exc.strerror}.") from None
+        raise Refused(f"backup_dir: {params['backup_dir']} cannot be created: {exc.strerror}.") from None
 
 
 def is_wanted(params: dict) -> bool:
-    """Whether a task has to find out the way back."""
+    """Return whether the task must compute rollback data."""
     return params["backup"] or params["return_previous"]
 
 
 def way_back(params: dict, back: dict[str, list[dict]], kind: str = "") -> dict:
-    """Keep it, hand it out, or both: what the result says of it."""
+    """Save the rollback data if requested, and return the result keys C(backup_file) and C(previous) as applicable."""
     kept = {"backup_file": _keep(params, back, kind)} if params["backup"] else {}
     return {**kept, "previous": back} if params["return_previous"] else kept
 
 
 def _keep(params: dict, back: dict[str, list[dict]], kind: str) -> str:
-    """Write a way back, and forget the oldest beyond C(backup_keep). Returns its file."""
+    """Write rollback data, delete the oldest files beyond C(backup_keep), and return the path of the new file."""
     folder = Path(params["backup_dir"])
     path = folder / f"{kind}{datetime.now(timezone.utc).strftime(FORM)}.json"
     kept = {"comment": params["backup_comment"], "owner": params["owner"], "document": back}
     try:
         write_whole(str(path), json.dumps(kept, indent=1, sort_keys=True) + "\n")
-        for old in _files(folder, kind)[params["backup_keep"]:]:
+        for old in history_files(folder, kind)[params["backup_keep"]:]:
             old.unlink()
     except OSError as exc:
-        raise Refused(f"{path} cannot be written: {exc.strerror}.", "The change is made, and the way back is not kept.") from None
+        raise Refused(f"{path} cannot be written: {exc.strerror}.", "The change was applied, but its rollback data was not saved.") from None
     return str(path)
 
 
 def recalled(params: dict, kind: str = "") -> list[dict]:
-    """The C(owner) and the C(document) of each task that takes a change back, from the last change to the one that is named. Raises
-    InvalidInput with all that are kept where none has that name."""
-    files = {path.stem: path for path in _files(Path(params["backup_dir"]), kind)}
+    """Return the rollback records to apply, newest first, each with C(owner) and C(document).
+
+    Raises InvalidInput, listing the history, if the requested change is not in it.
+    """
+    files = {path.stem: path for path in history_files(Path(params["backup_dir"]), kind)}
     name = next(iter(files), "") if params["restore"] == LAST else Path(params["restore"]).stem
     if not files:
-        raise InvalidInput([Fault("restore", f"no change is kept in {params['backup_dir']}. Tasks with backup keep theirs.")])
+        raise InvalidInput([Fault("rollback", f"the undo history in {params['backup_dir']} is empty. Changes are recorded only by tasks with backup: true.")])
     if name not in files:
         known = "\n".join(f"  {each}  {_summary(path)}" for each, path in files.items())
-        raise InvalidInput([Fault("restore", f"say which change is to be taken back, or last. {params['restore']!r} is none of those that are kept, the "
-                                             f"last one first:\n{known}\n")])
+        problem = "no change is selected" if name == "?" else f"{params['restore']!r} is not in the undo history"
+        raise InvalidInput([Fault("rollback", f"{problem}. Select last or one of these changes (with ovn_undo in the playbook), newest first:\n{known}\n")])
     return [_read(path) for each, path in files.items() if each == name or each > name and params.get("restore_since")]
 
 
-def _files(folder: Path, kind: str) -> list[Path]:
+def history_files(folder: Path, kind: str) -> list[Path]:
     return sorted(folder.glob(f"{kind}[0-9]*.json"), reverse=True)
 
 
@@ -92,4 +94,4 @@ def _read(path: Path) -> dict:
 def _summary(path: Path) -> str:
     kept = _read(path)
     count = sum(len(each) for each in kept["document"].values() if isinstance(each, list))
-    return f"{count} {'entry' if count == 1 else 'entries'}{', ' + kept['comment'] if kept['comment'] else ''}"
+    return f"{count} {'resource' if count == 1 else 'resources'}{', ' + kept['comment'] if kept['comment'] else ''}"

@@ -14,6 +14,7 @@ from ..errors import Fault, InvalidInput
 from ..model.purge import PURGE, read_purge_limits
 from ..network.document.compiler import UPLINK_ADDRESSES, Compiled, DocumentChange, Entry
 from ..network.document.kinds import KINDS
+from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
 from ..network.gateway.turnover import turned_back_twice
 from ..picture.formats import FORMATS
 from ..run import uncollected
@@ -32,7 +33,13 @@ ARGUMENTS = merge(
         "adopt": {"type": "bool", "default": False},
         "force": {"type": "bool", "default": False},
         UPLINK_ADDRESSES: {"type": "dict"},
-        "restore_since": {"type": "bool", "default": False},
+        "restore_since": {"type": "bool", "default": False, "aliases": ["rollback_since"]},
+        "origin": {"type": "str"},
+        "prune": {"type": "dict", "options": {
+            "delete": {"type": "bool", "default": False},
+            "types": {"type": "list", "elements": "str", "choices": list(KINDS)},
+            "chassis": {"type": "list", "elements": "str"},
+        }},
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
         "graph": {"type": "str", "choices": list(FORMATS)},
@@ -64,6 +71,8 @@ def run_networks(params: dict, check_mode: bool) -> dict:
         foreseen = rehearsed(options, lambda copies: run(copies)[0], params["expectations"] or [], params["unmet"], params["graph"])
     result, compiled = run(options, landed=landed)
     warnings = [*result.get("warnings", ()), *foreseen.get("warnings", ())]
+    if params["prune"] is not None:
+        result["orphans"] = [orphan.result() for orphan in compiled.orphans]
     return {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),
             "networks": _networks(params, compiled), nic.KIND: _nics(params, compiled)}
 
@@ -73,14 +82,14 @@ def _taking_back(params: dict) -> dict:
     kept = recalled(params)
     owners = sorted({each["owner"] for each in kept})
     if len(owners) > 1:
-        raise InvalidInput([Fault("restore_since", f"the changes since then are of the owners {' and '.join(owners)}. Take them back one by one.")])
+        raise InvalidInput([Fault("rollback_since", f"the selected changes have different owners ({', '.join(owners)}). Roll them back one by one.")])
     if len(kept) > 1 and any(entry.get("renamed_from") for each in kept for entry in each["document"].get("networks", ())):
-        raise InvalidInput([Fault("restore_since", "a network has got another name since then. Take the changes back one by one.")])
+        raise InvalidInput([Fault("rollback_since", "one of the selected changes renamed a network. Roll the changes back one by one.")])
     addresses: dict[str, list[str]] = {}
     for name, some in (item for each in kept for item in each["document"].get(UPLINK_ADDRESSES, {}).items()):
         addresses.setdefault(name, []).extend(some)
     entries = {kind: _earliest(kind, kept) for kind in ENTRIES}
-    return {**params, "owner": owners[0], "state": "present", "purge": False, UPLINK_ADDRESSES: addresses, **entries}
+    return {**params, "owner": owners[0], "state": "present", "purge": False, "prune": None, UPLINK_ADDRESSES: addresses, **entries}
 
 
 def _earliest(kind: str, kept: list[dict]) -> list[dict]:
@@ -107,27 +116,42 @@ def _nics(params: dict, compiled: Compiled) -> list[dict]:
 
 def _change(params: dict) -> DocumentChange:
     present, absent = _entries(params)
+    origins = {path: options.pop("origin", None) or params["origin"] for _kind, options, path in present + absent}
     if params["state"] == "absent":
         return DocumentChange(absent=present + absent, force=params["force"])
     if params["purge"] and not present and not params["allow_empty"]:
-        raise InvalidInput([Fault("purge", f"with an empty document would remove everything of owner {params['owner']}. "
-                                           "Say allow_empty: true if that is meant.")])
+        raise InvalidInput([Fault("purge", f"the task lists no resources, so it would delete all resources of owner {params['owner']}. "
+                                           "Set allow_empty: true if this is intended.")])
     return DocumentChange(
         present=present,
         absent=absent,
         purge=params["owner"] if params["purge"] else None,
         force=params["force"],
+        origins=origins,
+        prune=_prune_scope(params),
         limits=read_purge_limits(params),
         in_place=bool(params["restore"]),
         uplink_addresses={name: _addresses(name, texts) for name, texts in (params.get(UPLINK_ADDRESSES) or {}).items()},
     )
 
 
+def _prune_scope(params: dict) -> PruneScope | None:
+    """Return the validated option C(prune), or None if it is not set."""
+    if params["prune"] is None:
+        return None
+    if params["purge"]:
+        raise InvalidInput([Fault("prune", "cannot be combined with purge, which deletes unlisted resources of every origin. Use only one of them.")])
+    if params["origin"] in (None, "", DEFAULT_ORIGIN, UNKNOWN_ORIGIN):
+        raise InvalidInput([Fault("origin", f"{params['origin']!r} cannot be used with prune. Set origin (ovn_origin in playbooks) to a name that "
+                                            f"identifies this list of resources, other than {DEFAULT_ORIGIN} and {UNKNOWN_ORIGIN}.")])
+    return PruneScope(params["owner"], params["origin"], allow_empty=params["allow_empty"], **params["prune"])
+
+
 def _addresses(network_name: str, texts: list) -> list:
     try:
         return [ipaddress.ip_address(str(text)) for text in texts]
     except (TypeError, ValueError):
-        raise InvalidInput([Fault(f"{UPLINK_ADDRESSES}.{network_name}", f"{texts!r} is no list of IP addresses.")]) from None
+        raise InvalidInput([Fault(f"{UPLINK_ADDRESSES}.{network_name}", f"{texts!r} is not a list of IP addresses.")]) from None
 
 
 def _entries(params: dict) -> tuple[list[Entry], list[Entry]]:
@@ -140,7 +164,7 @@ def _entries(params: dict) -> tuple[list[Entry], list[Entry]]:
     for kind, options in ENTRIES.items():
         if not params[kind]:
             continue
-        checker = Checker(merge(options, STATE))
+        checker = Checker(merge(options, STATE, {"origin": {"type": "str"}}))
         for index, entry in enumerate(params[kind]):
             path = f"{kind}[{index}]"
             given, wrong = checker.check(entry)

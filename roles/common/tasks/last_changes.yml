@@ -2,9 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Look which changes this host keeps
-  ansible.builtin.find:
-    paths: "{{ __common_undo_dir }}"
-    patterns: "[0-9]*.json"
+  overlay.ovn.undo_history:
+    path: "{{ __common_undo_dir }}"
   register: __common_kept_changes
 
 - name: Read the last of them

@@ -3,7 +3,8 @@
 ---
 - name: Create, update or delete the logical switch ports of the NICs
   overlay.ovn.networks:
-    network_nics: "{{ __common_nic_entries }}"
+    network_nics: "{{ __common_nic_entries | overlay.ovn._with_extra_origin('network_nics', ovn_extra | default(none)) }}"
+    origin: "{{ __common_origin | default(omit) }}"
     state: "{{ ovn_state | default(omit) }}"
     adopt: "{{ __common_base_names | length > 0 }}"
     backup: "{{ __common_backup }}"
@@ -18,3 +19,10 @@
   run_once: true
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
+
+- name: Replicate the undo history to all central hosts
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: replicate_history
+  when: __instance_nic_made.backup_file is defined
+  run_once: true

@@ -4,6 +4,17 @@
 # What belongs to this host, from what was computed for all (roles/common/tasks/assigned.yml).
 __instance_nic_half: "{{ __common_assigned.hosts[inventory_hostname] | default({'own': [], 'absent': []}) }}"
 
+# The NICs that are pruned from this host, as input of the nics module.
+__instance_nic_pruned: >-
+  {%- set nics = [] -%}
+  {%- for nic in __network_pruned_nics | default([]) if nic.chassis == __common_system_id -%}
+  {%- set _ = nics.append({'iface_id': nic.lsp, 'state': 'absent'}) -%}
+  {%- endfor -%}
+  {{ nics }}
+# In check mode pruned NICs still exist, so the task that attaches their replacements must plan their deletion.
+__instance_nic_prune_late: "{{ ansible_check_mode and __common_assigned.present }}"
+__instance_nic_absent: "{{ __instance_nic_half.absent + ([] if __instance_nic_prune_late else __instance_nic_pruned) }}"
+
 __instance_nic_by_network: "{{ (__network_made | default({})).network_nics is defined }}"
 # The ports as they were made in this run, here or by the role network; by name.
 __instance_nic_ports: "{{ __network_made.network_nics | default(__instance_nic_made.network_nics | default([])) }}"

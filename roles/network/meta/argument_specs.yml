@@ -75,6 +75,39 @@ argument_specs:
           - Meant for one run, with C(-e).
         type: bool
         default: false
+      ovn_prune:
+        description:
+          - Whether the playbook C(site) deletes resources that it created and that the inventory no longer lists, including the host
+            interfaces of NICs and uplinks. With V(false) they stay active and are listed in the summary.
+          - Resources from other playbooks, from C(ovn_extra) or of unknown origin are kept, as are NICs on unreachable or evacuated hosts
+            and resources that a remaining resource depends on. Nothing is pruned if the run does not cover all chassis hosts.
+          - This variable has no effect when your own playbook calls the role.
+        type: bool
+        default: false
+      ovn_prune_max_deletes:
+        description:
+          - Maximum number of resources that C(ovn_prune) may delete in one run, or a percentage such as V(20%) of the resources that were
+            created from the inventory. Above the limit, the run fails and deletes nothing.
+        type: raw
+        default: 20
+      ovn_prune_allow_empty:
+        description:
+          - Allow C(ovn_prune) to delete all resources when the inventory lists none.
+        type: bool
+        default: false
+      ovn_prune_ignore:
+        description:
+          - Shell-style patterns of resources that are neither pruned nor listed, such as V(network lab-*) or V(NIC net1 *).
+          - A pattern such as V(chassis lxd-*) allows pruning although the databases contain those chassis and the inventory does not.
+        type: list
+        elements: str
+        default: []
+      ovn_origin:
+        description:
+          - Name under which the playbooks record the resources of this inventory. C(ovn_prune) deletes only resources recorded under it.
+          - If several inventories or variable files manage one OVN deployment, give each a different name.
+        type: str
+        default: inventory
       ovn_undo_history:
         description:
           - Whether rollback data for each network change is saved for the playbook C(undo). It is written on the host that runs

@@ -41,5 +41,6 @@
 - name: Record that the network configuration was validated
   ansible.builtin.set_fact:
     __network_was_rehearsed: "{{ __network_made.expectations is defined }}"
+    __network_validated: "{{ {'orphans': __network_made.orphans} if __network_made.orphans is defined else {} }}"
     __network_made: {}
   run_once: true

@@ -1,16 +1,34 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Determine which resources this run may prune
+  ansible.builtin.set_fact:
+    __network_prune: "{{ hostvars | overlay.ovn._prune_scope(__network_run) if __network_finds_orphans else {} }}"
+  run_once: true
+
 - name: Apply networks, ACLs, forwards, load balancers, peerings and NIC ports
   overlay.ovn.networks:
-    uplinks: "{{ __network_uplinks if ovn_state | default('present') == 'present' else __network_free_uplinks }}"
-    networks: "{{ __network_entries }}"
-    network_address_sets: "{{ ovn_network_address_sets | default(omit) }}"
-    network_acls: "{{ ovn_network_acls | default(omit) }}"
-    network_forwards: "{{ ovn_network_forwards | default(omit) }}"
-    network_load_balancers: "{{ ovn_network_load_balancers | default(omit) }}"
-    network_peers: "{{ ovn_network_peers | default(omit) }}"
-    network_nics: "{{ __common_nic_entries }}"
+    uplinks: >-
+      {{ (__network_uplinks if ovn_state | default('present') == 'present' else __network_free_uplinks)
+         | overlay.ovn._with_extra_origin('uplinks', ovn_extra | default(none)) }}
+    networks: "{{ __network_entries | overlay.ovn._with_extra_origin('networks', ovn_extra | default(none)) }}"
+    network_address_sets: >-
+      {{ ovn_network_address_sets | default([])
+         | overlay.ovn._with_extra_origin('network_address_sets', ovn_extra | default(none)) }}
+    network_acls: "{{ ovn_network_acls | default([]) | overlay.ovn._with_extra_origin('network_acls', ovn_extra | default(none)) }}"
+    network_forwards: >-
+      {{ ovn_network_forwards | default([])
+         | overlay.ovn._with_extra_origin('network_forwards', ovn_extra | default(none)) }}
+    network_load_balancers: >-
+      {{ ovn_network_load_balancers | default([])
+         | overlay.ovn._with_extra_origin('network_load_balancers', ovn_extra | default(none)) }}
+    network_peers: "{{ ovn_network_peers | default([]) | overlay.ovn._with_extra_origin('network_peers', ovn_extra | default(none)) }}"
+    network_nics: "{{ __common_nic_entries | overlay.ovn._with_extra_origin('network_nics', ovn_extra | default(none)) }}"
+    origin: "{{ __common_origin | default(omit) }}"
+    prune: "{{ __network_prune.prune | default(omit) }}"
+    ignore: "{{ __network_prune.ignore | default(omit) }}"
+    max_deletes: "{{ ovn_prune_max_deletes | default(20) | string }}"
+    allow_empty: "{{ ovn_prune_allow_empty | default(omit) }}"
     state: "{{ ovn_state | default(omit) }}"
     force: "{{ ovn_networks_force | default(omit) }}"
     adopt: "{{ __common_base_names | length > 0 }}"
@@ -32,7 +50,8 @@
   # A database that is not there yet, or is busy, is told when it is time.
   failed_when: >-
     __network_made is failed
-    and (not __network_judging or __network_made.faults is defined or __network_rehearsed and __common_rehearsal_required)
+    and (not __network_judging or __network_planning_prune is defined or __network_made.faults is defined
+         or __network_rehearsed and __common_rehearsal_required)
   register: __network_made
   run_once: true
   delegate_to: "{{ __common_northbound_host }}"
@@ -44,4 +63,14 @@
 - name: Report the results of simulating the network change
   ansible.builtin.include_tasks: rehearsal.yml
   when: __network_rehearsed or __network_drawn
+  run_once: true
+
+- name: Replicate the undo history to all central hosts
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: replicate_history
+  when: >-
+    __network_made.backup_file is defined
+    or __common_backup and not ansible_check_mode and not __network_judging
+    and hostvars | overlay.ovn.host_values(__common_central_hosts, '__central_joined', 'changed') | length > 0
   run_once: true

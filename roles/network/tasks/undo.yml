@@ -1,37 +1,37 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Each run keeps the way back on the central host that it worked on, which may be another one when the first is down or left out.
+# Every central host has a copy of the history, but one that was down lacks the changes made since.
 - name: List the undo history on each central host
-  ansible.builtin.find:
-    paths: "{{ __common_undo_dir }}"
-    patterns: "[0-9]*.json"
+  overlay.ovn.undo_history:
+    path: "{{ __common_undo_dir }}"
   register: __network_kept
 
 - name: Require all central hosts to be reachable for ovn_undo=last
   ansible.builtin.assert:
     that: ovn_undo | default('') != 'last' or ovn_northbound_host is defined or __network_silent | length == 0
     fail_msg: >-
-      {{ __network_silent | join(', ') }} did not answer, and may keep a later change than the others. Name the one that is
-      meant instead, as the playbook shows them without -e ovn_undo. Nothing was changed.
+      Cannot determine the last change, because {{ __network_silent | join(', ') }} is unreachable and may have recorded a later one.
+      Select the change by name instead. The latest on the reachable hosts: -e ovn_undo={{ __network_history | last | default('NAME') }}
+      Nothing was changed.
     quiet: true
   run_once: true
   vars:
     __network_silent: "{{ __common_central_hosts | difference(ansible_play_hosts) }}"
 
-- name: Show the undo history of each central host
+- name: Show undo records that have not been replicated yet
   ansible.builtin.debug:
-    msg: "{{ __network_kept.files | map(attribute='path') | map('basename') | sort(reverse=true) }}"
+    msg: "{{ __network_unreplicated | sort(reverse=true) }}"
   when:
     - ovn_undo is not defined
-    - __common_central_hosts | length > 1
+    - __network_unreplicated | length > 0
 
 - name: Verify that one host has the undo records of all later changes
   ansible.builtin.assert:
-    that: __network_kept.files | map(attribute='path') | map('basename') | select('gt', ovn_undo) | length == 0
+    that: __network_unreplicated | select('gt', ovn_undo | basename) | length == 0
     fail_msg: >-
-      {{ inventory_hostname }} keeps changes that came after {{ ovn_undo }}, which {{ __network_keeper }} keeps. Take them back one by one,
-      without ovn_undo_since. Nothing was changed.
+      {{ inventory_hostname }} has undo records later than {{ ovn_undo }} that are missing on {{ __network_keeper }}. Roll the changes back
+      one by one, without ovn_undo_since. Nothing was changed.
     quiet: true
   any_errors_fatal: true
   when:
@@ -42,12 +42,12 @@
 - name: Roll back the network change selected by ovn_undo
   overlay.ovn.networks:
     # Whoever does not say which one is shown all.
-    restore: "{{ ovn_undo | default('?', true) }}"
-    restore_since: "{{ ovn_undo_since | default(omit) }}"
+    rollback: "{{ ovn_undo | default('?', true) }}"
+    rollback_since: "{{ ovn_undo_since | default(omit) }}"
     backup: true
     backup_keep: "{{ __common_undo_keep }}"
     backup_dir: "{{ __common_undo_dir }}"
-    backup_comment: "{{ __common_who }}, taking back {{ ovn_undo | default('?') }}"
+    backup_comment: "{{ __common_who }}, rollback of {{ ovn_undo | default('?') }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
     wait: "{{ 'none' if __network_undo_shown else ovn_wait | default('sb') }}"
@@ -59,9 +59,16 @@
   environment: "{{ __common_credentials }}"
   register: __network_undone
 
+- name: Replicate the undo history to all central hosts
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: replicate_history
+  when: __network_undone.backup_file is defined
+  run_once: true
+
 - name: Show the rollback summary
   ansible.builtin.debug:
     msg: >-
-      {{ __network_undone.plan.entries.text }}
-      {{ 'Nothing was changed. To do it: -e ovn_undo_confirm=true' if __network_undo_shown else '' }}
+      {{ __network_undone.plan.text }}
+      {{ 'Nothing was changed. To apply the rollback, add -e ovn_undo_confirm=true' if __network_undo_shown else '' }}
   run_once: true

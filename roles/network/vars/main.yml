@@ -15,6 +15,23 @@ __network_unwired: >-
 # Whether the networks are only judged, and not made.
 __network_judging: false
 
+# Only the collection's playbooks set __common_origin. Resources of other playbooks that use this role are never pruned.
+__network_finds_orphans: "{{ __common_origin is defined and ovn_state | default('present') == 'present' }}"
+# The input of the filter _prune_scope.
+__network_run:
+  requested: "{{ ovn_prune | default(false) | bool }}"
+  ignore: "{{ ovn_prune_ignore | default([], true) | overlay.ovn.names }}"
+  only: "{{ __common_only }}"
+  tags: "{{ __common_run_tags }}"
+  host: "{{ inventory_hostname }}"
+  chassis: "{{ __common_system_ids }}"
+  known: "{{ __common_membership.chassis | default([]) | rejectattr('remote') | map(attribute='name') }}"
+  gateways: "{{ __common_gateway_hosts }}"
+  selected: "{{ ansible_play_hosts_all }}"
+  active: "{{ ansible_play_hosts }}"
+  uplinks: "{{ __common_uplinks | map(attribute='name') }}"
+  leaving: "{{ __common_assigned.nics | rejectattr('state', 'eq', 'present') | map(attribute='named') }}"
+
 # Whether the host of northbound tasks gets its packages from the roles.
 __network_library_comes: >-
   {{ __common_northbound_host in __common_central_hosts + __common_chassis_hosts
@@ -35,6 +52,12 @@ __network_chosen: "{{ (hostvars | overlay.ovn.system_ids(__common_asked)).values
 __network_keeper: >-
   {{ ovn_northbound_host | default(hostvars | overlay.ovn.change_keeper(ansible_play_hosts, ovn_undo | default('last')), true)
      | default(__common_northbound_host, true) }}
+# The names of the undo records on that host, oldest first, and of the records that this host has in addition.
+__network_history: >-
+  {{ hostvars[__network_keeper]['__network_kept'].files | default([]) | map(attribute='path') | map('basename') | map('splitext')
+     | map('first') | list }}
+__network_unreplicated: >-
+  {{ __network_kept.files | map(attribute='path') | map('basename') | map('splitext') | map('first') | difference(__network_history) }}
 __network_undo_shown: "{{ ansible_check_mode or not ovn_undo_confirm | default(false) | bool }}"
 # The instances that are on these hosts.
 __network_staying: "{{ __network_document | overlay.ovn.instances_on(__network_chosen) }}"

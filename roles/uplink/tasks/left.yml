@@ -20,9 +20,10 @@
     name: "{{ item }}"
     state: absent
     # Networks that a check run only foresees elsewhere are still there; those that it has no parent for stay, on others.
-    force: "{{ ansible_check_mode or item not in __common_uplinks_gone }}"
-  loop: "{{ ovn_uplinks | default([]) | map(attribute='name') | difference(__uplink_wishes | map(attribute='name')) }}"
+    force: "{{ ansible_check_mode or item not in __common_uplinks_gone + __uplink_pruned }}"
+  loop: >-
+    {{ ovn_uplinks | default([]) | map(attribute='name') | difference(__uplink_wishes | map(attribute='name')) + __uplink_pruned }}
   register: __uplink_left
   when:
-    - __uplink_is_gateway
+    - __uplink_is_gateway or item in __uplink_pruned
     - not __common_host_missing

@@ -40,6 +40,7 @@ ANSWERS = {
     "package_facts": {"ansible_facts": {"ovn_installed_packages": PACKAGES}},
     "stat": {"stat": {"exists": True, "isdir": False, "checksum": "0", "path": "", "mode": "0644"}},
     "find": {"files": []},
+    "undo_history": {"files": [], "records": {}},
     "cluster_info": {"databases": [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")],
                      "behind": [], "findings": [], "ready": True, "guarded": None, "has_certificate": True, "sources": []},
     "pki_info": {"authorities": {name: {"certificate": pem, "written": 0, "given": False} for name, pem in AUTHORITIES.items()},

@@ -62,5 +62,5 @@ def test_what_is_still_true_stays(site, southbound):
 
 def test_without_the_southbound_database_the_change_is_made_and_a_warning_says_what_is_left(site):
     made = site.apply({"uplinks": [UPLINK], "networks": [ROUTED]}, sb_connection=["unix:/nowhere.sock"])
-    assert made["changed"] and "The change is made, but routers may send" in made["warnings"][0]
+    assert made["changed"] and "stale MAC bindings" in made["warnings"][0]
     assert "warnings" not in site.apply({"networks": [ROUTED]})

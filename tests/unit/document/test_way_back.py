@@ -110,9 +110,9 @@ def test_a_gateway_that_is_the_last_one_by_now_stays(site):
 
 def test_a_change_that_is_not_kept_is_refused_with_those_that_are(site, tmp_path):
     site.apply(WHOLE, backup=True, backup_dir=str(tmp_path), backup_comment="the first day")
-    with pytest.raises(InvalidInput, match="'yesterday' is none of those that are kept") as caught:
+    with pytest.raises(InvalidInput, match="rollback: 'yesterday'") as caught:
         site.apply({}, restore="yesterday", backup_dir=str(tmp_path))
-    assert f"{sum(map(len, WHOLE.values()))} entries, the first day" in str(caught.value)
+    assert f"{sum(map(len, WHOLE.values()))} resources, the first day" in str(caught.value)
 
 
 def test_of_two_changes_in_one_moment_the_later_one_is_the_last(site, tmp_path):

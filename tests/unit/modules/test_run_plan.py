@@ -31,13 +31,13 @@ def test_a_network_that_was_made_is_named_and_a_judgement_is_none():
         "Hosts without changes: 1.",
     ]}
     assert run_plan({"h1": {"__network_made": {**made, "changed": False}}}, ["h1"]) == {
-        "changed": False, "add": 0, "change": 0, "destroy": 0, "lines": ["Networks: not looked at."]}
+        "changed": False, "add": 0, "change": 0, "destroy": 0, "lines": ["Networks: not checked."]}
 
 
 def test_databases_that_restart_are_a_change():
     """Who approves a run, or decides by its summary, would not know."""
     told = run_plan({"h1": {"__central_options": {"changed": True}}, "h2": {"__central_options": {"changed": False}}}, ["h1", "h2"])
-    assert told["changed"] and told["lines"][0] == "Databases: other options on h1."
+    assert told["changed"] and told["lines"][0] == "Databases: service options changed on h1."
 
 
 def test_a_hundred_hosts_are_a_page():
@@ -53,7 +53,7 @@ def test_the_roles_register_what_is_put_together(name):
 
 def test_the_end_of_site_yml_tells_it(northbound, tmp_path):
     site = Site(northbound, tmp_path)
-    last = yaml.safe_load((ROOT / "playbooks" / "site.yml").read_text())[-1]["tasks"]
+    last = yaml.safe_load((ROOT / "playbooks" / "site.yml").read_text())[-2]["tasks"]
     text = json.dumps(site.play([ROLE, *last], "--check"))
     assert "Networks: " in text and "(add uplink UPLINK, network net1, " in text
     site.play([ROLE])

@@ -56,7 +56,7 @@ def test_tags_and_a_limit_that_have_nothing_in_common(cloud):
 @pytest.mark.parametrize("playbook", ["evacuate.yml", "restore.yml", "decommission.yml"])
 def test_a_host_that_nobody_knows(cloud, playbook):
     run = cloud.play(playbook, *ASKED[playbook], "-e", "ovn_hosts=hots1")
-    assert run.status != 0 and "No chassis is called hots1" in run.text and "changed: [" not in run.text, run.text
+    assert run.status != 0 and "Chassis hots1 was not found" in run.text and "changed: [" not in run.text, run.text
 
 
 def test_tags_that_are_skipped(cloud):
@@ -92,7 +92,7 @@ def test_a_limit_of_one_chassis(cloud):
 def test_a_central_host_that_is_no_chassis_is_in_the_summary(cloud):
     """Who approves a run by it would not hear of databases that restart."""
     run = cloud.play(PARTIAL, "--limit", "central", "--tags", "central")
-    assert run.status == 0 and "Networks: not looked at." in run.text, run.text
+    assert run.status == 0 and "Networks: not checked." in run.text, run.text
 
 
 def test_a_limit_while_the_first_central_host_is_down(cloud, monkeypatch):

@@ -37,10 +37,10 @@ def test_a_change_is_rehearsed_made_and_taken_back(cloud):
     del CLOSED["ovn_expectations"]
     assert cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "awx_user_name": "ada", "awx_job_id": 42})).status == 0
     listed = cloud.play("undo.yml")
-    last, *earlier = re.findall(r"\dZ +\d+ entr\w+, (by [\w, ]*\w)", listed.text)
+    last, *earlier = re.findall(r"\dZ +\d+ resources?, (by [\w, ]*\w)", listed.text)
     assert last == "by ada, job 42" and earlier and "job" not in earlier[0], listed.text
     shown = cloud.play("undo.yml", "-e", "ovn_undo=last")
-    assert shown.status == 0 and "+++ after: ACL web" in shown.text and "To do it: -e ovn_undo_confirm=true" in shown.text, shown.text
+    assert shown.status == 0 and "+++ after: ACL web" in shown.text and "-e ovn_undo_confirm=true" in shown.text, shown.text
     undone = cloud.play("undo.yml", "-e", "ovn_undo=last ovn_undo_confirm=true")
     assert undone.status == 0 and "1 to change, 0 to destroy (change ACL web)" in undone.text, undone.text
     assert "Networks: No changes." in cloud.play("site.yml", "--tags", "networks").text

@@ -131,7 +131,7 @@ def test_taking_back_can_be_taken_back(database, undo, tmp_path):
 
 def test_networks_and_topologies_know_their_own_changes(database, tmp_path):
     (tmp_path / "2026-12-21T11-30-05-301174Z.json").write_text("{}")
-    with pytest.raises(InvalidInput, match="no change is kept"):
+    with pytest.raises(InvalidInput, match="rollback: .* is empty"):
         database.topology({}, restore="last", backup_dir=str(tmp_path))
 
 

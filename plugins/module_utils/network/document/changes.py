@@ -13,6 +13,7 @@ from ..base.memory import Remembered, given
 from ..base.reading import Reading
 from ..base.uses import Address
 from .kinds import KINDS
+from .orphans import DEFAULT_ORIGIN, stored_origin
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import under_names
 
@@ -44,7 +45,9 @@ def way_back(
     for address in removed:
         if address in homes:
             with_gateways = gateways(address[1][0]) if address[0] == "networks" else {}
-            back.setdefault(address[0], []).append({**json.loads(homes[address][0].text), **with_gateways})
+            origin = stored_origin(homes[address])
+            with_origin = {} if origin == DEFAULT_ORIGIN else {"origin": origin}
+            back.setdefault(address[0], []).append({**json.loads(homes[address][0].text), **with_gateways, **with_origin})
     return back
 
 

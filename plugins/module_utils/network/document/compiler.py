@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
@@ -14,7 +15,7 @@ from typing import Any
 
 from ...errors import Fault, InvalidInput, first_few
 from ...model.edits import Merge
-from ...model.marks import CONFIG_MARK, KIND_MARK, MARKED, OWNER_MARK, USES_MARK
+from ...model.marks import CONFIG_MARK, KIND_MARK, MARKED, ORIGIN_MARK, OWNER_MARK, USES_MARK
 from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
 from ..acl.members import outdated_acls
@@ -28,7 +29,7 @@ from ..gateway.turnover import turned_back
 from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
-from ..network.options import ISOLATED, read_network
+from ..network.options import ISOLATED, PASSING, read_network
 from ..state.document import Document, Network, Observed
 from ..state.known import Known, Missing
 from ..state.looks import WHOLE, Entries, Looks
@@ -40,6 +41,7 @@ from .damage import damage
 from .guards import Guards
 from .kinds import INSIDE, KINDS, marked_for, references_of
 from .made import Made
+from .orphans import DEFAULT_ORIGIN, DELETED, UNKNOWN_ORIGIN, Orphan, PruneScope, classify, limit_faults, origin_guards, origins_in_scope, stored_origin
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import names_to_change, renamed
 from .takeover import take_over
@@ -72,6 +74,9 @@ class DocumentChange:
     # The addresses that routers had on their uplinks, by network.
     uplink_addresses: dict[str, list] = field(default_factory=dict)
     limits: PurgeLimits = PurgeLimits()
+    # The origin to record for each resource, by its path in the task's input.
+    origins: dict[str, str | None] = field(default_factory=dict)
+    prune: PruneScope | None = None
 
 
 @dataclass(frozen=True)
@@ -88,6 +93,7 @@ class Compiled:
     is_marked: bool = False
     # Makes the document that takes the change back.
     back: Callable[[], dict[str, list[dict]]] = dict
+    orphans: tuple[Orphan, ...] = ()
 
 
 def compile_change(change: DocumentChange, memory: list[Remembered], observed: Observed, known: Known = WHOLE, made: Made | None = None) -> Compiled:
@@ -124,6 +130,9 @@ class _Compiler:
         self.readings, self.former = self._recalled(), self._recalled()
         self.removed: dict[Address, Reading] = {}
         self.given: dict[Address, str] = {}
+        self.orphans: list[Orphan] = []
+        # The configuration that each resource stores after this change, as JSON.
+        self.written: dict[Address, str] = {}
 
     def _recalled(self) -> dict[Address, Reading]:
         found = {address: Reading(homes[0].options, f"{_words(address)} (in the database)", is_remembered=True)
@@ -148,17 +157,31 @@ class _Compiler:
             rows, scopes = self._rows(document, former, touched)
             rows += self._told_rows(document, former, touched)
             self.looks.require()
-        guards = Guards(document, former, self.homes, touched, self.looks).all() + self._pools()
+        guards = Guards(document, former, self.homes, touched, self.looks).all() + self._pools() + origin_guards(self.orphans, self.homes)
         self.looks.require()
         want = Want(self._adopted(rows), scopes, guards=guards, closed=True)
-        want.entries = entry_changes({address: self.readings[address] for address in self.given}, self.removed, self.homes)
-        back = partial(self._way_back, document, former, touched)
-        return Compiled(want, document, tuple(touched), frozenset(self.given), is_marked=self._is_marked(former, touched), back=back)
+        effective = {address: self._effective(address, document, former) for address in self.given}
+        want.entries = entry_changes(effective, self.removed, self.homes)
+        back = partial(self._way_back, effective, document, former, touched)
+        return Compiled(want, document, tuple(touched), frozenset(self.given), is_marked=self._is_marked(former, touched), back=back,
+                        orphans=tuple(each for each in self.orphans if each.status == DELETED or each.address not in self.removed))
 
-    def _way_back(self, document: Document, former: Document, touched: list[Address]) -> dict:
+    def _effective(self, address: Address, document: Document, former: Document) -> Reading:
+        """Return the options of a listed resource in a form that differs from the stored ones only if the resource changes.
+
+        The stored form includes allocated values and omits the gateway lists, so the input cannot be compared with it directly.
+        """
+        reading = self.readings[address]
+        if address not in self.homes or self.written.get(address, reading.text) == reading.text:
+            return reading
+        options = json.loads(self.written[address])
+        if address[0] == "networks" and self._gateways_back(document, former, address[1][0]):
+            options |= {option: reading.get(option) for option in PASSING}
+        return Reading(options, reading.path)
+
+    def _way_back(self, effective: dict[Address, Reading], document: Document, former: Document, touched: list[Address]) -> dict:
         """With the addresses that routers lose, which no entry has."""
-        back: dict = way_back({address: self.readings[address] for address in self.given}, self.removed, self.homes, self.renames,
-                              partial(self._gateways_back, document, former))
+        back: dict = way_back(effective, self.removed, self.homes, self.renames, partial(self._gateways_back, document, former))
         for kind, identity in (*touched, *self.removed):
             if kind == "networks" and (settings := document.former_network(identity)):
                 has = () if (kind, identity) in self.removed else document.networks[identity[0]].outer.values()
@@ -182,7 +205,7 @@ class _Compiler:
         for kind, options, _path in () if self.looks.known.whole else self.change.present:
             for network, neighbour in product(KINDS[kind].networks(KINDS[kind].identity(options)), KINDS[kind].neighbours):
                 self.looks.at_users(neighbour, ("networks", (network,)))
-        for kind in KINDS if self.renames or self.change.purge is not None else ():
+        for kind in KINDS if self.renames or self.change.prune or self.change.purge is not None else ():
             self.looks.at_all(kind)
         for kind, options, _path in self.change.absent if self.change.force else ():
             for inside in KINDS.values() if kind == "networks" else ():
@@ -270,6 +293,8 @@ class _Compiler:
             self.removed[address] = Reading(options, path)
         if self.change.purge is not None:
             self._purge()
+        if self.change.prune:
+            self._prune(self.change.prune)
         if self.change.force:
             self._take_out_dependents()
         for name, options, path in self.change.unused:
@@ -321,6 +346,25 @@ class _Compiler:
                                                     "Name them, or raise max_deletes."))
         for address in leaving:
             self.removed[address] = self.readings.pop(address)
+
+    def _prune(self, scope: PruneScope) -> None:
+        """Find the resources that their origin no longer lists, and remove those that may be deleted."""
+        origins = origins_in_scope(scope, self.homes)
+        unlisted = {address: origin for address, origin in origins.items()
+                    if address in self.readings and address not in self.given and not self._is_ignored(address)}
+        if not unlisted:
+            return
+        self.orphans = classify(scope, unlisted, self.readings, self._document(self.readings))
+        deleted = [orphan.address for orphan in self.orphans if orphan.status == DELETED]
+        listed = sum(self._origin(address) == scope.origin for address in self.given)
+        self.faults += limit_faults(scope, self.change.limits, deleted, list(origins.values()).count(scope.origin), listed)
+        for address in deleted:
+            self.removed[address] = self.readings.pop(address)
+
+    def _origin(self, address: Address) -> str:
+        """Return the origin that a resource has after this change."""
+        requested = self.change.origins.get(self.given[address]) if address in self.given else None
+        return requested or (stored_origin(self.homes[address]) if address in self.homes else DEFAULT_ORIGIN)
 
     def _uplinks_but_for(self, leaving: list[Address]) -> set[Address]:
         """The uplinks of the networks that stay: a network may name one that its task does not."""
@@ -459,10 +503,13 @@ class _Compiler:
         kind, identity = entry
         marks: dict[str, str | None] = {key: None for home in self.homes.get(entry, ()) for key in home.marks if key.startswith(USES_MARK)}
         marks |= {use_mark(address): "" for address in marked_for(kind, document.entries[kind][identity], document)}
+        origin = self._origin(entry)
+        marks[ORIGIN_MARK] = None if origin == UNKNOWN_ORIGIN else origin
         for row in rows:
             edit = row.columns.get("external_ids")
             if isinstance(edit, Merge) and edit.items.get(KIND_MARK) == kind:
                 row.columns["external_ids"] = Merge({**edit.items, **marks})
+                self.written[entry] = edit.items[CONFIG_MARK]
         return rows
 
     def _is_marked(self, former: Document, touched: list[Address]) -> bool:

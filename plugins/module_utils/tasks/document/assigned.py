@@ -37,18 +37,18 @@ class Arrival:
         refused = [each for each in self.missing if each.is_refused]
         if refused:
             raise NotReached(
-                f"OVN has no address left for {_names(refused)}: ports that this collection did not make have the others of network "
-                f"{_networks(refused)}. The ports are written and get an address as soon as one is free; then run the task again."
+                f"OVN has no address left for {_names(refused)}: unmanaged ports use the remaining addresses of network {_networks(refused)}. "
+                "The logical ports were created and get an address when one becomes free. Free an address, then run the task again."
             )
         if self.missing:
             raise NotReached(
-                f"OVN has not assigned addresses to {_names(self.missing)} in time: ovn-northd is not running, or is busy. The ports are "
-                "written; check ovn-northd, then run the task again."
+                f"OVN has not assigned addresses to {_names(self.missing)} in time: ovn-northd is not running, or is busy. The ports were "
+                "created. Check ovn-northd, then run the task again."
             )
 
     def warnings(self) -> list[str]:
-        return [f"{_names(self.idle)} of network {_networks(self.idle)} had no address before this task and has none now. Run the NIC's "
-                "task again when there is one, or remove the NIC."] if self.idle else []
+        return [f"{_names(self.idle)} of network {_networks(self.idle)} had no address before this task and still has none. Apply the "
+                "NIC again when an address is free, or delete the NIC."] if self.idle else []
 
 
 def await_addresses(connection: Connection, timeout: float, compiled: Compiled) -> Arrival:
@@ -112,7 +112,7 @@ def _watch(session: Session, waiting: list[Addressing], texts: dict[str, str], t
         left = [each for each in left if not _is_answered(each, texts, is_new=is_new)]
         return not left
 
-    PROGRESS.begin(f"waiting for ovn-northd to give addresses to {len(waiting)} NICs")
+    PROGRESS.begin(f"waiting for ovn-northd to assign addresses to {len(waiting)} NICs")
     watch_until(session, {TABLE: ["name", "dynamic_addresses"]}, ready, timeout, {TABLE: _condition(waiting)})
 
 

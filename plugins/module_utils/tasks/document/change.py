@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from itertools import chain, count
 
 from ...apply import TaskOptions, after_writing, apply_northbound
@@ -21,6 +22,7 @@ from ...run import uncollected
 from .alone import judge_alone
 from .assigned import await_addresses, prepare_wait
 from .foreseen import foreseen, is_foreseeable
+from .occupied import occupied_networks
 from .recollection import compiled
 from .stale_neighbours import forget_stale
 
@@ -51,7 +53,8 @@ def run_change(
     with after_writing(result["changed"]):
         arrival = await_addresses(options.connection, options.waiting.timeout, last)
         if arrival.is_news:
-            again, last = _apply(options, change, adopt)
+            again, latest = _apply(options, change, adopt)
+            last = replace(latest, orphans=last.orphans)
             result["changed"] |= again["changed"]
     arrival.require()
     warnings = [*result.get("warnings", ()), *arrival.warnings(), *forget_stale(options.connection, last)]
@@ -72,6 +75,8 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool) -> tuple[d
 
     def program(database: Database):
         seen["last"] = compiled(database, change, adopt, whole=next(attempts) > NARROW_ATTEMPTS)
+        if change.prune and (occupied := occupied_networks(database, seen["last"])):
+            seen["last"] = compiled(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
         if not options.check_mode:
             prepare_wait(seen["last"])
         return seen["last"].want

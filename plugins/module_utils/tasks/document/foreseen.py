@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A check run of one entry that speaks of others which are not there: earlier tasks would have made them, and were only checked."""
+"""Check mode for a resource that references missing resources, which earlier tasks are assumed to create."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ from ...network.state.document import Document, Network
 
 
 def is_foreseeable(exc: InvalidInput) -> bool:
-    """Whether nothing is wrong but that other entries are not there."""
+    """Return whether all validation errors are references to missing resources."""
     return all(isinstance(fault.message, Lack) for fault in exc.faults)
 
 
 def foreseen(kind: str, options: dict, faults: Iterable[Fault]) -> tuple[dict, Compiled]:
-    """The result of such a task: the entry comes, and which rows it comes to is known when the others are there."""
+    """Return a result that reports the resource as added. It has no rows, because those depend on the missing resources."""
     identity, title = KINDS[kind].identity(options), KINDS[kind].title
     entry = KINDS[kind].read(Reading(options), {each: {} for each in KINDS})
     document = Document({kind: {identity: entry}}, networks={entry.name: Network(entry)} if kind == "networks" else {})
@@ -34,4 +34,4 @@ def foreseen(kind: str, options: dict, faults: Iterable[Fault]) -> tuple[dict, C
 
 def _warning(fault: Fault) -> str:
     missing = str(fault).partition(". ")[0]
-    return f"{missing}. This check run takes it for made by an earlier task, and tells the entry without its rows. If none makes it, the real run fails."
+    return f"{missing}. Check mode assumes that an earlier task creates it and omits this resource's rows. If no task creates it, the real run fails."

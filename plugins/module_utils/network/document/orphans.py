@@ -1,0 +1,126 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Find orphans: stored resources that their origin, such as an inventory, no longer lists. Performs no I/O."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
+
+from ...errors import Fault, first_few
+from ...model.marks import ORIGIN_MARK
+from ...model.purge import PurgeLimits
+from ...model.rows import Guard
+from ..base.memory import Remembered
+from ..base.uses import Address
+from ..state.document import Document
+from .kinds import KINDS
+from .users import needs
+
+# The origin of resources created by a task that sets none.
+DEFAULT_ORIGIN = "task"
+# The origin of resources whose rows store none.
+UNKNOWN_ORIGIN = "unknown"
+DELETED = "deleted"
+NICS = "network_nics"
+
+
+@dataclass(frozen=True)
+class PruneScope:
+    """Which orphans a task reports and which it may delete. None for C(types) or C(chassis) means no restriction."""
+
+    owner: str
+    origin: str
+    delete: bool = False
+    types: Collection[str] | None = None
+    chassis: Collection[str] | None = None
+    allow_empty: bool = False
+    # Networks that contain a row created by other means, with a description of that row.
+    occupied: Mapping[Address, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Orphan:
+    """One orphan. C(status) says whether it is deleted or why it is kept; C(lsp) and C(chassis) are set for NICs."""
+
+    address: Address
+    status: str
+    lsp: str | None = None
+    chassis: str | None = None
+    used_by: str | None = None
+
+    def result(self) -> dict[str, str]:
+        """Return the orphan as an element of the module's return value C(orphans)."""
+        kind, identity = self.address
+        values = {"type": kind, "name": " ".join(map(str, identity)), "label": _label(self.address), "status": self.status,
+                  "lsp": self.lsp, "chassis": self.chassis, "used_by": self.used_by}
+        return {key: value for key, value in values.items() if value}
+
+
+def stored_origin(homes: Iterable[Remembered]) -> str:
+    """Return the origin recorded in the rows that store a resource."""
+    return next((home.marks[ORIGIN_MARK] for home in homes if ORIGIN_MARK in home.marks), UNKNOWN_ORIGIN)
+
+
+def origins_in_scope(scope: PruneScope, homes: Mapping[Address, list[Remembered]]) -> dict[Address, str]:
+    """Return the origin of each of the owner's resources that came, or may have come, from the scope's origin."""
+    return {address: origin for address, rows in homes.items()
+            if rows[0].owner == scope.owner and (origin := stored_origin(rows)) in (scope.origin, UNKNOWN_ORIGIN)}
+
+
+def classify(scope: PruneScope, unlisted: Mapping[Address, str], resources: Collection[Address], document: Document) -> list[Orphan]:
+    """Decide which C(unlisted) resources, given with their origins, are deleted. C(resources) are all that exist before pruning."""
+    orphans = {address: _orphan(scope, address, origin, document) for address, origin in unlisted.items()}
+    deleted = {address for address, orphan in orphans.items() if orphan.status == DELETED}
+    kept = sorted(set(resources) - deleted)
+    while kept and deleted:
+        user = kept.pop()
+        for needed in deleted.intersection(needs(user, document, KINDS)):
+            if not any((kind, needed[1]) in resources for kind in KINDS[needed[0]].replaced_by):
+                orphans[needed] = replace(orphans[needed], status="in_use", used_by=_label(user))
+                deleted.remove(needed)
+                kept.append(needed)
+    return [orphans[address] for address in sorted(orphans, key=lambda address: (list(KINDS).index(address[0]), address[1]))]
+
+
+def _orphan(scope: PruneScope, address: Address, origin: str, document: Document) -> Orphan:
+    """Classify one orphan without regard to the resources that depend on it."""
+    kind, identity = address
+    nic = document.entries[kind][identity] if kind == NICS else None
+    chassis = nic and nic.options.get("requested_chassis")
+    if origin == UNKNOWN_ORIGIN:
+        status = "unknown_origin"
+    elif not scope.delete:
+        status = "reported"
+    elif scope.types is not None and kind not in scope.types:
+        status = "type_excluded"
+    elif chassis and scope.chassis is not None and chassis not in scope.chassis:
+        status = "chassis_excluded"
+    elif address in scope.occupied:
+        status = "in_use"
+    else:
+        status = DELETED
+    return Orphan(address, status, nic and nic.port, chassis, scope.occupied.get(address))
+
+
+def limit_faults(scope: PruneScope, limits: PurgeLimits, deleted: list[Address], total: int, listed: int) -> list[Fault]:
+    """Validate the deletions against the limits. The origin has C(total) resources in the database and C(listed) in the task."""
+    what = f"pruning would delete {len(deleted)} of {total} resources ({first_few(map(_label, deleted))})"
+    if deleted and not listed and not scope.allow_empty:
+        return [Fault("allow_empty", f"no resources are listed, so {what}. If this is intended, set allow_empty (ovn_prune_allow_empty in playbooks).")]
+    most = limits.allowed(total)
+    if most is not None and len(deleted) > most:
+        return [Fault("max_deletes", f"the limit is {limits.most}, but {what}. If this is intended, raise max_deletes (ovn_prune_max_deletes in playbooks).")]
+    return []
+
+
+def origin_guards(orphans: Iterable[Orphan], homes: Mapping[Address, list[Remembered]]) -> list[Guard]:
+    """Return preconditions that fail the transaction if another origin concurrently takes over a resource that is being pruned."""
+    rows = [home for orphan in orphans if orphan.status == DELETED for home in homes[orphan.address] if ORIGIN_MARK in home.marks]
+    return [Guard(row.table, (("_uuid", "==", ("uuid", row.uuid)), ("external_ids", "includes", ("map", ((ORIGIN_MARK, row.marks[ORIGIN_MARK]),)))),
+                  frozenset([row.uuid])) for row in rows]
+
+
+def _label(address: Address) -> str:
+    return " ".join([KINDS[address[0]].title, *map(str, address[1])])

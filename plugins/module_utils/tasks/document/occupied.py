@@ -1,0 +1,33 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Protect networks from pruning while they contain ports, routes or rules that were added by hand or by low-level modules."""
+
+from __future__ import annotations
+
+from ...errors import sure
+from ...model import northbound as nb
+from ...model.entry_schema import children_of
+from ...model.marks import ENTRY_MARKS, NETWORK_MARK
+from ...network.base.uses import Address
+from ...network.document.compiler import Compiled
+from ...network.document.orphans import DELETED
+from ...ovsdb import operations as op
+from ...ovsdb.database import Database
+
+
+def occupied_networks(database: Database, change: Compiled) -> dict[Address, str]:
+    """Return the networks that a change would prune although they contain a row that belongs to no resource, each with one such row."""
+    networks = {sure(change.document.former_network(each.address[1])).names.base: each.address
+                for each in change.orphans if each.status == DELETED and each.address[0] == "networks"}
+    if not networks:
+        return {}
+    children: list[tuple[Address, str, str]] = []
+    for table in (nb.LOGICAL_SWITCH, nb.LOGICAL_ROUTER, nb.PORT_GROUP):
+        columns = {column: child[0].name for column, child in children_of(table).items() if column in database.schema[table.name].columns}
+        for parent in database.read([op.select(table.name, [], ["external_ids", *columns])])[0]:
+            if network := networks.get(parent["external_ids"].get(NETWORK_MARK)):
+                children += [(network, child, uuid) for column, child in columns.items() for uuid in sorted(parent[column])]
+    replies = database.read([op.select(child, [op.by_uuid(uuid)], ["external_ids"]) for _network, child, uuid in children])
+    return {network: f"{child} {uuid}" for (network, child, uuid), rows in zip(children, replies)
+            if rows and ENTRY_MARKS.isdisjoint(rows[0]["external_ids"])}

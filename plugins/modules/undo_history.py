@@ -1,0 +1,90 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: undo_history
+short_description: List or replicate the undo history of network changes
+version_added: 0.1.0
+description:
+  - Lists the undo records that M(overlay.ovn.networks) saved on a host, exports them, and imports records from another host.
+  - The roles use this module to keep a copy of the history on every central host.
+author:
+  - overlay.ovn contributors (@overlay-ovn)
+extends_documentation_fragment:
+  - overlay.ovn.attributes
+attributes:
+  action_group:
+    description: Use C(group/overlay.ovn.ovn) in C(module_defaults) to set defaults for all modules of this collection.
+    support: full
+    membership:
+      - overlay.ovn.ovn
+options:
+  path:
+    description:
+      - Directory that holds the undo history. A missing directory is treated as an empty history.
+    type: path
+    default: /var/lib/overlay-ovn/backups
+  records:
+    description:
+      - Undo records to import, as returned in RV(records) on another host. Existing files are never overwritten.
+    type: dict
+  keep:
+    description:
+      - Number of undo records to keep after importing O(records). The oldest are deleted.
+    type: int
+    default: 50
+  export:
+    description:
+      - Return the host's undo records, except those given in O(records).
+    type: bool
+    default: false
+  timeout:
+    description:
+      - Has no effect. It is accepted so that C(module_defaults) can set it for all modules of this collection.
+    type: int
+seealso:
+  - module: overlay.ovn.networks
+"""
+
+EXAMPLES = r"""
+- name: Export the undo history of host1
+  overlay.ovn.undo_history:
+    export: true
+  delegate_to: host1
+  register: history
+
+- name: Import the undo history on host2
+  overlay.ovn.undo_history:
+    records: "{{ history.records }}"
+  delegate_to: host2
+"""
+
+RETURN = r"""
+files:
+  description: The files of the undo history, oldest first.
+  returned: success
+  type: list
+  elements: dict
+  sample: [{"path": "/var/lib/overlay-ovn/backups/2026-12-21T11-30-05-301174Z.json"}]
+records:
+  description: The exported undo records by file name, in an opaque encoding. Empty without O(export).
+  returned: success
+  type: dict
+"""
+
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.undo_history import ARGUMENTS, run_undo_history
+
+TASK = Task(ARGUMENTS, run_undo_history)
+
+
+def main() -> None:
+    run_module(TASK)
+
+
+if __name__ == "__main__":
+    main()
