@@ -27,7 +27,7 @@ from .actions import (
     SetLink,
     SetSysctl,
 )
-from .library import pyroute2
+from .library import delete_link, dump_interrupted, netns_id, pyroute2
 
 CAP_NET_ADMIN = 12
 IFF_UP = 1
@@ -182,7 +182,7 @@ class Links:
         """The number under which links of this namespace know that one; none when no link leads there."""
         descriptor = os.open(netns.path, os.O_RDONLY)
         try:
-            number = self._socket.get_netnsid(fd=descriptor)["nsid"]
+            number = netns_id(self._socket, descriptor)
         finally:
             os.close(descriptor)
         return None if number is None or number < 0 or number == 0xFFFFFFFF else number
@@ -242,7 +242,7 @@ class Links:
     def _delete(self, index: int) -> None:
         """A link whose namespace is being removed may go by itself meanwhile."""
         try:
-            self._socket.link("del", index=index)
+            delete_link(self._socket, index)
         except pyroute2().NetlinkError as exc:
             if exc.args[0] != errno.ENODEV:
                 raise
@@ -290,7 +290,7 @@ def read_listing(read) -> list:
     while time.monotonic() < end:
         try:
             messages = list(read())
-        except pyroute2().netlink.exceptions.NetlinkDumpInterrupted:
+        except dump_interrupted():
             continue
         if not any(message["header"]["flags"] & NLM_F_DUMP_INTR for message in messages):
             return messages
