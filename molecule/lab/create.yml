@@ -2,20 +2,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Start the lab's hosts: containers with systemd, two networks without any address of the machine's.
-- name: Networks of the lab
+- name: Create the lab networks
   hosts: localhost
   connection: local
   gather_facts: false
   vars:
     lab_name: "{{ lookup('ansible.builtin.env', 'LAB_NAME', default='ovnlab') }}"
   tasks:
-    - name: Look for the networks
+    - name: List podman networks
       ansible.builtin.command:
         argv: [podman, network, ls, --format, "{{ '{{.Name}}' }}"]
       register: lab_networks
       changed_when: false
 
-    - name: Make the networks
+    - name: Create missing podman networks
       ansible.builtin.command:
         argv: [podman, network, create, --internal, --disable-dns, --ipam-driver, none, "{{ item }}"]
       loop: ["{{ lab_name }}-underlay", "{{ lab_name }}-wire"]
@@ -26,7 +26,7 @@
       retries: 3
       delay: 2
 
-- name: Hosts of the lab
+- name: Create the lab hosts
   hosts: lab
   gather_facts: false
   tasks:
@@ -36,19 +36,19 @@
       vars:
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
       block:
-        - name: Make the host's folder
+        - name: Create the state directory of the lab host
           ansible.builtin.file:
             path: "{{ lab_folder }}"
             state: directory
             mode: "0700"
 
-        - name: Look for the container
+        - name: Check the container state
           ansible.builtin.command:
             argv: [podman, ps, --all, --filter, "name=^{{ lab_container }}$", --format, "{{ '{{.State}}' }}"]
           register: lab_found
           changed_when: false
 
-        - name: Make and start the container
+        - name: Create and start the container
           ansible.builtin.command:
             # runc: crun refuses hybrid cgroup layouts. Limits: not every machine lets podman raise its own.
             argv:
@@ -83,7 +83,7 @@
           vars:
             lab_nofile: "{{ [1048576, lookup('ansible.builtin.pipe', 'ulimit -Hn') | replace('unlimited', '1048576') | int] | min }}"
 
-        - name: Start the container again
+        - name: Start the stopped container
           ansible.builtin.command:
             argv: [podman, start, "{{ lab_container }}"]
           when: lab_found.stdout | lower not in ["", "created", "running"]

@@ -10,7 +10,7 @@
     lab_name: "{{ lookup('ansible.builtin.env', 'LAB_NAME', default='ovnlab') }}"
     lab_state: "{{ lookup('ansible.builtin.env', 'LAB_STATE', default='/var/lib/overlay-ovn-lab/' ~ lab_name) }}"
   tasks:
-    - name: Look for the lab's containers and networks
+    - name: List the lab's containers and networks
       ansible.builtin.command:
         argv: "{{ item }}"
       loop:
@@ -44,7 +44,7 @@
       retries: 3
       delay: 2
 
-    - name: Remove the folder
+    - name: Remove the lab state directory
       ansible.builtin.file:
         path: "{{ lab_state }}"
         state: absent

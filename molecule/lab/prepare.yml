@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The instances exist before the collection is asked to wire them.
-- name: Instances of the lab
+- name: Start the lab instances
   hosts: ovn_chassis
   gather_facts: false
   tasks:

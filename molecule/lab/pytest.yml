@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Run lab_tests with pytest-testinfra and show what it says.
-- name: Tests
+- name: Run the scenario tests
   hosts: localhost
   connection: local
   gather_facts: false
@@ -31,12 +31,12 @@
       changed_when: false
       failed_when: false
 
-    - name: Show what they say
+    - name: Show the pytest output
       ansible.builtin.debug:
         msg: "{{ lab_pytest.stdout_lines + lab_pytest.stderr_lines }}"
 
     - name: Fail when a test failed, or none ran
       ansible.builtin.assert:
         that: lab_pytest.rc == 0
-        fail_msg: "pytest ended with {{ lab_pytest.rc }}: see above."
+        fail_msg: "pytest exited with status {{ lab_pytest.rc }}: see above."
         quiet: true

@@ -32,8 +32,8 @@ def _installed(query: tuple[str, ...], timeout: int) -> list[str]:
     try:
         done = subprocess.run(query, capture_output=True, text=True, check=False, timeout=timeout)
     except subprocess.TimeoutExpired:
-        raise Refused(f"{query[0]} hangs, or needs more than the timeout of {timeout} s. Run it by hand to see what it waits for.") from None
+        raise Refused(f"{query[0]} did not finish within {timeout} s. Run it manually on the host to find the cause.") from None
     if done.returncode:
-        raise Refused(f"{query[0]} cannot tell which packages this host has: {' '.join(done.stderr.split())}.")
+        raise Refused(f"{query[0]} could not list the installed packages: {' '.join(done.stderr.split())}.")
     states = (line.partition(" ") for line in done.stdout.splitlines())
     return [name for name, _blank, state in states if state in INSTALLED]

@@ -1,17 +1,17 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Look for the packages
+- name: Check which OVN packages are installed
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: look
 
-- name: Say what is left to who runs ovn-controller
+- name: Report that the unmanaged ovn-controller keeps running
   ansible.builtin.debug:
-    msg: By ovn_manage_services, ovn-controller on {{ inventory_hostname }} is not ours. It goes on, with its settings, until you stop it.
+    msg: ovn_manage_services is false, so ovn-controller on {{ inventory_hostname }} keeps running with its settings until you stop it.
   when: not __common_manages_services
 
-- name: Leave the cluster
+- name: Remove the chassis from the OVN deployment
   when: __common_manages_services and not __common_chassis_lacks
   block:
     # Ended in order, ovn-controller removes its chassis from the southbound database and its flows from the host.
@@ -35,7 +35,7 @@
         verify_host: "{{ ovn_verify_host | default(omit) }}"
         state: absent
 
-    - name: Disconnect bridges
+    - name: Delete Open vSwitch patch ports
       overlay.ovn.ovs_patch:
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         name: "{{ item.name }}"
@@ -47,7 +47,7 @@
       loop_control:
         label: "{{ item.name }}"
 
-    - name: Dissolve bonds
+    - name: Delete Open vSwitch bonds
       overlay.ovn.ovs_bond:
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         name: "{{ item.name }}"
@@ -57,7 +57,7 @@
       loop_control:
         label: "{{ item.name }}"
 
-    - name: Let managers connect no longer
+    - name: Delete OVSDB manager connections
       overlay.ovn.ovs_manager:
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         target: "{{ item.target }}"
@@ -66,13 +66,13 @@
       loop_control:
         label: "{{ item.target }}"
 
-    - name: Forget the files of TLS connections
+    - name: Remove the Open vSwitch TLS configuration
       overlay.ovn.ovs_ssl:
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         state: absent
       when: __chassis_ssl_files | length > 0
 
-- name: Remove the key of the chassis
+- name: Delete the chassis private key and certificate
   ansible.builtin.file:
     path: "{{ __common_pki }}/chassis"
     state: absent

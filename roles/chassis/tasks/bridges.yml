@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Make bridges
+- name: Configure Open vSwitch bridges
   overlay.ovn.ovs_bridge:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item.name }}"
@@ -20,7 +20,7 @@
     label: "{{ item.name }}"
   register: __chassis_bridges
 
-- name: Bond links
+- name: Configure Open vSwitch bonds
   overlay.ovn.ovs_bond:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item.name }}"
@@ -44,7 +44,7 @@
     label: "{{ item.name }}"
   register: __chassis_bonds
 
-- name: Connect bridges
+- name: Configure Open vSwitch patch ports
   overlay.ovn.ovs_patch:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item.name }}"
@@ -57,7 +57,7 @@
     label: "{{ item.name }}"
   register: __chassis_patches
 
-- name: Let managers connect
+- name: Configure OVSDB manager connections
   overlay.ovn.ovs_manager:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     target: "{{ item.target }}"

@@ -10,7 +10,7 @@
   when: __common_manages_services
 
 # Certificates come before the packages that make this user. Later keys get the owner of the one before.
-- name: Let ovn-controller read its key
+- name: Make the chassis private key readable by ovn-controller
   ansible.builtin.file:
     path: "{{ __chassis_certificates.private_key }}"
     owner: "{{ __common_service_user }}"
@@ -19,7 +19,7 @@
     - __common_service_user != 'root'
     - not __chassis_unsigned
 
-- name: Name the files of TLS connections
+- name: Configure the Open vSwitch TLS key and certificates
   overlay.ovn.ovs_ssl:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     private_key: "{{ __chassis_ssl_files.private_key | default(omit) }}"
@@ -58,10 +58,10 @@
     overlay.ovn.chassis: "{{ __chassis_settings }}"
   register: __chassis_registered
 
-- name: Remove what keeps it from that
+- name: Remove stale chassis records
   ansible.builtin.include_tasks: stale.yml
   when: __chassis_registered.stale | length > 0
 
-- name: Make bridges, bonds, patches and managers
+- name: Configure Open vSwitch bridges, bonds, patches and managers
   ansible.builtin.include_tasks: bridges.yml
   when: (ovn_ovs_bridges | default([]) + ovn_ovs_bonds | default([]) + ovn_ovs_patches | default([]) + ovn_ovs_managers | default([])) != []

@@ -1,5 +1,5 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Set up or take away, as ovn_state says
+- name: Configure or remove the chassis according to ovn_state
   ansible.builtin.include_tasks: "{{ ovn_state | default('present') }}.yml"

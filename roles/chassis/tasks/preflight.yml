@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Run before anything is written, over the whole inventory, whichever hosts the run is limited to.
-- name: Refuse chassis that are not each one of its own
+- name: Require a unique system ID and tunnel address for each chassis
   ansible.builtin.fail:
     msg: "{{ __chassis_faults }}"
   when: __chassis_faults | length > 0

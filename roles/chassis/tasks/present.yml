@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check system-ids and tunnel addresses
+- name: Validate chassis system IDs and tunnel addresses
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Install Open vSwitch and OVN

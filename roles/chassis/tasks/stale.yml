@@ -2,25 +2,25 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Its connection has the rights of the name that its certificate had then.
-- name: Let ovn-controller connect under its new name
+- name: Reconnect ovn-controller with the new chassis name
   when: __chassis_registered.replaced | length > 0 and __common_manages_services
   block:
-    - name: End it, and keep its flows
+    - name: Stop ovn-controller without clearing its flows
       ansible.builtin.command:
         argv: [ovn-appctl, -t, ovn-controller, exit, --restart]
       changed_when: false
 
-    - name: Start it again
+    - name: Restart ovn-controller
       ansible.builtin.systemd_service:
         name: "{{ __common_controller_services | last }}.service"
         state: restarted
 
-- name: Say that it has to start again
+- name: Request a manual restart of ovn-controller
   ansible.builtin.debug:
-    msg: Restart ovn-controller on {{ inventory_hostname }} now, so that it connects under its new name. This run waits for that.
+    msg: Restart ovn-controller on {{ inventory_hostname }} now, so that it connects with the new chassis name. The playbook waits for it.
   when: __chassis_registered.replaced | length > 0 and not __common_manages_services
 
-- name: Remove the rows that a chassis may not
+- name: Delete stale chassis records from the OVN databases
   overlay.ovn.chassis_removal:
     name: "{{ item }}"
     force: true

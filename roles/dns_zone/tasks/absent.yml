@@ -1,26 +1,26 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Look for the packages
+- name: Check whether NSD is installed
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: look
   vars:
     common_packages: "{{ __dns_zone_packages }}"
 
-- name: Serve the zones no longer
+- name: Stop serving the DNS zones
   when: not __dns_zone_lacks
   block:
-    - name: Remove what configures NSD
+    - name: Delete the NSD configuration for the DNS zones
       ansible.builtin.file:
         path: "{{ __dns_zone_configuration }}"
         state: absent
       notify: Restart NSD
 
-    - name: Remove the zones
+    - name: Delete the DNS zone files
       ansible.builtin.file:
         path: "{{ __dns_zone_folder }}"
         state: absent
 
-    - name: Restart what has changed
+    - name: Restart NSD if its configuration changed
       ansible.builtin.meta: flush_handlers

@@ -1,21 +1,21 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Refuse a peer that anybody could be
+- name: Require an address or key for zone transfer peers
   ansible.builtin.assert:
     that: __dns_zone_strangers | length == 0
     fail_msg: >-
-      ovn_dns_zones: {{ __dns_zone_strangers | join(', ') }}: has neither address nor key, so anybody could transfer the zone.
-      Give one at least. Nothing was changed.
+      ovn_dns_zones: {{ __dns_zone_strangers | join(', ') }}: the peer has neither address nor key, so anyone could transfer the zone.
+      Set address, key or both. Nothing was changed.
     quiet: true
 
-- name: Install the name server
+- name: Install the NSD name server
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: packages
   vars:
     common_packages: "{{ __dns_zone_packages }}"
 
-- name: Serve the zones
+- name: Configure and serve the DNS zones
   ansible.builtin.include_tasks: zones.yml
   when: not (ansible_check_mode and __dns_zone_lacks)

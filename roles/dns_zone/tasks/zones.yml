@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Make the folder of the zones
+- name: Create the directory for DNS zone files
   ansible.builtin.file:
     path: "{{ __dns_zone_folder }}"
     state: directory
     mode: "0755"
 
-- name: Write the zones
+- name: Write the DNS zone files
   overlay.ovn.network_zone:
     name: "{{ item.name }}"
     path: "{{ __dns_zone_folder }}/{{ item.name }}.zone"
@@ -34,13 +34,13 @@
   diff: false
   notify: Restart NSD
 
-- name: Look for zones that are not named any more
+- name: List the existing DNS zone files
   ansible.builtin.find:
     paths: "{{ __dns_zone_folder }}"
     patterns: "*.zone"
   register: __dns_zone_found
 
-- name: Remove their files
+- name: Delete zone files that are no longer in ovn_dns_zones
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: absent
@@ -55,5 +55,5 @@
     state: started
     enabled: true
 
-- name: Restart or reload what has changed
+- name: Restart or reload NSD if its configuration or zones changed
   ansible.builtin.meta: flush_handlers

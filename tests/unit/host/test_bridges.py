@@ -96,7 +96,7 @@ def test_a_local_port_is_not_removed(host):
 
 @pytest.mark.parametrize("name", ["", "sixteen-letters-", "a/b", "a b"])
 def test_names_that_the_kernel_refuses(host, name):
-    with pytest.raises(InvalidInput, match="is not a link's name"):
+    with pytest.raises(InvalidInput, match="is not a valid interface name"):
         host.run("bridge", name=name)
 
 

@@ -118,7 +118,7 @@ def test_the_disk_of_the_database_is_full(small):
         for number in range(100):
             small.run("bridge", name=f"br-{number}", **NETDEV, external_ids={"much": "x" * 1000})
     text = str(caught.value)
-    assert "conf.db: write failed" in text and "see whether that disk is full or read-only (df -h)" in text
+    assert "conf.db: write failed" in text and "disk is full or read-only (df -h)" in text
     assert text.endswith("Nothing was changed.")
     refused = f"br-{number}"
     assert refused not in small.names("Bridge"), "the server's memory has nothing that its disk has not"
@@ -140,7 +140,7 @@ def test_a_card_of_which_nothing_can_be_noted_stays_as_it_is(small):
     small.card("eth1", up=False)
     fill_whole(small)
     uplink = {"name": "UPLINK", "parent": "eth1", "bridge": "br-up", **NETDEV}
-    with pytest.raises(Refused, match="see whether that disk is full.*Nothing was changed"):
+    with pytest.raises(Refused, match="disk is full.*Nothing was changed"):
         small.run("uplink", **uplink)
     assert "state DOWN" in ip("link", "show", "eth1")
     small.server.junk.unlink()
@@ -155,8 +155,8 @@ def test_the_disk_is_full_after_links_were_made(small, namespaces):
     with pytest.raises(HalfDone) as caught:
         small.run("nic", **nic)
     text = str(caught.value)
-    assert "see whether that disk is full" in text and "Nothing was changed" not in text
-    assert "The Open_vSwitch rows are not written. Done before that, and left: " in text and "ip link add " in text
+    assert "disk is full" in text and "Nothing was changed" not in text
+    assert "not rolled back: " in text and "ip link add " in text
     assert "n0" not in small.names("Interface")
     small.server.junk.unlink()
     assert small.run("nic", **nic)["changed"]

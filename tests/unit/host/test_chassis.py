@@ -199,11 +199,11 @@ def test_a_clone_has_name_and_host_name_of_another(host, central, options):
 
 def test_a_southbound_database_that_is_silent(host, options):
     away = {**options, "remote": ["unix:/nowhere.sock"]}
-    assert "Not checked whether another host" in host.run("chassis", **away)["warnings"][0]
+    assert "system-id or tunnel address" in host.run("chassis", **away)["warnings"][0]
     with pytest.raises(Unreachable, match="sb_connection"):
         host.run("chassis", **away, sb_connection=["unix:/nowhere.sock"])
     assert "host1 may still be in the southbound database" in host.run("chassis", state="absent")["warnings"][0]
-    with pytest.raises(NotReached, match="The host's settings are removed, but the chassis host1 may still be"):
+    with pytest.raises(NotReached, match="chassis host1 may still be"):
         host.run("chassis", state="absent", sb_connection=["unix:/nowhere.sock"], wait_timeout=1)
 
 
@@ -223,10 +223,10 @@ def test_waiting(host, central, options):
 
 
 def test_waiting_in_vain(host, central, options):
-    with pytest.raises(NotReached, match="has no chassis host1 .*Check on this host that ovn-controller runs"):
+    with pytest.raises(NotReached, match="has no chassis host1 .*systemctl status ovn-controller"):
         host.run("chassis", **options, wait=True, wait_timeout=1)
     central.register("host1", "198.18.0.99")
-    with pytest.raises(NotReached, match="knows the chassis host1 only with the tunnel address 198.18.0.99"):
+    with pytest.raises(NotReached, match="chassis host1 .* 198.18.0.99"):
         host.run("chassis", **options, wait=True, wait_timeout=1)
     assert not host.run("chassis", True, **options, wait=True)["changed"], "check mode does not wait"
 
@@ -235,9 +235,9 @@ def test_waiting_for_a_northd_of_another_version(host, central, options, monkeyp
     monkeypatch.setattr(southbound, "installed_version", lambda: "25.03.0")
     session = central.server.session()
     session.commit([{"op": "insert", "table": "SB_Global", "row": {"options": ["map", [["northd_internal_version", "23.03.1-20.27.0-70.6"]]]}}])
-    with pytest.raises(NotReached, match="ovn-controller here is 25.03.0, .*northd of its own version; that is 23.03.1: upgrade"):
+    with pytest.raises(NotReached, match="ovn-controller .*25.03.0.*northd .*23.03.1"):
         host.run("chassis", **options, wait=True, wait_timeout=1, match_northd_version=True)
-    with pytest.raises(NotReached, match="in /var/log/ovn; then run the task again.$"):
+    with pytest.raises(NotReached, match="/var/log/ovn(?!.*match_northd_version)"):
         host.run("chassis", **options, wait=True, wait_timeout=1, match_northd_version=False)
 
 
@@ -265,8 +265,8 @@ def test_an_integration_bridge_with_nics_in_it_is_not_left(host, central, option
     host.run("chassis", **options)
     host.run("port", bridge="br-int", name="nic0", type="internal", interface_external_ids={"iface-id": "net1-c1"})
     before = host.external_ids
-    with pytest.raises(InvalidInput, match=r"integration_bridge: this host's integration bridge is br-int, with 1 NICs in it \(net1-c1\), .*"
-                                           r"if it were br-ovn. .*evacuate.yml.*ovn_evacuate_nics=stop.*Nothing was changed"):
+    with pytest.raises(InvalidInput, match=r"integration_bridge: this host's integration bridge is br-int, with 1 NICs .* \(net1-c1\), .*"
+                                           r"br-ovn.*evacuate.yml.*ovn_evacuate_nics=stop.*Nothing was changed"):
         host.run("chassis", **options, integration_bridge="br-ovn", force=True)
     assert host.external_ids == before and "br-ovn" not in host.names("Bridge")
     host.run("port", bridge="br-int", name="nic0", state="absent")

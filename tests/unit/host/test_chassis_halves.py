@@ -57,7 +57,7 @@ def test_the_southbound_database_keeps_the_chassis_and_the_next_run_knows_where(
         with pytest.raises(HalfDone) as caught:
             host.run("chassis", state="absent")
         text = str(caught.value)
-        assert "The host's half is done" in text and "the chassis host1 stays: " in text and "permission error" in text
+        assert "removed from the host" in text and "chassis host1" in text and "permission error" in text
         assert "Nothing was changed" not in text and ".." not in text
         assert "ovn-remote" not in host.external_ids and host.names("Bridge") == set()
     guarded.open()
@@ -68,7 +68,7 @@ def test_the_southbound_database_keeps_the_chassis_and_the_next_run_knows_where(
 
 def test_a_rival_that_may_not_be_removed(host, guarded, options):
     guarded.register("other", "198.18.0.21")
-    with pytest.raises(HalfDone, match="permission error.*The host's settings are written; in the southbound database the chassis stay"):
+    with pytest.raises(HalfDone, match="permission error.*settings were applied"):
         host.run("chassis", **options, force=True)
     assert host.external_ids["system-id"] == "host1" and guarded.names() == {"other"}
 

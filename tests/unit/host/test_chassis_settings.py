@@ -128,7 +128,7 @@ def test_entries_are_added_to_lists(host, options):
 
 
 def test_a_default_that_is_no_tunnel_address(host, options):
-    with pytest.raises(InvalidInput, match=r"encap_ip_default: 198.18.9.9 is none of this host's tunnel addresses \(198.18.0.21\)"):
+    with pytest.raises(InvalidInput, match=r"encap_ip_default: 198.18.9.9 .*198.18.0.21"):
         host.run("chassis", **options, encap_ip_default="198.18.9.9")
     host.run("chassis", **options, encap_ip_default="198.18.0.21")
     with pytest.raises(InvalidInput, match="encap_ip_default"):
@@ -137,17 +137,17 @@ def test_a_default_that_is_no_tunnel_address(host, options):
 
 
 @pytest.mark.parametrize("option, value, path, message", [
-    ("remote_probe_interval", 999, "remote_probe_interval", r"999 is out of range: 0 \(off\), or 1000 milliseconds and more."),
-    ("openflow_probe_interval", 4, "openflow_probe_interval", r"4 is out of range: 0 \(off\), or 5 seconds and more."),
-    ("trim_wmark_perc_lflow_cache", 101, "trim_wmark_perc_lflow_cache", "101 is out of range: 0 to 100 percent."),
-    ("garp_max_timeout_sec", -1, "garp_max_timeout_sec", "-1 is out of range: 0 seconds and more."),
-    ("vlan_limit", -1, "vlan_limit", "-1 is out of range: 0 and more."),
-    ("encap_tos", "256", "encap_tos", "'256' is neither inherit, none nor a number from 0 to 255."),
-    ("ct_zone_range", "9-1", "ct_zone_range", "'9-1' is not a range of zones."),
+    ("remote_probe_interval", 999, "remote_probe_interval", r"999 .*0 \(off\), or 1000 milliseconds or more."),
+    ("openflow_probe_interval", 4, "openflow_probe_interval", r"4 .*0 \(off\), or 5 seconds or more."),
+    ("trim_wmark_perc_lflow_cache", 101, "trim_wmark_perc_lflow_cache", "101 .*0 to 100 percent."),
+    ("garp_max_timeout_sec", -1, "garp_max_timeout_sec", "-1 .*0 seconds or more."),
+    ("vlan_limit", -1, "vlan_limit", "-1 .*0 or more."),
+    ("encap_tos", "256", "encap_tos", "'256'"),
+    ("ct_zone_range", "9-1", "ct_zone_range", "'9-1'"),
     ("evpn_vxlan_ports", ["0"], r"evpn_vxlan_ports\[0\]", "'0' is not a port"),
-    ("evpn_local_ip", ["16777216-10.0.0.1"], r"evpn_local_ip\[0\]", "is not a VXLAN network's number"),
-    ("dynamic_routing_port_mapping", {"a": "b=c"}, "dynamic_routing_port_mapping.a", "cannot stand in this map"),
-    ("other_config", {"hw-offload": "true"}, "other_config.hw-offload", "has an option of its own. Use hw_offload."),
+    ("evpn_local_ip", ["16777216-10.0.0.1"], r"evpn_local_ip\[0\]", "16777216"),
+    ("dynamic_routing_port_mapping", {"a": "b=c"}, "dynamic_routing_port_mapping.a", "'b=c'"),
+    ("other_config", {"hw-offload": "true"}, "other_config.hw-offload", "Use hw_offload."),
 ])
 def test_values_out_of_bounds(host, options, option, value, path, message):
     with pytest.raises(InvalidInput, match=f"{path}: .*{message}"):
@@ -162,9 +162,9 @@ def test_a_key_that_the_installed_release_does_not_know(host, options, controlle
     assert result["ovn_version"] == "23.03.1"
     assert result["warnings"] == [
         "garp_max_timeout_sec: garp-max-timeout-sec needs OVN 23.09 or newer, and this host's ovn-controller is 23.03.1. "
-        "It is written, and has no effect until ovn-controller is upgraded.",
+        "The setting is stored but has no effect until ovn-controller is upgraded.",
         "cleanup_on_exit: ovn-cleanup-on-exit needs OVN 25.09 or newer, and this host's ovn-controller is 23.03.1. "
-        "It is written, and has no effect until ovn-controller is upgraded.",
+        "The setting is stored but has no effect until ovn-controller is upgraded.",
     ]
     assert host.external_ids["garp-max-timeout-sec"] == "30"
     controller("26.03.1")
@@ -183,8 +183,8 @@ def test_tunnels_that_the_installed_release_does_not_make(host, options, control
 def test_a_setting_that_one_for_this_chassis_by_name_hides(host, options):
     host.note(ovn_encap_ip_host1="198.18.9.9", ovn_encap_ip_otherhv="198.18.9.8")
     result = host.run("chassis", **options)
-    assert result["warnings"] == ["encap_ip: ovn-controller goes by ovn-encap-ip-host1 ('198.18.9.9') on this host, not by ovn-encap-ip. "
-                                  "Remove it with external_ids: {ovn-encap-ip-host1: null}, or change it there."]
+    assert result["warnings"] == ["encap_ip: ovn-encap-ip-host1 ('198.18.9.9') overrides ovn-encap-ip on this host. "
+                                  "Change that key in external_ids, or remove it with external_ids: {ovn-encap-ip-host1: null}."]
     assert host.run("chassis", **options, external_ids={"ovn-encap-ip-host1": None})["warnings"] == []
     assert host.external_ids["ovn-encap-ip-otherhv"] == "198.18.9.8"
 
@@ -194,5 +194,5 @@ def test_offload_says_that_a_restart_is_needed(host, options):
     assert not host.run("chassis", hw_offload=False)["restart_needed"], "it was off"
     planned, done, again = (host.run("chassis", check, hw_offload=True) for check in (True, False, False))
     assert planned["restart_needed"] and done["restart_needed"] and not again["restart_needed"]
-    assert done["warnings"] == ["hw-offload takes effect when ovs-vswitchd is started again: systemctl restart openvswitch-switch "
-                                "(openvswitch on some distributions). That interrupts the traffic of this host."]
+    assert done["warnings"] == ["hw-offload takes effect when ovs-vswitchd is restarted: systemctl restart openvswitch-switch "
+                                "(openvswitch on some distributions). The restart interrupts traffic on this host."]

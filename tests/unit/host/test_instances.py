@@ -69,7 +69,7 @@ def test_a_container_is_found_by_its_control_group(processes, engine):
 def test_containers_that_a_short_id_may_mean_are_told(processes):
     processes.add(1, f"0::/docker-{ID}.scope")
     processes.add(2, f"0::/docker-{ID[:-1]}5.scope")
-    with pytest.raises(ValueError, match="may be each of the containers .* Give more of the id"):
+    with pytest.raises(ValueError, match="several containers"):
         processes.find(ID[:12])
     assert processes.find(ID) == "1/ns/net"
 
@@ -129,7 +129,7 @@ def test_a_container_of_podman_is_found_by_its_name(tmp_path):
         shown = subprocess.run([*podman, "inspect", "--format={{.State.Pid}}", name], check=True, capture_output=True, text=True).stdout
         with pytest.raises(ValueError, match="there is no network namespace"):
             Instances().find(name)
-        with pytest.raises(ValueError, match="podman runs no container nobody on this host"):
+        with pytest.raises(ValueError, match="podman container .*nobody"):
             Instances().find("podman:nobody")
         assert os.stat(Instances().find(f"podman:{name}").path).st_ino == os.stat(f"/proc/{shown.strip()}/ns/net").st_ino
     finally:

@@ -40,7 +40,7 @@ def test_a_file_that_is_no_namespace(tmp_path, path):
 def test_a_namespace_that_was_left_half_deleted(host, tmp_path):
     (tmp_path / "plain").touch()
     host.run("bridge", name="br-int", datapath_type="netdev")
-    with pytest.raises(InvalidInput, match="netns: .*check that the namespace is whole"):
+    with pytest.raises(InvalidInput, match="netns: .*cannot enter .*plain"):
         host.run("nic", iface_id="lsp", netns=str(tmp_path / "plain"))
     assert host.names("Port") == {"br-int"}
 

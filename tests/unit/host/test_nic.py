@@ -173,7 +173,7 @@ def test_a_namespace_that_is_not_there(ready):
 
 def test_a_link_of_others_on_the_host(ready, instance):
     ready.card("mine0")
-    with pytest.raises(InvalidInput, match="the link mine0 exists on this host and is not this NIC's"):
+    with pytest.raises(InvalidInput, match="name: .*mine0"):
         ready.run("nic", **wanted(instance, name="mine0"))
     ready.run("nic", iface_id=LSP, name="mine0", state="absent")
     assert link("mine0")
@@ -181,7 +181,7 @@ def test_a_link_of_others_on_the_host(ready, instance):
 
 def test_a_link_of_others_in_the_namespace(ready, instance):
     ip("-n", instance, "link", "add", "eth0", "type", "veth", "peer", "name", "eth1")
-    with pytest.raises(InvalidInput, match="has another link eth0 already"):
+    with pytest.raises(InvalidInput, match="guest_name: .*eth0"):
         ready.run("nic", **wanted(instance))
     assert iface_ids(ready) == {"br-int": None} and link(NAME) is None
 

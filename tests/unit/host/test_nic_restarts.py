@@ -90,7 +90,7 @@ def test_a_nic_in_a_namespace_that_lasts_lasts_too(ready, lasting):
 
 @pytest.mark.parametrize("name", ["/run/netns/c1", "4711", "-n", ""])
 def test_a_persistent_namespace_needs_a_name(ready, name):
-    with pytest.raises(InvalidInput, match="netns: .*(is no name that a network namespace can be given|is needed for)"):
+    with pytest.raises(InvalidInput, match="netns: .*(not a valid name|is required)"):
         ready.run("nic", iface_id=LSP, netns=name, persistent=True)
 
 
@@ -110,7 +110,7 @@ def test_a_link_that_an_instance_brings_along_is_attached_when_it_starts(ready, 
 def test_a_container_keeps_its_nic_until_it_has_the_new_one(ready, instance):
     """Who changes the entry of one that runs would cut it off."""
     ready.run("nic", iface_id=LSP, netns=instance)
-    with pytest.raises(InvalidInput, match=f"still has its NIC by the link {nic_link(LSP)}, and would lose it. Stop the instance"):
+    with pytest.raises(InvalidInput, match=f"name: .*ip link delete {nic_link(LSP)}"):
         ready.run("nic", iface_id=LSP, type="link", name="c1-host")
     assert instance_reaches_others(instance)
 
@@ -126,9 +126,9 @@ def test_the_link_of_a_running_instance_is_not_purged(ready, instance):
 def test_a_link_that_the_host_uses_is_not_taken_for_an_instance(ready):
     ready.card("eth1")
     ip("address", "add", "198.18.9.9/24", "dev", "eth1")
-    with pytest.raises(InvalidInput, match="name: eth1 has the address 198.18.9.9/24, which this host would lose: what an instance has"):
+    with pytest.raises(InvalidInput, match="name: eth1 has the address 198.18.9.9/24"):
         ready.run("nic", iface_id=LSP, type="link", name="eth1")
-    with pytest.raises(InvalidInput, match="name: is needed for a NIC of type link"):
+    with pytest.raises(InvalidInput, match="name: is required for a NIC of type link"):
         ready.run("nic", iface_id=LSP, type="link")
 
 

@@ -114,7 +114,7 @@ def test_drift(ready):
 
 def test_a_tap_of_others_stays_theirs(ready):
     ip("tuntap", "add", "mode", "tap", "name", "vnet0")
-    with pytest.raises(InvalidInput, match="name: the link vnet0 exists on this host and is not this NIC's"):
+    with pytest.raises(InvalidInput, match="name: .*vnet0"):
         ready.run("nic", iface_id=LSP, type="tap", name="vnet0")
     ready.run("nic", iface_id=LSP, name="vnet0", state="absent")
     assert tap("vnet0").is_tap

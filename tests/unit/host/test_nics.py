@@ -111,14 +111,14 @@ def test_who_cannot_be_served_keeps_nobody_else_from_the_network(ready, namespac
     assert iface_ids(ready) == {"br-int": None, nic_link("b"): "b"}
     assert [each["iface_id"] for each in result["left_out"]] == ["a", "c"] and "nowhere" in result["left_out"][0]["message"]
     assert [each["iface_id"] for each in result["nics"]] == ["b", "gone"]
-    with pytest.raises(InvalidInput, match="partial: is not for tasks with purge"):
+    with pytest.raises(InvalidInput, match="partial: .*purge"):
         ready.run("nics", nics=wanted, partial=True, purge=True)
 
 
 def test_the_nic_of_an_instance_that_was_renamed_is_named(ready, namespaces):
     space = namespaces.add()
     ready.run("nics", nics=[container("old", space)])
-    with pytest.raises(InvalidInput, match=rf"nics\[0\].guest_name \(new\): eth0 in the namespace {space} is the NIC old. If that one is no more"):
+    with pytest.raises(InvalidInput, match=rf"nics\[0\].guest_name \(new\): eth0 in the namespace {space} is the NIC old"):
         ready.run("nics", nics=[container("new", space)])
 
 
@@ -128,7 +128,7 @@ def test_a_link_that_the_kernel_refuses_takes_the_others_with_it(ready, namespac
     ip("link", "property", "add", "dev", "eth7", "altname", "other7")
     before = links()
     refused = container("c", space, 2, name="other7")  # a card's second name, which no list of names shows
-    with pytest.raises(OvnError, match="the kernel refused .*What this task had made was taken away again"):
+    with pytest.raises(OvnError, match="the kernel refused .*were rolled back"):
         ready.run("nics", nics=[container("a", space, 0), container("b", space, 1), refused])
     assert links() == before and iface_ids(ready) == {"br-int": None}
     assert "eth0" not in ip("-n", space, "link")
@@ -143,13 +143,13 @@ def test_a_link_that_somebody_makes_meanwhile_stays_theirs(ready, namespaces, mo
         return found
 
     monkeypatch.setattr(nics, "plan_links", late)
-    with pytest.raises(OvnError, match="File exists.*What this task had made was taken away again"):
+    with pytest.raises(OvnError, match="File exists.*were rolled back"):
         ready.run("nics", nics=[container("a", space, 0), container("b", space, 1)])
     assert {nic_link("b"), "theirs0"} <= links() and nic_link("a") not in links()
 
 
 def test_the_hosts_own_namespace_is_no_instance(ready):
-    with pytest.raises(InvalidInput, match=r"nics\[0\].netns \(a\): .* has no network namespace of its own"):
+    with pytest.raises(InvalidInput, match=r"nics\[0\].netns \(a\): .* host's network namespace"):
         ready.run("nics", nics=[container("a", str(os.getpid()))])
 
 
@@ -164,7 +164,7 @@ def test_purge_takes_what_is_ours_and_no_longer_named(ready, namespaces):
     ip("link", "add", nic_link("coming"), "type", "veth", "peer", "name", "x1")
     ip("link", "set", nic_link("coming"), "alias", "overlay.ovn nic somebody coming")
     keep = [container("a", space, 0)]
-    with pytest.raises(InvalidInput, match="max_deletes: 2 NICs may be removed, but purge would remove 3: b, lost, vm"):
+    with pytest.raises(InvalidInput, match="max_deletes: .*2 NICs.* 3: b, lost, vm"):
         ready.run("nics", nics=keep, purge=True, max_deletes="2")
     ready.four_steps("nics", nics=keep, purge=True, max_deletes="100%")
     assert iface_ids(ready) == {"br-int": None, nic_link("a"): "a", nic_link("theirs"): "theirs", "foreign0": "foreign"}
@@ -221,7 +221,7 @@ def test_a_representor_needs_offload_and_is_only_attached(ready):
     ip("address", "flush", "dev", "pf0vf3")
     ip("link", "add", "hosts0", "type", "bridge")
     ip("link", "set", "pf0vf3", "master", "hosts0")
-    with pytest.raises(InvalidInput, match=r"nics\[0\].name \(vf\): pf0vf3 is in hosts0, which would lose it"):
+    with pytest.raises(InvalidInput, match=r"nics\[0\].name \(vf\): pf0vf3 .*hosts0"):
         ready.run("nics", nics=wanted)
 
 
@@ -270,7 +270,7 @@ def test_a_link_that_the_kernel_refuses_keeps_nobody_else_from_his_nic(ready, na
         result = ready.run("nics", nics=wanted, partial=True)
         (left,) = result["left_out"]
         assert result["changed"] == changed and left["iface_id"] == "b" and "the kernel refused" in left["message"]
-        assert "taken away" not in left["message"] and iface_ids(ready) == {"br-int": None, nic_link("a"): "a"}
+        assert "rolled back" not in left["message"] and iface_ids(ready) == {"br-int": None, nic_link("a"): "a"}
 
 
 def test_those_that_do_not_come_up_are_named(ready, namespaces):

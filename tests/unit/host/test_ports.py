@@ -93,11 +93,11 @@ def test_new_members_keep_the_bond_and_the_member_that_stays(wired):
 
 
 @pytest.mark.parametrize("interfaces, message", [
-    (["eth1", "eth9"], r"interfaces\[1\]: there is no link eth9 on this host"),
-    (["eth1"], "interfaces: eth1 is no bond: name two links or more"),
-    (["eth1", "eth1"], "is no bond"),
-    (["eth1", "sixteen-letters-"], r"interfaces\[1\]: 'sixteen-letters-' is not a link's name"),
-    (["eth1", "üüüüüüüü"], r"interfaces\[1\]: 'üüüüüüüü' is not a link's name"),
+    (["eth1", "eth9"], r"interfaces\[1\]: .*eth9"),
+    (["eth1"], "interfaces: .*eth1"),
+    (["eth1", "eth1"], "interfaces: .*eth1, eth1"),
+    (["eth1", "sixteen-letters-"], r"interfaces\[1\]: 'sixteen-letters-' is not a valid interface name"),
+    (["eth1", "üüüüüüüü"], r"interfaces\[1\]: 'üüüüüüüü' is not a valid interface name"),
 ])
 def test_members_that_make_no_bond(wired, interfaces, message):
     with pytest.raises(InvalidInput, match=message):

@@ -128,7 +128,7 @@ def test_a_port_of_others_in_a_bridge_of_others_stays(wired):
 def test_foreign_ports_are_not_lost(wired):
     wired.run("uplink", **PHYSICAL)
     wired.run("port", bridge=BRIDGE, name="tap1", type="internal")
-    with pytest.raises(InvalidInput, match=f"bridge {BRIDGE} holds ports that are not the uplink's: tap1"):
+    with pytest.raises(InvalidInput, match=f"bridge {BRIDGE} .*: tap1"):
         wired.run("uplink", **ABSENT)
     assert wired.names("Port") == {BRIDGE, "eth1", "tap1"}
 
@@ -176,7 +176,7 @@ def test_a_parent_in_a_linux_bridge(wired):
 @pytest.mark.parametrize("kind", ["macvlan", "macvtap"])
 def test_a_parent_that_others_share(wired, kind):
     ip("link", "add", "shared0", "link", "eth1", "type", kind)
-    with pytest.raises(InvalidInput, match=rf"parent: eth1 is shared with shared0 \({kind}\), and Open vSwitch can only have it whole. Remove that"):
+    with pytest.raises(InvalidInput, match=rf"parent: eth1 is shared with shared0 \({kind}\)"):
         wired.run("uplink", **PHYSICAL)
     assert wired.names("Bridge") == set() and quiet("eth1") == ("0", "0")
 
@@ -184,24 +184,24 @@ def test_a_parent_that_others_share(wired, kind):
 def test_a_parent_in_another_bridge_of_open_vswitch(wired):
     wired.run("bridge", name="br-ex", datapath_type="netdev")
     wired.run("port", bridge="br-ex", name="eth1")
-    with pytest.raises(InvalidInput, match="eth1 belongs to the Open vSwitch bridge br-ex already. Give br-ex as the parent"):
+    with pytest.raises(InvalidInput, match="parent: eth1 .*bridge br-ex"):
         wired.run("uplink", **PHYSICAL)
     assert quiet("eth1") == ("0", "0")
 
 
 def test_a_parent_of_another_uplink(wired):
     wired.run("uplink", **PHYSICAL)
-    with pytest.raises(InvalidInput, match="eth1 belongs to the bridge of the uplink UPLINK already.*use vlan"):
+    with pytest.raises(InvalidInput, match="parent: eth1 .*uplink UPLINK.*vlan"):
         wired.run("uplink", **{**PHYSICAL, "name": "OTHER"})
 
 
 @pytest.mark.parametrize(("options", "match"), [
-    ({"vlan": 4095}, "vlan: 4095 is out of range, which is 1 to 4094"),
+    ({"vlan": 4095}, "vlan: 4095 .*1 to 4094"),
     ({"vlan": 0}, "vlan: 0 is out of range"),
     ({"mtu": 70000}, "mtu: 70000 is out of range"),
     ({"name": "UP,LINK"}, "name: 'UP,LINK' cannot stand in a bridge mapping"),
-    ({"bridge": "a-name-that-is-too-long"}, "bridge: 'a-name-that-is-too-long' is not a link's name: 1 to 15 characters"),
-    ({"migrate_address": True}, "migrate_address: true is not supported.*give that bridge as the parent"),
+    ({"bridge": "a-name-that-is-too-long"}, "bridge: 'a-name-that-is-too-long' is not a valid interface name"),
+    ({"migrate_address": True}, "migrate_address: true is not supported"),
 ])
 def test_what_is_wrong_on_any_host(wired, options, match):
     with pytest.raises(InvalidInput, match=f"{match}.*Nothing was changed"):
@@ -211,7 +211,7 @@ def test_what_is_wrong_on_any_host(wired, options, match):
 
 def test_a_kernel_without_vlans_says_what_is_missing_and_nothing_is_changed(wired):
     refused = r"the kernel refused 'ip link add link eth1 name eth1.100 type vlan id 100': .*not supported. .*modprobe 8021q"
-    with pytest.raises(HalfDone, match=f"{refused}.*The Open_vSwitch rows are not written"):
+    with pytest.raises(HalfDone, match=f"{refused}.*not updated"):
         wired.run("uplink", **PHYSICAL, vlan=100)
     assert wired.names("Bridge") == set() and wired.external_ids == {} and not link("eth1").up
 
@@ -228,5 +228,5 @@ def test_a_network_that_is_mapped_elsewhere(wired):
 def test_a_bridge_is_not_renamed(wired):
     wired.run("uplink", **PHYSICAL)
     wired.note(ovn_bridge_mappings="")
-    with pytest.raises(InvalidInput, match=f"the uplink UPLINK has the bridge {BRIDGE}"):
+    with pytest.raises(InvalidInput, match=f"bridge: .*UPLINK .* {BRIDGE}"):
         wired.run("uplink", **PHYSICAL, bridge="br-new")

@@ -94,7 +94,7 @@ def test_a_bridge_that_leads_nowhere_is_told(host):
     assert host.run("uplink", True, **NATIVE)["warnings"] == []
     ip("link", "set", "eth9", "nomaster")
     (first,) = host.four_steps("uplink", **NATIVE)["warnings"]
-    assert "the Linux bridge br0 has no port" in first and "ip link set LINK master br0" in first
+    assert "the Linux bridge br0 has no port" in first and "ip link set INTERFACE master br0" in first
     ip("link", "set", "eth9", "master", "br0")
     assert host.run("uplink", **NATIVE)["warnings"] == []
 
@@ -185,20 +185,20 @@ def test_a_pair_that_was_left_behind_goes(host):
 def test_a_card_of_the_pairs_name_is_nobodys_to_take(host):
     linux_bridge()
     ip("link", "add", INNER, "type", "bridge")
-    with pytest.raises(InvalidInput, match=f"the link {INNER} is there already and is not the uplink's"):
+    with pytest.raises(InvalidInput, match=f"name: .*{INNER}"):
         host.run("uplink", **NATIVE)
     assert link(INNER).kind == "bridge" and host.names("Bridge") == set()
 
 
 @pytest.mark.parametrize(("options", "match"), [
     ({"parent": "br0", "vlan": 100}, "vlan: the Linux bridge br0 does not filter VLANs.*vlan_filtering 1.*or use type physical"),
-    ({"parent": "br0", "type": "ovs_bridge"}, "type: ovs_bridge does not fit: br0 is a Linux bridge. Use type native_bridge"),
-    ({"parent": "br0", "type": "physical"}, "type: physical does not fit: br0 is a Linux bridge"),
+    ({"parent": "br0", "type": "ovs_bridge"}, "type: ovs_bridge .*br0 is a Linux bridge. Use type native_bridge"),
+    ({"parent": "br0", "type": "physical"}, "type: physical .*br0 is a Linux bridge"),
     ({"parent": "br-ex", "type": "native_bridge"}, "br-ex is an Open vSwitch bridge. Use type ovs_bridge"),
     ({"parent": "br-ex", "type": "physical"}, "br-ex is an Open vSwitch bridge"),
     ({"parent": "eth1", "type": "ovs_bridge"}, "eth1 is a network interface. Use type physical"),
     ({"parent": "br-ex", "type": "ovs_bridge", "vlan": 100}, "vlan: 100 cannot be set on the Open vSwitch bridge br-ex"),
-    ({"parent": "br-ex", "bridge": "br-other"}, "bridge: br-other is another bridge than the parent br-ex"),
+    ({"parent": "br-ex", "bridge": "br-other"}, "bridge: br-other .*br-ex"),
     ({"parent": "br-int"}, "parent: br-int is OVN's integration bridge"),
 ])
 def test_a_parent_that_does_not_fit(host, options, match):
@@ -214,7 +214,7 @@ def test_a_parent_that_does_not_fit(host, options, match):
 def test_the_bridge_of_an_uplink_is_no_parent(host):
     host.card("eth1")
     host.run("uplink", **PHYSICAL)
-    with pytest.raises(InvalidInput, match=f"{BRIDGE} was made for the uplink UPLINK and goes with it"):
+    with pytest.raises(InvalidInput, match=f"{BRIDGE} belongs to the uplink UPLINK"):
         host.run("uplink", name="OTHER", parent=BRIDGE)
 
 

@@ -104,7 +104,7 @@ def test_a_bridge_that_was_only_mapped_is_given_up_for_one_of_its_own_when_it_go
 def test_ports_of_others_stop_a_change_that_would_lose_them(cluster_host):
     cluster_host.run("uplink", **PHYSICAL)
     cluster_host.run("port", bridge=BRIDGE, name="tap1", type="internal")
-    with pytest.raises(Exception, match=f"bridge {BRIDGE} holds ports that are not the uplink's: tap1"):
+    with pytest.raises(Exception, match=f"bridge {BRIDGE} .*: tap1"):
         cluster_host.run("uplink", **OVS)
     assert cluster_host.external_ids[MAPPINGS] == f"FOREIGN:br-ex,UPLINK:{BRIDGE}" and link("eth1").up
 

@@ -88,11 +88,11 @@ def test_its_bridge_or_port_was_removed_by_hand(wired, take):
 def test_a_step_that_the_kernel_refuses_leaves_nothing(wired, monkeypatch):
     real = links._link
     ip("tuntap", "add", "mode", "tap", "name", "tapc")  # its MTU ends at 65521
-    with pytest.raises(InvalidInput, match="mtu: 65530 is more than tapc can have, which is 65521"):
+    with pytest.raises(InvalidInput, match="mtu: 65530 .*tapc.* 65521"):
         wired.run("uplink", **{**PHYSICAL, "parent": "tapc"}, mtu=65530)
     with monkeypatch.context() as patch:  # a kernel that does not tell it before
         patch.setattr(links, "_link", lambda message: replace(real(message), max_mtu=0))
-        with pytest.raises(HalfDone, match="kernel refused .*65530.* what it had changed is as it was. The Open_vSwitch rows are not"):
+        with pytest.raises(HalfDone, match="kernel refused .*65530.* were rolled back.*not updated"):
             wired.run("uplink", **{**PHYSICAL, "parent": "tapc"}, mtu=65530)
     assert quiet("tapc") == ("0", "0") and not link("tapc").up and wired.external_ids == {}
     wired.run("uplink", **{**PHYSICAL, "parent": "tapc"}, mtu=1500)
@@ -108,7 +108,7 @@ def test_what_cannot_be_put_back_at_once_is_not_forgotten(wired, monkeypatch):
 
     with monkeypatch.context() as patch:
         patch.setitem(executor.OTHERS, executor.SetSysctl, refusing)
-        with pytest.raises(HalfDone, match="The Open_vSwitch rows are written"):
+        with pytest.raises(HalfDone, match="database was updated"):
             wired.run("uplink", **ABSENT)
     wired.four_steps("uplink", **ABSENT)
     assert is_as_before() and wired.external_ids == {}

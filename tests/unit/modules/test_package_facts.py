@@ -41,9 +41,9 @@ def test_rpm_is_asked_where_dpkg_knows_no_package(run_module, status, tmp_path):
 
 def test_a_list_that_cannot_be_read_is_not_an_empty_one(run_module, status):
     status.write_text("no package\n")
-    assert "dpkg-query cannot tell which packages this host has: " in run_module("package_facts", names=["ovn*"])["msg"]
+    assert "dpkg-query could not list" in run_module("package_facts", names=["ovn*"])["msg"]
 
 
 def test_a_tool_that_hangs_does_not_hold_the_play(run_module, status):
     os.mkfifo(status)
-    assert "dpkg-query hangs, or needs more than the timeout of 1 s" in run_module("package_facts", names=["ovn*"], timeout=1)["msg"]
+    assert "dpkg-query did not finish within 1 s" in run_module("package_facts", names=["ovn*"], timeout=1)["msg"]

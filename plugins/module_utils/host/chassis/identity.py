@@ -29,20 +29,24 @@ def identity_faults(chassis: Chassis, now: dict, known: list[Known] | None) -> l
     faults = []
     before = former(chassis, now)
     if before and now.get("ovn-remote") and (known is None or any(each.name == before for each in known)):
-        faults.append(Fault("system_id", f"this host is the chassis {before} already, which would stay behind and keep the "
-                                         f"tunnel address. Go back to that name (ovn_system_id), remove it first (state absent; "
-                                         f"decommission.yml), or set {FORCE} to replace it by {chassis.system_id}."))
+        faults.append(Fault("system_id", (
+            f"this host is already registered as chassis {before}, whose record would keep the tunnel address. "
+            "Use that name again (ovn_system_id), remove that chassis first (state: absent, or the decommission playbook), or set "
+            f"{FORCE} to replace it with {chassis.system_id}."
+        )))
     for each in known or []:
         shared = sorted(set(each.ips) & set(chassis.encap_ip))
         host = f"host {each.hostname or 'unknown'}"
         if each.name not in (chassis.system_id, before) and shared:
-            faults.append(Fault("encap_ip", f"{', '.join(shared)} is the tunnel address of the chassis {each.name} ({host}). Give "
-                                            "each host its own. If that chassis is gone, "
-                                            f"set {FORCE} to remove it."))
+            faults.append(Fault("encap_ip", (
+                f"{', '.join(shared)} is the tunnel address of the chassis {each.name} ({host}). Each host needs a unique tunnel address. "
+                f"If that chassis no longer exists, set {FORCE} to delete its record."
+            )))
         if each.name == chassis.system_id and not shared and not _was_here(each, chassis, now):
-            faults.append(Fault("system_id", f"{each.name} is the name of another chassis: {host}, tunnel address "
-                                             f"{', '.join(each.ips) or 'none'}. Give each host its own. If that chassis is gone, "
-                                             f"set {FORCE} to take its name."))
+            faults.append(Fault("system_id", (
+                f"{each.name} is the name of another chassis: {host}, tunnel address {', '.join(each.ips) or 'none'}. "
+                f"Each host needs a unique system ID. If that chassis no longer exists, set {FORCE} to reuse its name."
+            )))
     return faults
 
 
@@ -99,9 +103,9 @@ def names(chassis: Chassis, now: dict) -> set[str]:
 def host_warnings(chassis: Chassis) -> list[str]:
     """What is written as wished and will hardly work: an address that the host has not, a name that every host has."""
     missing = [ip for ip in chassis.encap_ip if not _is_here(ip)]
-    warnings = [f"encap_ip: this host does not have the address {', '.join(missing)}, so no tunnel reaches it there."] if missing else []
+    warnings = [f"encap_ip: this host does not have the address {', '.join(missing)}, so tunnels to it will fail."] if missing else []
     if chassis.hostname.partition(".")[0] == "localhost":
-        warnings.append(f"hostname: {chassis.hostname} is every host's. Give this host its own, or set hostname.")
+        warnings.append(f"hostname: {chassis.hostname} does not identify this host. Give the host a unique name, or set the hostname option.")
     return warnings
 
 
@@ -120,7 +124,7 @@ def override_faults(chassis: Chassis) -> list[Fault]:
     text = _first_line(OVERRIDE)
     if not text or text == chassis.system_id:
         return []
-    return [Fault("system_id", f"{OVERRIDE} says {text!r}, which ovn-controller would take instead. Correct or remove the file.")]
+    return [Fault("system_id", f"{OVERRIDE} contains {text!r}, which overrides this system ID. Correct or delete the file.")]
 
 
 def _first_line(path: str) -> str | None:
@@ -136,7 +140,7 @@ def file_steps(path: str | None, system_id: str) -> list[Step]:
     if not path or not os.path.isdir(os.path.dirname(path)):
         return []
     if os.path.islink(path) or os.path.exists(path) and not os.path.isfile(path):
-        raise InvalidInput([Fault("system_id_file", f"{path} is a link, a folder or a device. Name the file itself.")])
+        raise InvalidInput([Fault("system_id_file", f"{path} is a symbolic link, directory or device. Specify a regular file.")])
     now = _first_line(path)
     if now == system_id:
         return []

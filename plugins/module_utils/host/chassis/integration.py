@@ -67,10 +67,12 @@ def moving_faults(database: Session, now: dict, bridge: str) -> list[Fault]:
     if not here:
         return []
     listed = first_few(here)
-    return [Fault("integration_bridge", f"this host's integration bridge is {before}, with {len(here)} NICs in it ({listed}), which would lose "
-                                        f"their traffic at once if it were {bridge}. Detach them first: with the playbooks, evacuate.yml -e "
-                                        "ovn_hosts=HOST -e ovn_evacuate_nics=stop -e ovn_evacuate_services=stop, then restore.yml, host by host. "
-                                        f"Or leave it {before} (ovn_integration_bridge).")]
+    return [Fault("integration_bridge", (
+        f"this host's integration bridge is {before}, with {len(here)} NICs attached ({listed}). "
+        f"Changing it to {bridge} would disconnect them. "
+        "Detach them first, one host at a time: run evacuate.yml -e ovn_hosts=HOST -e ovn_evacuate_nics=stop -e "
+        f"ovn_evacuate_services=stop, then restore.yml. Alternatively, keep {before} (ovn_integration_bridge)."
+    ))]
 
 
 def _iface_ids(database: Session, bridge: str) -> list[str]:

@@ -72,7 +72,7 @@ class Key:
             edit = Entries(dict.fromkeys(members, True), pair=NEVER) if append and members else COMMA.join(map(str, members))
             return edit or None
         if self.type == "int" and not self._is_in_range(value):
-            faults.append(Fault(self.option, f"{value} is out of range: {self._range()}."))
+            faults.append(Fault(self.option, f"{value} is out of range. Valid values: {self._range()}."))
         if isinstance(value, bool):
             return "true" if value else "false"
         return self._checked(value, self.option, self.check, faults) if self.type == "str" and value else str(value) or None
@@ -111,7 +111,7 @@ class Key:
 
     def _range(self) -> str:
         unit = f" {self.unit}" if self.unit else ""
-        least = f"{self.low}{unit} and more" if self.high == LARGEST else f"{self.low} to {self.high}{unit}"
+        least = f"{self.low}{unit} or more" if self.high == LARGEST else f"{self.low} to {self.high}{unit}"
         return f"0 (off), or {least}" if self.off and self.low else least
 
 
@@ -123,7 +123,7 @@ def _checked_entry(value, check):
 def _entry(value):
     """An entry's value: true stands for a name alone, null and false for none. Raises ValueError for what is no text."""
     if isinstance(value, (list, dict)):
-        raise ValueError(f"{value!r} is not a text. Give one value.")
+        raise ValueError(f"{value!r} is not a string. Specify a single value.")
     return None if value in (None, False) else value if value is True else str(value)
 
 
@@ -136,15 +136,17 @@ def tunnel_address(value: str) -> str:
     """An address at which other hosts reach this one."""
     address = ipaddress.ip_address(ip(value.partition("%")[0]))
     if "%" in value or address.is_unspecified or address.is_loopback or address.is_multicast or address.is_link_local:
-        raise ValueError(f"{value!r} is not an address at which other hosts reach this one. Write one of this host's, without prefix length "
-                         "and zone, such as 198.18.0.11.")
+        raise ValueError(
+            f"{value!r} cannot be used as a tunnel address. "
+            "Specify an address of this host that other hosts can reach, without a prefix length or zone, such as 198.18.0.11."
+        )
     return str(address)
 
 
 def chassis_name(value: str) -> str:
     """A name that ovn-controller and shell scripts take."""
     if not value.strip() or set(value) & set(" \t\n\"'/"):
-        raise ValueError(f"{value!r} is not a chassis' name: not empty, no space, quote or slash.")
+        raise ValueError(f"{value!r} is not a valid chassis name. It must not be empty or contain spaces, quotes or slashes.")
     return value
 
 
@@ -162,27 +164,29 @@ def mapped(value: str) -> str:
 def cms_name(value: str) -> str:
     """The name of a note for a cloud management system."""
     if "=" in value:
-        raise ValueError("no comma and, in the name, no equals sign: they separate the entries.")
+        raise ValueError(f"{value!r} is not a valid CMS option name. It must not contain a comma or an equals sign.")
     return cms_value(value)
 
 
 def cms_value(value: str) -> str:
     if COMMA in value:
-        raise ValueError("no comma and, in the name, no equals sign: they separate the entries.")
+        raise ValueError(f"{value!r} must not contain a comma, because commas separate CMS options.")
     return value
 
 
 def routing_name(value: str) -> str:
     """A name in a list of pairs with equals signs."""
     if not value or set(value) & set(",=() \t\n"):
-        raise ValueError(f"{value!r} cannot stand in this map: no comma, equals sign, bracket or space, and not empty.")
+        raise ValueError(
+            f"{value!r} is not valid in a port mapping. It must not be empty or contain commas, equals signs, parentheses or spaces."
+        )
     return value
 
 
 def type_of_service(value: str) -> str:
     """The mark of the tunnels' packets."""
     if value not in ("inherit", "none") and not (value.isascii() and value.isdigit() and int(value) <= 255):
-        raise ValueError(f"{value!r} is neither inherit, none nor a number from 0 to 255.")
+        raise ValueError(f"{value!r} is not a valid type of service. Use inherit, none or a number from 0 to 255.")
     return value
 
 
@@ -190,7 +194,7 @@ def zone_range(value: str) -> str:
     """Two numbers of connection tracking zones."""
     low, dash, high = value.partition("-")
     if not (dash and is_number(low) and is_number(high) and 1 <= int(low) <= int(high) <= 65535):
-        raise ValueError(f"{value!r} is not a range of zones. Write two numbers from 1 to 65535, such as 1000-20000.")
+        raise ValueError(f"{value!r} is not a range of conntrack zones. Specify two numbers from 1 to 65535, such as 1000-20000.")
     return value
 
 
@@ -200,13 +204,13 @@ def evpn_address(value: str) -> str:
     if not dash:
         return ip(value)
     if not (is_number(number) and int(number) < 2**24):
-        raise ValueError(f"{value!r}: {number} is not a VXLAN network's number. Write ADDRESS, or VNI-ADDRESS.")
+        raise ValueError(f"{value!r}: {number} is not a valid VXLAN network identifier (VNI). Use ADDRESS or VNI-ADDRESS.")
     return f"{number}-{ip(address)}"
 
 
 def udp_port(value: str) -> str:
     if not (value.isascii() and value.isdigit() and 0 < int(value) <= 65535):
-        raise ValueError(f"{value!r} is not a port, 1 to 65535.")
+        raise ValueError(f"{value!r} is not a port number from 1 to 65535.")
     return value
 
 
@@ -224,7 +228,7 @@ KEYS = (
     Key("remote", "ovn-remote", "list", "str", check=endpoint),
     _number("remote_probe_interval", "ovn-remote-probe-interval", low=1000, off=True, unit="milliseconds"),
     _number("openflow_probe_interval", "ovn-openflow-probe-interval", low=5, off=True, unit="seconds", until="23.09",
-            instead="it does not probe this connection, which stays on the host"),
+            instead="it no longer probes the local OpenFlow connection"),
     _flag("monitor_all", "ovn-monitor-all"),
     _flag("match_northd_version", "ovn-match-northd-version"),
     Key("integration_bridge", "ovn-bridge"),
@@ -237,7 +241,7 @@ KEYS = (
     _flag("encap_csum", "ovn-encap-csum"),
     Key("encap_tos", "ovn-encap-tos", check=type_of_service),
     _flag("encap_df_default", "ovn-encap-df_default"),
-    _flag("set_local_ip", "ovn-set-local-ip", until="24.03", instead="it always does that"),
+    _flag("set_local_ip", "ovn-set-local-ip", until="24.03", instead="it always sets the local IP address of tunnels"),
     _flag("enable_flow_based_tunnels", "ovn-enable-flow-based-tunnels", since="26.03"),
     Key("transport_zones", "ovn-transport-zones", "list", "str"),
     _flag("is_interconn", "ovn-is-interconn"),
@@ -251,7 +255,7 @@ KEYS = (
     _number("trim_wmark_perc_lflow_cache", "ovn-trim-wmark-perc-lflow-cache", high=100, unit="percent"),
     _number("trim_timeout_ms", "ovn-trim-timeout-ms", unit="milliseconds"),
     _number("ofctrl_wait_before_clear", "ovn-ofctrl-wait-before-clear", unit="milliseconds", until="25.03",
-            instead="it keeps the flows by itself until the new ones are ready"),
+            instead="it automatically keeps the old flows until the new ones are ready"),
     _number("garp_max_timeout_sec", "garp-max-timeout-sec", unit="seconds", since="23.09"),
     _number("arp_nd_max_timeout_sec", "arp-nd-max-timeout-sec", unit="seconds", since="25.03"),
     Key("ct_zone_range", "ct-zone-range", check=zone_range, since="24.09"),
@@ -280,7 +284,7 @@ def read_keys(params: dict, faults: list[Fault]) -> dict[str, dict]:
     for column in COLUMNS:
         for name, value in (params[column] or {}).items():
             if value is not None and name in NAMED[column]:
-                faults.append(Fault(f"{column}.{name}", f"has an option of its own. Use {NAMED[column][name]}."))
+                faults.append(Fault(f"{column}.{name}", f"this key has a dedicated option. Use {NAMED[column][name]}."))
             items[column][name] = value
     return items
 

@@ -51,8 +51,10 @@ def release_warnings(params: dict, version: str | None) -> list[str]:
         if params[key.option] in (None, [], {}, ""):
             continue
         if key.since and here < release(key.since):
-            warnings.append(f"{key.option}: {key.key} needs OVN {key.since} or newer, and this host's ovn-controller is {version}. "
-                            "It is written, and has no effect until ovn-controller is upgraded.")
+            warnings.append(
+                f"{key.option}: {key.key} needs OVN {key.since} or newer, and this host's ovn-controller is {version}. "
+                "The setting is stored but has no effect until ovn-controller is upgraded."
+            )
         if key.until and here > release(key.until):
             warnings.append(f"{key.option}: {key.key} has no effect. OVN {key.until} was the last release to read it, and this host's "
                             f"ovn-controller is {version}: {key.instead}.")
@@ -72,8 +74,8 @@ def shadow_warnings(params: dict, now: dict, name: str | None) -> list[str]:
     """Keys for one chassis by name, which ovn-controller prefers (OVN 23.03 and newer) to the ones that the task sets."""
     shadows = [(key, f"{key.key}-{name}") for key in KEYS if key.column == "external_ids" and params[key.option] is not None]
     return [
-        f"{key.option}: ovn-controller goes by {shadow} ({now[shadow]!r}) on this host, not by {key.key}. Remove it with "
-        f"external_ids: {{{shadow}: null}}, or change it there."
+        f"{key.option}: {shadow} ({now[shadow]!r}) overrides {key.key} on this host. "
+        f"Change that key in external_ids, or remove it with external_ids: {{{shadow}: null}}."
         for key, shadow in shadows
         if name and shadow in now and params["external_ids"] != {shadow: None} and (params["external_ids"] or {}).get(shadow, 1) is not None
     ]

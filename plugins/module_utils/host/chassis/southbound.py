@@ -92,8 +92,10 @@ def require_endpoints(option: str, remote: list[str], remedy: str) -> None:
         parse_endpoints(remote, "")
     except InvalidInput as exc:
         faults = "; ".join(fault.message for fault in exc.faults)
-        raise InvalidInput([Fault(option, f"this host's ovn-remote is {','.join(remote)!r}, where no southbound database can be asked "
-                                          f"({faults}) {remedy}")]) from exc
+        raise InvalidInput([Fault(option, (
+            f"this host's ovn-remote is {','.join(remote)!r}, which is not a usable endpoint ({faults}). "
+            f"The southbound database is needed {remedy}"
+        ))]) from exc
 
 
 def known_chassis(connection: Connection) -> list[Known]:
@@ -131,7 +133,9 @@ def wait_for_chassis(connection: Connection, name: str, ips: tuple[str, ...], ti
     except NotReached:
         raise
     except OvnError as exc:
-        raise NotReached(f"The settings are written, but whether the chassis {name} is registered cannot be seen. {exc.reason}") from exc
+        raise NotReached(
+            f"The chassis settings were applied, but the registration of chassis {name} could not be verified. {exc.reason}"
+        ) from exc
 
 
 def _registered(known: list[Known], name: str, ips: tuple[str, ...]) -> bool:
@@ -147,11 +151,12 @@ def _watch(session: Session, name: str, ips: tuple[str, ...], timeout: float):
 
 def _not_registered(session: Session, name: str, ips: tuple[str, ...], timeout: float) -> str:
     found = next((each for each in _read(session) if each.name == name), None)
-    what = f"knows the chassis {name} only with the tunnel address {', '.join(found.ips)}" if found else f"has no chassis {name}"
+    what = f"lists the chassis {name} only with the tunnel address {', '.join(found.ips)}" if found else f"has no chassis {name}"
     return (
-        f"after {timeout} s the southbound database at {session.endpoint} {what} (wanted: {', '.join(ips)}). "
-        "The settings are written. Check on this host that ovn-controller runs (systemctl status ovn-controller), that it "
-        "reaches that address, and its log in /var/log/ovn; then run the task again."
+        f"after {timeout} s the southbound database at {session.endpoint} {what} (expected: {', '.join(ips)}). "
+        "The chassis settings were applied. "
+        "Check that ovn-controller is running on this host (systemctl status ovn-controller) and can reach the database, and read its "
+        "log in /var/log/ovn. Then run the task again."
     )
 
 
@@ -162,8 +167,10 @@ def _other_northd(session: Session) -> str:
     here = installed_version()
     if not there or not here or there == here:
         return ""
-    return (f" ovn-controller here is {here}, and with match_northd_version it waits for an ovn-northd of its own version; that is {there}: "
-            "upgrade the older one, or set match_northd_version to false (ovn_chassis_settings).")
+    return (
+        f" ovn-controller is version {here} and ovn-northd is version {there}, but match_northd_version requires them to be equal. "
+        "Upgrade the older one, or set match_northd_version to false (ovn_chassis_settings)."
+    )
 
 
 def remove_chassis(connection: Connection, owner: str, check_mode: bool, doomed: Callable[[list[Known]], set[str]]) -> dict:

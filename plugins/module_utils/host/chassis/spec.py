@@ -43,7 +43,7 @@ def read_chassis(params: dict) -> Chassis:
     faults = link_faults("integration_bridge", params["integration_bridge"])
     items = read_keys(params, faults)
     faults += [Fault(option, "must not be empty.") for option in ("system_id", "hostname") if params[option] == ""]
-    faults += [Fault(option, "give at least one.") for option in ("remote", "encap_ip", "encap_type") if params[option] == []]
+    faults += [Fault(option, "must contain at least one value.") for option in ("remote", "encap_ip", "encap_type") if params[option] == []]
     if faults:
         raise InvalidInput(faults)
     texts = items["external_ids"]
@@ -68,7 +68,7 @@ def completed(chassis: Chassis, now: dict) -> Chassis:
     """With what the host's row (C(now), its external_ids) holds of the things that the task leaves as they are."""
     after = Merge(chassis.external_ids).apply(now)
     faults = [
-        Fault(option, f"give it: this host has no {BY_OPTION[option].key} yet, and is no chassis without.")
+        Fault(option, f"is required, because this host has no {BY_OPTION[option].key} setting yet.")
         for option in NEEDED
         if not after.get(BY_OPTION[option].key)
     ]
@@ -88,8 +88,9 @@ def completed(chassis: Chassis, now: dict) -> Chassis:
 
 def _require_default(chassis: Chassis, default: str | None) -> None:
     if default and default not in chassis.encap_ip:
-        raise InvalidInput([Fault("encap_ip_default", f"{default} is none of this host's tunnel addresses "
-                                                      f"({', '.join(chassis.encap_ip)}). Name one of these.")])
+        raise InvalidInput([Fault("encap_ip_default", (
+            f"{default} is not one of this host's tunnel addresses. Use one of: {', '.join(chassis.encap_ip)}."
+        ))])
 
 
 def chassis_want(database: Session, chassis: Chassis) -> Want:

@@ -40,7 +40,7 @@ VERBS: dict[type, Callable] = {
     DeletePortVlan: Links.delete_port_vlan,
     DeleteLink: Links.delete,
 }
-UNDONE = " What this task had made was taken away again, and what it had changed is as it was."
+UNDONE = " The changes that this task had made were rolled back."
 OTHERS: dict[type, Callable] = {
     SetSysctl: write_sysctl, WriteFile: write_file, AddSymlink: add_symlink, DeleteFile: delete_file, AddNetns: add_netns,
     DeleteNetns: delete_netns,
@@ -101,7 +101,7 @@ def carry_out(steps: Iterable[Step]) -> None:
         except HostError as exc:
             left = _take_back(executor, done)
             if left:
-                raise HostError(f"{exc} Done before that, and left: {'; '.join(left)}.") from exc
+                raise HostError(f"{exc} These changes were not rolled back: {'; '.join(left)}.") from exc
             raise TakenBack(f"{exc}{UNDONE if done else ''}", step) from exc
 
 

@@ -37,13 +37,13 @@ def replace_text(path: str, text: str) -> None:
         else:
             Path(path).unlink(missing_ok=True)
     except OSError as exc:
-        raise Refused(f"{path} cannot be written: {exc}. It was left as it is.", left="") from None
+        raise Refused(f"{path} cannot be written: {exc}. The file was not changed.", left="") from None
 
 
 def write_whole(path: str, text: str) -> None:
     """Nobody who can write to the folder can turn it to another file: the new one's name is drawn, and a link is not followed. Raises OSError."""
     if os.path.islink(path):
-        raise OSError(errno.ELOOP, "it is a symbolic link; name the file itself")
+        raise OSError(errno.ELOOP, "the path is a symbolic link; specify the target file instead")
     before = os.stat(path) if os.path.exists(path) else None
     with tempfile.NamedTemporaryFile("w", dir=Path(path).parent, prefix=".overlay-ovn-", delete=False, encoding="utf-8") as new:
         try:

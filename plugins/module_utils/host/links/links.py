@@ -108,10 +108,12 @@ class Links:
         try:
             self._socket = _socket_in(netns) if netns else pyroute2().IPRoute()
         except OSError as exc:
-            where = f"network namespace {netns} ({netns.path})" if netns else "this host's network"
+            where = f"network namespace {netns} ({netns.path})" if netns else "the host's network namespace"
             error = Gone if exc.errno == errno.ENOENT else HostError
-            raise error(f"cannot enter {where}: {exc.strerror or exc}. Run the task as root, and check that the "
-                        "namespace is whole.") from exc
+            raise error(
+                f"cannot enter {where}: {exc.strerror or exc}. "
+                "Run the task as root, and check that the path is a valid network namespace."
+            ) from exc
 
     def __enter__(self) -> Links:
         return self
@@ -201,15 +203,17 @@ class Links:
         owner = {name: value for name, value in owner.items() if value is not None}
         flags = {"no_pi": 1, "multi_queue": int(tap.multi_queue)}
         self._do(tap, partial(self._socket.link, "add", ifname=tap.name, kind="tuntap", mode="tap", ifr=flags, **owner), {
-            errno.ENOENT: "This kernel has no TAPs yet: load their module (modprobe tun).",
-            errno.ENODEV: "This kernel has no TAPs yet: load their module (modprobe tun)."})
+            errno.ENOENT: "The kernel has no TAP support loaded. Run modprobe tun.",
+            errno.ENODEV: "The kernel has no TAP support loaded. Run modprobe tun."})
 
     def add_vlan(self, action: AddVlan) -> None:
         flags = {"vlan_flags": [VLAN_FLAG_GVRP, VLAN_FLAG_GVRP]} if action.gvrp else {}
         below = {"link": self._index(action, action.parent), "vlan_id": action.vlan}
         self._do(action, partial(self._socket.link, "add", ifname=action.name, kind="vlan", **below, **flags), {
-            errno.EOPNOTSUPP: "This kernel has no VLAN interfaces yet: load their module (modprobe 8021q, and a file in "
-                              "/etc/modules-load.d for the next start)."})
+            errno.EOPNOTSUPP: (
+                "The kernel has no VLAN support loaded. "
+                "Run modprobe 8021q, and add the module to /etc/modules-load.d to load it at boot."
+            )})
 
     def set_gvrp(self, action: SetGvrp) -> None:
         flags = [VLAN_FLAG_GVRP if action.gvrp else 0, VLAN_FLAG_GVRP]
@@ -259,7 +263,7 @@ class Links:
     def _index(self, action, name: str) -> int:
         link = self.get(name)
         if link is None:
-            raise Gone(f"{action.command()!r} cannot be done: the link {name} has gone meanwhile. Run the task again.")
+            raise Gone(f"{action.command()!r} failed: interface {name} was deleted while the task was running. Run the task again.")
         return link.index
 
     def _do(self, action, call, remedies: dict[int, str] | None = None) -> None:
@@ -294,8 +298,10 @@ def read_listing(read) -> list:
             continue
         if not any(message["header"]["flags"] & NLM_F_DUMP_INTR for message in messages):
             return messages
-    raise HostError(f"links come and go so fast that the kernel could not list them in {LISTING} s. Run the task again "
-                    "when the host is quieter.")
+    raise HostError(
+        f"could not list the network interfaces within {LISTING} s, because interfaces are constantly being created or deleted. "
+        "Run the task again when the host is less busy."
+    )
 
 
 def read_sysctl(family: str, link: str, key: str) -> str | None:
@@ -316,7 +322,7 @@ def write_sysctl(action: SetSysctl) -> None:
         with open(path, "w", encoding="ascii") as file:
             file.write(action.value)
     except FileNotFoundError as exc:
-        raise Gone(f"cannot write {path}: the link {action.link} has gone meanwhile. Run the task again.") from exc
+        raise Gone(f"cannot write {path}: interface {action.link} was deleted while the task was running. Run the task again.") from exc
     except OSError as exc:
         raise HostError(f"cannot write {path}: {exc.strerror}.") from exc
 
@@ -349,7 +355,7 @@ def _with_netns(action: AddNetns | DeleteNetns, work) -> None:
     try:
         work(str(action.netns))
     except OSError as exc:
-        raise HostError(f"{action.command()!r} cannot be done: {exc.args[-1]}.") from exc
+        raise HostError(f"{action.command()!r} failed: {exc.args[-1]}.") from exc
 
 
 def find_netns(text: str) -> Netns | None:

@@ -90,5 +90,7 @@ def link_faults(path: str, name: str | None) -> list[Fault]:
     text = name.encode(errors="surrogatepass")
     if len(text) <= LONGEST and not set(text) & FORBIDDEN and name not in RESERVED:
         return []
-    return [Fault(path, f"{name!r} is not a link's name: 1 to {LONGEST} characters (in UTF-8, bytes) without space, slash, colon, comma "
-                        "and percent sign, and not all or default.")]
+    return [Fault(path, (
+        f"{name!r} is not a valid interface name. Use 1 to {LONGEST} bytes without spaces, slashes, colons, commas or percent signs. "
+        "The names 'all' and 'default' are reserved."
+    ))]

@@ -55,17 +55,20 @@ class Instances:
         if engine not in self._ids:
             self._ids[engine] = _running(engine)
         if name not in self._ids[engine]:
-            raise ValueError(f"{engine} runs no container {name} on this host. Start it first.")
+            raise ValueError(f"no {engine} container named {name} is running on this host. Start the container first.")
         return self._ids[engine][name]
 
     def _container(self, text: str, meant: str) -> Netns:
         matching = [each for each in self._processes if _names(each, meant)]
         names = {name for each in matching for name in each.containers if _means(name, meant)}
         if not names:
-            raise ValueError(f"there is no network namespace {text} on this host. Start the instance first, or name its namespace "
-                             "(in /run/netns), a file, a process, or a running container.")
+            raise ValueError(
+                f"there is no network namespace {text} on this host. "
+                "Start the instance first, or specify a namespace name (in /run/netns), a namespace file, a process ID or a running "
+                "container."
+            )
         if len(names) > 1:
-            raise ValueError(f"{text} may be each of the containers {', '.join(sorted(names))}. Give more of the id.")
+            raise ValueError(f"{text} matches several containers: {', '.join(sorted(names))}. Use a longer container ID.")
         # The container's first process lives as long as it does; without a PID namespace, the eldest comes next to it.
         first = min(matching, key=lambda each: (each.own_number != 1, each.number))
         prefix = ("nsenter", "-t", str(first.number), "-n", "--")
@@ -83,7 +86,7 @@ def _running(engine: str) -> dict[str, str]:
     try:
         listed = subprocess.run(command, check=True, capture_output=True, text=True, timeout=PATIENCE).stdout
     except (OSError, subprocess.SubprocessError) as exc:
-        raise ValueError(f"{engine} does not tell its containers: {exc}.") from exc
+        raise ValueError(f"could not list the {engine} containers: {exc}.") from exc
     return {name: line.split()[0] for line in listed.splitlines() for name in line.split()[1].split(",")}
 
 

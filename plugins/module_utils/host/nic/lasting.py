@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Network namespaces that outlive their instances: whether one is in use, only the processes in it tell."""
+"""Persistent network namespaces. They outlive their instances, so one counts as in use only while it contains a process."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ NAMED = Path("/run/netns")
 
 
 def joined_links(links: Links, known: Iterable[Link], wanted: Collection[str]) -> frozenset[str]:
-    """The links into such namespaces, but for those that are C(wanted): a pair has a unit where its namespace lasts."""
+    """Return the veth interfaces that lead into persistent namespaces in use, except `wanted`. Only persistent veths have a boot unit."""
     lasting = [link for link in known if link.is_pair and link.name not in wanted and has_unit(unit_name(link.name))]
     if not lasting:
         return frozenset()
@@ -28,5 +28,5 @@ def joined_links(links: Links, known: Iterable[Link], wanted: Collection[str]) -
 
 def _identities(paths: Iterable[Path]) -> Iterator[int]:
     for path in paths:
-        with suppress(OSError):  # it ended meanwhile
+        with suppress(OSError):  # the process has exited
             yield path.stat().st_ino

@@ -97,8 +97,10 @@ def _in_use(nic: Nic, state: State, kinds: dict[str, LinkType]) -> list[Fault]:
     if busy is None:
         return []
     differs = kinds[nic.type].differs(nic, state) if busy == state.host else ["name"]
-    return [nic.fault(differs[0], f"the TAP {busy.name} was made with another {' and '.join(differs)}, and a virtual machine has it open. "
-                                  "Stop the machine first, or keep to what the TAP has.")]
+    return [nic.fault(differs[0], (
+        f"cannot change the {' and '.join(differs)} of TAP interface {busy.name} while a virtual machine has it open. "
+        "Stop the virtual machine first, or keep the current settings."
+    ))]
 
 
 def host_end(nic: Nic) -> str:
@@ -108,8 +110,10 @@ def host_end(nic: Nic) -> str:
 
 def taken(context: NicContext) -> Fault:
     nic, host = context.nic, sure(context.state.host)
-    return nic.fault("name", f"the link {nic.name} exists on this host and is not this NIC's ({host.kind or 'a network card'}). "
-                             "Choose another name, or remove it.")
+    return nic.fault("name", (
+        f"interface {nic.name} already exists ({host.kind or 'physical interface'}) and does not belong to this NIC. "
+        "Choose another name, or delete that interface."
+    ))
 
 
 def made_host_end(context: NicContext, make, told: dict) -> list[Step]:
@@ -156,29 +160,34 @@ def repaired_host_end(context: NicContext) -> list[Step]:
 def representor_steps(context: NicContext) -> list[Step] | Fault:
     """An interface of a card's that stands for a virtual function: it is there, and only has to be up."""
     if context.state.host is None:
-        return context.nic.fault("name", f"this host has no interface {context.nic.name}. Name the one that stands for the virtual function.")
-    return _given_steps(context, "what stands for a virtual function")
+        return context.nic.fault("name", f"this host has no interface {context.nic.name}. Specify the representor of the virtual function.")
+    return _given_steps(context, "the representor of the virtual function")
 
 
 def link_steps(context: NicContext) -> list[Step] | Fault:
     """A link that comes and goes with its instance: where it is there, it has to be up."""
     if context.state.host:
-        return _given_steps(context, "what an instance has")
+        return _given_steps(context, "the host-side interface of the instance")
     earlier = next((link.name for link in context.state.stale), None)
     return [] if earlier is None else context.nic.fault(
-        "name", f"the instance still has its NIC by the link {earlier}, and would lose it. Stop the instance, and where that link stays then, "
-                f"remove it: ip link delete {earlier}.")
+        "name", (
+            f"the instance still uses interface {earlier} for this NIC and would be disconnected. Stop the instance first. "
+            f"If the interface remains, run: ip link delete {earlier}."
+        ))
 
 
 def _given_steps(context: NicContext, what: str) -> list[Step] | Fault:
     """An interface that somebody else made, and that is C(what) only if the host does not use it."""
     nic = context.nic
     if context.state.addresses:
-        return nic.fault("name", f"{nic.name} has the address {', '.join(context.state.addresses)}, which this host would lose: {what} has none "
-                                 "here. Name that one, or remove the address.")
+        return nic.fault("name", (
+            f"{nic.name} has the address {', '.join(context.state.addresses)}, which this host would lose. "
+            f"Specify {what}, or remove the address."
+        ))
     if context.state.bridge:
-        return nic.fault("name", f"{nic.name} is in {context.state.bridge}, which would lose it: {what} is in no bridge and no bond. Name that "
-                                 "one, or take this one out.")
+        return nic.fault("name", (
+            f"{nic.name} is already a member of {context.state.bridge}. Specify {what}, or remove {nic.name} from that bridge or bond."
+        ))
     return repaired_host_end(context)
 
 

@@ -49,9 +49,12 @@ PAIR = LinkType(_differs, pair_steps, _at_boot)
 
 def _guest_taken(nic: Nic, netns: Netns, other: str | None) -> str:
     if other is None:
-        return f"the namespace {netns} has another link {nic.guest_name} already. Remove it there, or choose another guest_name."
-    return (f"{nic.guest_name} in the namespace {netns} is the NIC {other}. If that one is no more, as when an instance was renamed, name "
-            "it with state absent too (in ovn_instances: the old entry); if both are meant, choose another guest_name.")
+        return f"the namespace {netns} already has an interface {nic.guest_name}. Delete that interface, or choose another guest_name."
+    return (
+        f"{nic.guest_name} in the namespace {netns} is the NIC {other}. "
+        "If that NIC is obsolete, for example after renaming an instance, list it with state: absent (the old entry in ovn_instances). "
+        "To keep both NICs, choose another guest_name."
+    )
 
 
 def _made(context: NicContext, netns: Netns) -> list[Step]:

@@ -20,7 +20,9 @@ def partly(entries: Entries, params: dict, run: Callable[[Entries], dict]) -> di
     What C(run) refuses it refuses before it writes anything that stays.
     """
     if params["purge"]:
-        raise InvalidInput([Fault("partial", "is not for tasks with purge: a NIC that is left out now would be removed. Leave one out.")])
+        raise InvalidInput([Fault("partial", (
+            "cannot be combined with purge, which would delete the skipped NICs. Use only one of the two options."
+        ))])
     faults: list[Fault] = []
     for left in range(PATIENCE, -1, -1):
         try:

@@ -21,8 +21,9 @@ def purged(session: Session, links: Links, given: list[Nic], params: dict) -> li
     if not params["purge"]:
         return []
     if not given and not params["allow_empty"]:
-        raise InvalidInput([Fault("purge", f"with an empty list would remove all NICs of owner {params['owner']} from this host. "
-                                           "Say allow_empty: true if that is meant.")])
+        raise InvalidInput([Fault("purge", (
+            f"an empty list would remove all NICs of owner {params['owner']} from this host. Set allow_empty: true to confirm."
+        ))])
     attached = read_attached(session)
     others = {iface_id for owner, iface_id in attached.made.values() if owner != params["owner"]}
     found = {iface_id: name for name, (owner, iface_id) in attached.made.items() if owner == params["owner"]}
@@ -31,9 +32,10 @@ def purged(session: Session, links: Links, given: list[Nic], params: dict) -> li
     gone = [Nic("", iface_id, NESTED, name, present=False) for iface_id, name in sorted(found.items()) if iface_id not in named]
     most = read_purge_limits(params).allowed(len(found))
     if most is not None and len(gone) > most:
-        raise InvalidInput([Fault("max_deletes", f"{most} NICs may be removed, but purge would remove {len(gone)}: "
-                                                 f"{first_few(nic.iface_id for nic in gone)}. "
-                                                 "Name those that stay, or raise the limit.")])
+        raise InvalidInput([Fault("max_deletes", (
+            f"the limit is {most} NICs, but purge would remove {len(gone)}: {first_few(nic.iface_id for nic in gone)}. "
+            "List the NICs that you want to keep, or raise the limit."
+        ))])
     return gone
 
 

@@ -114,7 +114,7 @@ def _read(path: str, entry: dict, faults: list[Fault]) -> Nic:
     found += [] if nic.iface_id.strip() else [nic.fault("iface_id", "must not be empty.")]
     mtus = TAP_MTUS if nic.type == TAP else MTUS
     if nic.mtu is not None and nic.mtu not in mtus:
-        found.append(nic.fault("mtu", f"{nic.mtu} is out of range, which is {mtus[0]} to {mtus[-1]}."))
+        found.append(nic.fault("mtu", f"{nic.mtu} is out of range. Valid values: {mtus[0]} to {mtus[-1]}."))
     found += _needs(nic, entry) if present else []
     faults += found
     return _with_numbers(nic, entry, faults)
@@ -123,15 +123,20 @@ def _read(path: str, entry: dict, faults: list[Fault]) -> Nic:
 def _needs(nic: Nic, entry: dict) -> list[Fault]:
     """What a NIC of its type must have."""
     if nic.type == VETH and not nic.netns:
-        return [nic.fault("netns", "is needed for a NIC of type veth: the network namespace of the instance.")]
+        return [nic.fault("netns", "is required for a NIC of type veth. Specify the network namespace of the instance.")]
     if nic.type == VETH and nic.persistent and not NETNS_NAME.fullmatch(str(nic.netns)):
-        return [nic.fault("netns", f"{nic.netns} is no name that a network namespace can be given. One that is persistent has a name as in "
-                                   "ip netns: letters, digits, dots, dashes and underscores, not digits alone.")]
+        return [nic.fault("netns", (
+            f"{nic.netns} is not a valid name for a persistent network namespace. "
+            "Use letters, digits, dots, hyphens and underscores, but not only digits."
+        ))]
     if nic.type == REPRESENTOR and not entry["name"] and (nic.parent is None or nic.vf is None):
-        return [nic.fault("name", "is needed for a NIC of type representor: the interface that stands for the virtual function, "
-                                  "or parent and vf, from which it is found.")]
+        return [nic.fault("name", (
+            "is required for a NIC of type representor. Specify the representor interface, or set parent and vf to look it up."
+        ))]
     if nic.type == LINK and not entry["name"]:
-        return [nic.fault("name", "is needed for a NIC of type link: what the instance's own tool calls its end on the host.")]
+        return [nic.fault("name", (
+            "is required for a NIC of type link. Specify the host-side interface that the container or VM manager creates."
+        ))]
     return []
 
 
@@ -160,7 +165,7 @@ def is_digits(text: str) -> bool:
 
 def _numbered(kind: str, text: str) -> int:
     if len(text) > len(str(LAST_OWNER)) or int(text) > LAST_OWNER:
-        raise ValueError(f"{text} is no {kind}'s number, which is {LAST_OWNER} at most.")
+        raise ValueError(f"{text} is not a valid {kind} ID. The maximum is {LAST_OWNER}.")
     return int(text)
 
 
@@ -168,12 +173,12 @@ def _number(kind: str, text: str, look: Callable[[], int]) -> int:
     try:
         return look()
     except KeyError:
-        raise ValueError(f"this host has no {kind} {text!r}. Make it first, or give its number.") from None
+        raise ValueError(f"this host has no {kind} {text!r}. Create the {kind} first, or specify a numeric ID.") from None
 
 
 def _twice(nics: list[Nic], option: str, key: Callable[[Nic], str]) -> list[Fault]:
     first: dict[str, Nic] = {}
     return [
-        nic.fault(option, f"{key(nic)} is that of {first[key(nic)].path} too. Each NIC needs its own.")
+        nic.fault(option, f"{key(nic)} is also used by {first[key(nic)].path}. Each NIC needs a unique {option}.")
         for nic in nics if first.setdefault(key(nic), nic) is not nic
     ]

@@ -147,7 +147,7 @@ def is_there(nic: Nic, state: State) -> bool:
 
 def absence_warnings(view: View) -> list[str]:
     """Links that are not there: their instances do not run, or they have other names."""
-    return [f"{nic.name}, the link of {nic.iface_id}, is not on this host. It is attached when the instance starts that has it."
+    return [f"Interface {nic.name} of NIC {nic.iface_id} does not exist on this host. It will be attached when its instance starts."
             for nic, state in view.nics if nic.has_port and not is_there(nic, state)]
 
 
@@ -176,15 +176,20 @@ def foreign_warnings(view: View) -> list[str]:
     """Ports that are attached as NICs which are to go, and that were not made for them."""
     gone = [nic for nic, _state in view.nics if not nic.present]
     others = {nic.iface_id: view.attached.ports(nic.iface_id) - view.attached.made_for(nic.iface_id) - view.names_of_ours for nic in gone}
-    return [f"{', '.join(sorted(names))}: attached as {iface_id}, and not made for that NIC here: it stays. Remove it where it was made."
+    return [(
+        f"{', '.join(sorted(names))}: attached as {iface_id} but not managed by this task, so it was not deleted. "
+        "Delete it with the tool that created it."
+    )
             for iface_id, names in others.items() if names]
 
 
 def address_warnings(view: View) -> list[str]:
     """Addresses of the host's on its ends of NICs: it speaks in the instances' network, or takes what is theirs."""
     spoken = [(nic, state) for nic, state in view.nics if nic.type != REPRESENTOR and state.ours and state.addresses]
-    return [f"{nic.name} has the address {', '.join(state.addresses)}, which is this host's and not the instance's: the host speaks in the "
-            f"network of {nic.iface_id}. It stays; take it off: {'; '.join(f'ip address del {each} dev {nic.name}' for each in state.addresses)}."
+    return [(
+        f"Host-side interface {nic.name} has the address {', '.join(state.addresses)}, which exposes this host on the network of "
+        f"{nic.iface_id}. To remove the address, run: {'; '.join(f'ip address del {each} dev {nic.name}' for each in state.addresses)}."
+    )
             for nic, state in spoken]
 
 
@@ -195,8 +200,10 @@ def _located(nics: list[Nic]) -> list[Nic]:
         if nic.has_port and nic.type == REPRESENTOR and nic.parent is not None and nic.vf is not None:
             name = find_representor(nic.parent, nic.vf)
             if name is None:
-                raise InvalidInput([nic.fault("vf", f"no interface of this host stands for virtual function {nic.vf} of "
-                                                    f"{nic.parent}. Put the card into switchdev mode and make the function.")])
+                raise InvalidInput([nic.fault("vf", (
+                    f"this host has no representor for virtual function {nic.vf} of {nic.parent}. "
+                    "Put the device into switchdev mode and create the virtual function."
+                ))])
             nic = replace(nic, name=name)
         found.append(nic)
     return found
@@ -218,11 +225,12 @@ def _rooms(links: Links, nics: list[Nic]) -> dict[str, Namespace]:
         try:
             here = (netns.path,) if coming else _identity(netns.path)
         except OSError:
-            faults.append(nic.fault("netns", f"the network namespace {netns} has gone meanwhile. Start the instance, then run the task again."))
+            faults.append(nic.fault("netns", f"the network namespace {netns} no longer exists. Start the instance, then run the task again."))
             continue
         if here == home:
-            faults.append(nic.fault("netns", f"{nic.netns} has no network namespace of its own: it uses the host's. Start it with "
-                                             "a private network without interfaces."))
+            faults.append(nic.fault("netns", (
+                f"{nic.netns} uses the host's network namespace. Start the instance in its own network namespace, without interfaces."
+            )))
             continue
         if coming:
             # The first NIC has it made.
@@ -237,7 +245,7 @@ def _rooms(links: Links, nics: list[Nic]) -> dict[str, Namespace]:
         found[nic.path] = namespaces[here]
         first = taken.setdefault((here, nic.guest_name), nic)
         if first is not nic:
-            faults.append(nic.fault("guest_name", f"{nic.guest_name} in {netns} is that of {first.path} too. Give each its own."))
+            faults.append(nic.fault("guest_name", f"{nic.guest_name} in {netns} is also used by {first.path}. Choose a unique name."))
     if faults:
         raise InvalidInput(faults)
     return found
@@ -261,8 +269,10 @@ def _lasting(instances: Instances, nic: Nic, faults: list[Fault]) -> Netns | Non
     if not os.path.exists(netns.path):
         with suppress(ValueError):
             instances.find(str(nic.netns))
-            faults.append(nic.fault("persistent", f"the container {nic.netns} runs in a namespace of its own, and would lose its NIC. Stop it "
-                                                  "first, and let it join the one that lasts when it starts."))
+            faults.append(nic.fault("persistent", (
+                f"the container {nic.netns} is running in its own network namespace and would lose its NIC. "
+                "Stop the container first, then start it in the persistent namespace."
+            )))
             return None
     return netns
 

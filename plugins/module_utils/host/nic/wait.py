@@ -37,8 +37,10 @@ def unusable(session: Session, nics: list[Nic], settle: float = LINK_GRACE) -> l
 def not_usable(bad: list[tuple[Nic, str]], nics: list[Nic]) -> NotReached:
     """The error that says which of the NICs these are."""
     texts = [f"{_label(nic)}: {error}" for nic, error in bad]
-    return NotReached(f"ovs-vswitchd cannot use {_count([nic for nic, _error in bad], nics)}: {_list(texts)}. The rows are written; correct the "
-                      "cause (ovs-vswitchd's log says more), then run the task again.")
+    return NotReached(
+        f"ovs-vswitchd cannot use {_count([nic for nic, _error in bad], nics)}: {_list(texts)}. The Open_vSwitch database was updated. "
+        "Fix the cause (see the ovs-vswitchd log), then run the task again."
+    )
 
 
 def wait_until_up(session: Session, nics: list[Nic], timeout: float) -> None:
@@ -53,8 +55,8 @@ def wait_until_up(session: Session, nics: list[Nic], timeout: float) -> None:
     if down:
         raise NotReached(
             f"after {timeout} s ovn-controller has not brought up {_count(down, nics)}: {_list([_label(nic) for nic in down])}. "
-            "Check that ovn-controller runs here, and that each logical port exists, is enabled, and asks for this chassis or none "
-            "(options:requested-chassis). What was written stays; run the task again."
+            "Check that ovn-controller is running on this host, that each logical port exists and is enabled, and that its "
+            "options:requested-chassis is unset or names this chassis. The changes were kept. Run the task again after fixing the cause."
         )
 
 

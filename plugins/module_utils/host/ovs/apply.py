@@ -33,7 +33,7 @@ STOPPED = (
     "and see journalctl -u ovsdb-server if it does not stay up."
 )
 UNWRITTEN = "I/O error"
-FULL = " The database server could not write its file: see whether that disk is full or read-only (df -h), and make room."
+FULL = " The database server could not write its file. Check whether the disk is full or read-only (df -h)."
 
 
 Program = Callable[[Session], Want]
@@ -64,8 +64,9 @@ def _host(session: Session) -> str:
     except Unreachable as exc:
         raise Unreachable(f"{exc.reason} {STOPPED}") from exc
     if not rows:
-        raise Refused(f"the Open_vSwitch database at {session.endpoint} has no row for this host. Start Open vSwitch by its service, "
-                      "which makes it, or run ovs-vsctl init.")
+        raise Refused(
+            f"the Open_vSwitch database at {session.endpoint} is not initialized. Start the Open vSwitch service, or run ovs-vsctl init."
+        )
     return rows[0]["_uuid"]
 
 
@@ -100,7 +101,7 @@ def apply_host(
     outcome = reconcile_host(session, notes.last or program, owner=params["owner"], check_mode=True)
     _need_watch(outcome)
     if check_mode:
-        with _telling(before, "are not written"):
+        with _telling(before, "was not updated"):
             require_privilege(before + after)
     else:
         done = _do(session, params, program, before, after, notes, reopened)
@@ -118,13 +119,13 @@ def apply_host(
 def _do(session: Session, params: dict, program: Program, before: list[Step], after: list[Step], notes: Notes, reopened: list[str]) -> Outcome:
     """All of it in its order. That ovs-vswitchd is late keeps nothing from being done: it is told last."""
     _note(session, params, notes.first)
-    with _telling(before, "are not written"):
+    with _telling(before, "was not updated"):
         _carry_out(session, params, before, notes)
-    with _telling(before, "are not written", done=True):
+    with _telling(before, "was not updated", done=True):
         _close(session, params, reopened)
         outcome = _written(session, params, program, NEXT_CFG)
     late = _lateness(session, params, outcome)
-    with having_done("The Open_vSwitch rows are written."):
+    with having_done("The Open_vSwitch database was updated."):
         carry_out(after)
         _note(session, params, notes.last)
     if late:
@@ -149,7 +150,10 @@ def _close(session: Session, params: dict, interfaces: list[str]) -> None:
     """Have ovs-vswitchd let go of interfaces, which the task's rows open again."""
     late = _lateness(session, params, _written(session, params, closed_want(interfaces), NEXT_CFG)) if interfaces else None
     if late:
-        raise HalfDone(f"{late} The links are made, and their ports {', '.join(interfaces)} are closed: the next run opens them.")
+        raise HalfDone(
+            f"{late} The interfaces were created, but their ports {', '.join(interfaces)} are not active. "
+            "Run the task again to activate them."
+        )
 
 
 def _lateness(session: Session, params: dict, outcome: Outcome) -> NotReached | None:
@@ -164,8 +168,8 @@ def _telling(steps: list[Step], rows: str, *, done: bool = False):
     """Say of an error what it leaves half done: the steps beside the Open_vSwitch rows. With C(done) they were all carried out."""
     if not steps:
         return nullcontext()
-    stays = f" Done before that, and left: {'; '.join(_commands(steps))}." if done else ""
-    return having_done(f"The Open_vSwitch rows {rows}.{stays}")
+    stays = f" These changes were not rolled back: {'; '.join(_commands(steps))}." if done else ""
+    return having_done(f"The Open_vSwitch database {rows}.{stays}")
 
 
 def _need_watch(outcome: Outcome) -> None:
@@ -225,5 +229,7 @@ def require_interface(session: Session, name: str, patience: float = LINK_GRACE)
     """Raises NotReached when ovs-vswitchd cannot use an interface."""
     error = interface_trouble(session, name, patience)
     if error:
-        raise NotReached(f"ovs-vswitchd cannot use the interface {name}: {error}. The rows are written; correct the cause "
-                         "(ovs-vswitchd's log says more), then run the task again.")
+        raise NotReached(
+            f"ovs-vswitchd cannot use the interface {name}: {error}. The Open_vSwitch database was updated. "
+            "Fix the cause (see the ovs-vswitchd log), then run the task again."
+        )

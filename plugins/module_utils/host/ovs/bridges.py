@@ -28,19 +28,23 @@ def mapping_warnings(database: Session) -> list[str]:
     """Entries of others that keep ovn-controller from reading on (controller/patch.c, add_ovs_bridge_mappings)."""
     text = external_ids(database).get(MAPPINGS, "")
     junk = [part for part in text.split(",") if part.strip() and not all(part.strip().partition(":"))]
-    return [f"ovn-bridge-mappings has the entry {junk[0]!r}, which is no mapping: ovn-controller reads neither it nor what comes after it. "
-            "Correct it (ovs-vsctl get open . external_ids:ovn-bridge-mappings)."] if junk else []
+    return [(
+        f"ovn-bridge-mappings contains the invalid entry {junk[0]!r}. ovn-controller ignores it and all later entries. "
+        "Correct the value (show it with ovs-vsctl get open . external_ids:ovn-bridge-mappings)."
+    )] if junk else []
 
 
 def taken(path: str, network: str, bridge: str) -> Fault:
-    return Fault(path, f"{network} is mapped to the bridge {bridge} on this host. Remove that mapping first "
-                       "(overlay.ovn.bridge_mapping with state absent, or with force true to move it).")
+    return Fault(path, (
+        f"{network} is mapped to the bridge {bridge} on this host. "
+        "Use overlay.ovn.bridge_mapping to remove that mapping (state: absent) or to replace it (force: true)."
+    ))
 
 
 def mapping_faults(path: str, text: str | None) -> list[Fault]:
     if text is None or text and not set(text) & set(",: \t\n"):
         return []
-    return [Fault(path, f"{text!r} cannot stand in a bridge mapping: no comma, colon or space, and not empty.")]
+    return [Fault(path, f"{text!r} is not valid in a bridge mapping. It must not be empty or contain commas, colons or spaces.")]
 
 
 def external_ids(database: Session) -> dict:
@@ -72,8 +76,10 @@ def bridge_faults(database: Session, path: str, name: str) -> list[Fault]:
         link = links.get(name)
     if link is None or link.kind == OVS_LINK:
         return []
-    return [Fault(path, f"{name} is a link of this host already ({link.kind or 'a network card'}), and no bridge of Open vSwitch, which can make "
-                        "none of that name. Choose another name, or remove that link first.")]
+    return [Fault(path, (
+        f"cannot create the Open vSwitch bridge {name}: an interface with that name already exists ({link.kind or 'physical interface'}). "
+        "Choose another name, or delete that interface first."
+    ))]
 
 
 def _is_link(name: str) -> bool:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Links of the host that become ports of Open vSwitch, which takes them whole and leaves them up or down as they are."""
+"""Host interfaces that become Open vSwitch ports. Open vSwitch uses them exclusively, but does not bring them up."""
 
 from __future__ import annotations
 
@@ -14,22 +14,25 @@ from ..links.steps import link_steps
 
 
 def card_faults(links: Links, path: str, link: Link) -> list[Fault]:
-    """What somebody else would lose with a link."""
+    """Return an error if the interface has an address, belongs to a bridge or bond, or is shared."""
     addresses, master, sharing = links.global_addresses(link), links.at(link.master), links.sharing(link)
     if addresses:
-        return [Fault(path, f"{link.name} has the address {', '.join(addresses)}, which this host would lose. Move it to the bridge first.")]
+        return [Fault(path, (
+            f"{link.name} has the address {', '.join(addresses)}, which stops working on a bridge port. "
+            "Move the address to the bridge first."
+        ))]
     if master and master.kind != OVS_LINK:
-        return [Fault(path, f"{link.name} belongs to {master.name} already, which would lose it. Take it out there first.")]
-    return [Fault(path, f"{link.name} {shared(sharing)} Remove that first.")] if sharing else []
+        return [Fault(path, f"{link.name} is already a member of {master.name}. Remove it from {master.name} first.")]
+    return [Fault(path, f"{link.name} {shared(sharing)} Delete the interfaces that share it first.")] if sharing else []
 
 
 def shared(sharing: list[Link]) -> str:
-    """Of a link, for messages: with whom."""
-    return f"is shared with {', '.join(f'{each.name} ({each.kind})' for each in sharing)}, and Open vSwitch can only have it whole."
+    """Return the part of an error message that lists the interfaces (macvlan and similar) that share an interface."""
+    return f"is shared with {', '.join(f'{each.name} ({each.kind})' for each in sharing)}, but Open vSwitch needs exclusive use of it."
 
 
 def up_steps(names: Iterable[str]) -> list[Step]:
-    """What brings links up; one that is not there yet is passed over."""
+    """Return the steps that bring the interfaces up, skipping those that do not exist yet."""
     with Links() as links:
         found = [links.get(name) for name in names]
     return [step for link in found if link for step in link_steps(link, None)]

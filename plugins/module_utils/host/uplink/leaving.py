@@ -55,10 +55,11 @@ def require_unused(session: Session, uplink: Uplink, patience: float) -> None:
     deadline = time.monotonic() + patience
     while users := _users(session, uplink):
         if time.monotonic() >= deadline:
-            raise InvalidInput([Fault("name", f"networks reach the uplink {uplink.name} on this host: ovn-controller has bound "
-                                              f"{', '.join(users)} to its bridge. Remove those networks, or let them use another "
-                                              "uplink. With force true the uplink goes all the same; so it must where ovn-controller "
-                                              "has stopped, which then cannot take them away.")])
+            raise InvalidInput([Fault("name", (
+                f"the uplink {uplink.name} is in use on this host: ovn-controller has bound {', '.join(users)} to its bridge. "
+                "Delete those networks or move them to another uplink. "
+                "To delete the uplink anyway, or if ovn-controller is stopped and cannot release the ports, set force: true."
+            ))])
         time.sleep(LOOK)
 
 

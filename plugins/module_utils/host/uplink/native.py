@@ -39,8 +39,12 @@ def native_warnings(links: Links, uplink: Uplink, bridge: Link) -> list[str]:
     """What makes a bridge a poor parent: without ports it leads nowhere, and has the MTU of the pair."""
     if _other_ports(links, uplink, bridge):
         return []
-    return [f"the Linux bridge {bridge.name} has no port beside OVN's, so it leads nowhere yet, and takes its MTU from that one. Put what "
-            f"leads outside into it (ip link set LINK master {bridge.name}, and in the host's network configuration)."]
+    return [(
+        f"the Linux bridge {bridge.name} has no port other than OVN's, so it has no external connectivity and takes its MTU from that "
+        "port. "
+        f"Add an external interface (ip link set INTERFACE master {bridge.name}), and make that persistent in the host's network "
+        "configuration."
+    )]
 
 
 def _other_ports(links: Links, uplink: Uplink, bridge: Link) -> set[str]:
@@ -61,8 +65,10 @@ def pair_steps(uplink: Uplink, bridge: Link, inner: Link | None, outer: Link | N
     ends = [link for link in (inner, outer) if link]
     for link in ends:
         if not link.is_pair:
-            raise InvalidInput([Fault("name", f"the link {link.name} is there already and is not the uplink's, which would have that "
-                                              f"name ({link.kind or 'a network card'}). Rename or remove it.")])
+            raise InvalidInput([Fault("name", (
+                f"the uplink needs the interface name {link.name}, which is already in use ({link.kind or 'physical interface'}). "
+                "Rename or delete that interface."
+            ))])
     if inner and outer and _is_whole(inner, outer):
         steps = [step for link in ends for step in _repair(uplink, link, bridge)]
         if inner.master != bridge.index:

@@ -36,8 +36,10 @@ def find_parent(session: Session, links: Links, uplink: Uplink) -> UplinkParent:
     known = bridges(session)
     link = links.get(sure(uplink.parent))
     if link is None and uplink.parent not in known:
-        raise _fault("parent", f"there is no network interface {uplink.parent} on this host (there are: "
-                               f"{', '.join(links.names())}). Correct the name, or name this host's interface.")
+        raise _fault("parent", (
+            f"there is no network interface {uplink.parent} on this host. Available interfaces: {', '.join(links.names())}. "
+            "Correct the name, or set a different parent for this host."
+        ))
     kind = uplink.type if uplink.type != AUTO else _kind(uplink, link, known)
     if kind != OVS:
         _require_bridge(session, uplink, known)
@@ -56,11 +58,12 @@ def _require_bridge(session: Session, uplink: Uplink, known: dict) -> None:
     """That the bridge of its own is nothing else, and nobody else's."""
     name = uplink.own_bridge
     if name == external_ids(session).get("ovn-bridge", "br-int"):
-        raise _fault("bridge", f"{name} is OVN's integration bridge, which is mapped to nothing. Leave it out, or name another one.")
+        raise _fault("bridge", f"{name} is OVN's integration bridge and cannot carry an uplink. Omit bridge, or choose another name.")
     mark = known.get(name, {}).get(UPLINK_MARK, uplink.name)
     if mark != uplink.name:
-        raise _fault("bridge", f"{name} was made for the uplink {mark}, whose network would be joined with this one's. Leave it out, or "
-                               "name another one.")
+        raise _fault("bridge", (
+            f"{name} belongs to the uplink {mark}, and sharing it would connect the two networks. Omit bridge, or choose another name."
+        ))
     require(bridge_faults(session, "bridge", name))
 
 
@@ -69,15 +72,19 @@ def _ovs_bridge(session: Session, links: Links, uplink: Uplink, link: Link | Non
     if name not in known:
         raise _other_type(uplink, link, known)
     if uplink.vlan:
-        raise _fault("vlan", f"{uplink.vlan} cannot be set on the Open vSwitch bridge {name} as a whole. Use type physical, which "
-                             "makes a VLAN interface over it.")
+        raise _fault("vlan", (
+            f"{uplink.vlan} cannot be set on the Open vSwitch bridge {name} itself. "
+            "Use type physical, which creates a VLAN interface on the bridge."
+        ))
     if uplink.bridge not in (None, name):
-        raise _fault("bridge", f"{uplink.bridge} is another bridge than the parent {name}. Leave it out.")
+        raise _fault("bridge", f"{uplink.bridge} differs from the parent bridge {name}. Omit the bridge option.")
     if name == external_ids(session).get("ovn-bridge", "br-int"):
-        raise _fault("parent", f"{name} is OVN's integration bridge, which leads nowhere by itself. Name the bridge that leads outside.")
+        raise _fault("parent", f"{name} is OVN's integration bridge. Specify a bridge that is connected to the external network.")
     if UPLINK_MARK in known[name]:
-        raise _fault("parent", f"{name} was made for the uplink {known[name][UPLINK_MARK]} and goes with it. Name what that uplink's parent is, "
-                               "or a bridge of this host.")
+        raise _fault("parent", (
+            f"{name} belongs to the uplink {known[name][UPLINK_MARK]} and is deleted with it. "
+            "Specify the parent of that uplink, or another bridge on this host."
+        ))
     return UplinkParent(OVS, name, link)
 
 
@@ -86,11 +93,13 @@ def _native_bridge(session: Session, links: Links, uplink: Uplink, link: Link | 
     if name in known or link is None or link.kind != "bridge":
         raise _other_type(uplink, link, known)
     if uplink.vlan and not link.filters_vlans:
-        raise _fault("vlan", f"the Linux bridge {name} does not filter VLANs, so {uplink.vlan} would have no effect. Switch that on "
-                             f"(ip link set {name} type bridge vlan_filtering 1, and in the host's network configuration), or use type "
-                             "physical, which makes a VLAN interface over it.")
+        raise _fault("vlan", (
+            f"the Linux bridge {name} does not filter VLANs, so {uplink.vlan} would have no effect. "
+            f"Enable filtering (ip link set {name} type bridge vlan_filtering 1) and make that persistent in the host's network "
+            "configuration, or use type physical, which creates a VLAN interface on the bridge."
+        ))
     if not uplink.vlan and link.filters_vlans and not link.default_pvid:
-        raise _fault("vlan", f"is needed: the Linux bridge {name} filters VLANs and gives new ports none.")
+        raise _fault("vlan", f"is required, because the Linux bridge {name} filters VLANs and has no default PVID.")
     return UplinkParent(NATIVE, name, link)
 
 
@@ -105,24 +114,32 @@ def _card(session: Session, links: Links, uplink: Uplink, link: Link | None, kno
 def _vlan(session: Session, links: Links, uplink: Uplink, below: Link | None, known: dict) -> UplinkParent:
     """The VLAN interface that is there already under any name, else one called PARENT.VLAN."""
     if below is None:
-        raise _fault("parent", f"the bridge {uplink.parent} has no interface on this host, over which a VLAN could be. Is ovs-vswitchd "
-                               "running (systemctl status ovs-vswitchd)?")
+        raise _fault("parent", (
+            f"the bridge {uplink.parent} has no kernel interface on which to create a VLAN. "
+            "Check that ovs-vswitchd is running (systemctl status ovs-vswitchd)."
+        ))
     if below.name == external_ids(session).get("ovn-bridge", "br-int"):
-        raise _fault("parent", f"{below.name} is OVN's integration bridge, which leads nowhere by itself. Name what leads outside.")
+        raise _fault("parent", f"{below.name} is OVN's integration bridge. Specify an interface that is connected to the external network.")
     name = f"{below.name}.{uplink.vlan}"
     link = links.vlan_over(below, sure(uplink.vlan)) or links.get(name)
     if uplink.mtu and uplink.mtu > below.mtu:
-        raise _fault("mtu", f"{uplink.mtu} is more than the {below.mtu} of {below.name}, which carries the VLAN. Raise that first.")
+        raise _fault("mtu", (
+            f"{uplink.mtu} exceeds the MTU {below.mtu} of {below.name}, which carries the VLAN. Raise the MTU of {below.name} first."
+        ))
     if link is None:
         if link_faults("", name):
-            raise _fault("vlan", f"the VLAN interface's name {name} would be too long. Make one with a shorter name (ip link add link "
-                                 f"{below.name} name NAME type vlan id {uplink.vlan}, and in the host's network configuration): it is "
-                                 "found by its number.")
+            raise _fault("vlan", (
+                f"the VLAN interface name {name} would be too long. "
+                f"Create the interface with a shorter name (ip link add link {below.name} name NAME type vlan id {uplink.vlan}) and make "
+                "it persistent in the host's network configuration. The uplink finds it by its VLAN ID."
+            ))
         _require_whole(session, links, uplink, below)
         return UplinkParent(PHYSICAL, name, None, below)
     if link.kind == "vlan" and (link.vlan, link.peer) != (uplink.vlan, below.index):
-        raise _fault("vlan", f"{name} is another VLAN interface than its name says: number {link.vlan} over "
-                             f"{getattr(links.at(link.peer), 'name', 'an interface elsewhere')}. Rename or remove it.")
+        raise _fault("vlan", (
+            f"{name} already exists, but is VLAN {link.vlan} on "
+            f"{getattr(links.at(link.peer), 'name', 'an interface in another namespace')}. Rename or delete that interface."
+        ))
     _require_free(session, links, uplink, link)
     return UplinkParent(PHYSICAL, link.name, link, below)
 
@@ -133,37 +150,44 @@ def _require_whole(session: Session, links: Links, uplink: Uplink, below: Link) 
     bridge, marks = bridge_with(session, below.name) or (None, {})
     holder = master.name if master and master.kind != OVS_LINK else bridge
     if holder not in (None, below.name) and UPLINK_MARK not in marks:
-        raise _fault("parent", f"{below.name} belongs to {holder}, which would lose VLAN {uplink.vlan}. Give {holder} as the parent, or take "
-                               f"{below.name} out there.")
+        raise _fault("parent", (
+            f"{below.name} belongs to {holder}, which would lose VLAN {uplink.vlan}. "
+            f"Use {holder} as the parent, or remove {below.name} from it."
+        ))
 
 
 def _require_free(session: Session, links: Links, uplink: Uplink, link: Link) -> None:
     """That a card is nobody's: given to OVN it is lost to everybody else."""
     name = link.name
     if link.is_loopback:
-        raise _fault("parent", f"{name} is the host's loopback interface, which leads nowhere. Name the one that leads outside.")
+        raise _fault("parent", f"{name} is the host's loopback interface. Specify an interface that is connected to the external network.")
     if name in DATAPATH_LINKS:
-        raise _fault("parent", f"{name} is Open vSwitch's own. Name the interface that leads outside.")
+        raise _fault("parent", f"{name} is internal to Open vSwitch. Specify an interface that is connected to the external network.")
     if uplink.mtu and link.max_mtu and uplink.mtu > link.max_mtu:
-        raise _fault("mtu", f"{uplink.mtu} is more than {name} can have, which is {link.max_mtu}.")
+        raise _fault("mtu", f"{uplink.mtu} exceeds the maximum MTU of {name}, which is {link.max_mtu}.")
     above = next((each for each in links.vlans_over(link) if uplink.mtu and each.mtu > uplink.mtu), None)
     if above:
-        raise _fault("mtu", f"{uplink.mtu} is less than the {above.mtu} of {above.name}, a VLAN interface over {name}, which would be lowered too. "
-                            "Give as much, or lower that one first.")
+        raise _fault("mtu", (
+            f"{uplink.mtu} would also lower the MTU {above.mtu} of {above.name}, a VLAN interface on {name}. "
+            f"Use at least {above.mtu}, or lower the MTU of {above.name} first."
+        ))
     _require_no_port(session, uplink, name)
     master = links.at(link.master)
     if master and master.kind != OVS_LINK:
-        raise _fault("parent", f"{name} belongs to {master.name} already. Give {master.name} as the parent if it leads to this uplink, "
-                               f"or take {name} out there.")
+        raise _fault("parent", (
+            f"{name} is already a member of {master.name}. "
+            f"Use {master.name} as the parent if it is connected to the uplink network, or remove {name} from it."
+        ))
     addresses = links.global_addresses(link)
     if addresses:
-        raise _fault("parent", f"{name} has the address {', '.join(addresses)}. An uplink's interface is given to OVN whole, and this "
-                               "host would lose that address, which is not moved by itself (migrate_address is false). Move it to "
-                               "another interface, or put the interface into a bridge that has the address and give that as the "
-                               "parent.")
+        raise _fault("parent", (
+            f"{name} has the address {', '.join(addresses)}. "
+            "OVN needs exclusive use of an uplink interface, so this host would lose that address (migrate_address is false). "
+            f"Move the address to another interface, or add {name} to a bridge that holds the address and use that bridge as the parent."
+        ))
     sharing = links.sharing(link)
     if sharing:
-        raise _fault("parent", f"{name} {shared(sharing)} Remove that first, or name another interface.")
+        raise _fault("parent", f"{name} {shared(sharing)} Delete the interfaces that share it, or choose another parent.")
 
 
 def _require_no_port(session: Session, uplink: Uplink, name: str) -> None:
@@ -172,15 +196,18 @@ def _require_no_port(session: Session, uplink: Uplink, name: str) -> None:
     if bridge in (None, uplink.own_bridge) or marks.get(UPLINK_MARK) == uplink.name:
         return
     if UPLINK_MARK in marks:
-        raise _fault("parent", f"{name} belongs to the bridge of the uplink {marks[UPLINK_MARK]} already. An interface is given to one uplink "
-                               "only: use vlan on one of them, or name another interface.")
-    raise _fault("parent", f"{name} belongs to the Open vSwitch bridge {bridge} already. Give {bridge} as the parent if it leads to this "
-                           f"uplink, or take {name} out there.")
+        raise _fault("parent", (
+            f"{name} is already used by the uplink {marks[UPLINK_MARK]}. Set vlan on one of the two uplinks, or choose another interface."
+        ))
+    raise _fault("parent", (
+        f"{name} is already a port of the Open vSwitch bridge {bridge}. "
+        f"Use {bridge} as the parent if it is connected to the uplink network, or remove {name} from it."
+    ))
 
 
 def _other_type(uplink: Uplink, link: Link | None, known: dict) -> InvalidInput:
     kind = OVS if uplink.parent in known else NATIVE if link and link.kind == "bridge" else PHYSICAL
-    return _fault("type", f"{uplink.type} does not fit: {uplink.parent} is {KINDS[kind]}. Use type {kind}, or leave it to auto.")
+    return _fault("type", f"{uplink.type} does not match the parent: {uplink.parent} is {KINDS[kind]}. Use type {kind} or auto.")
 
 
 def _fault(path: str, message: str) -> InvalidInput:

@@ -137,8 +137,10 @@ def _is_own(database: Session, wire: WiringPlan, wiring: CurrentWiring) -> bool:
 def _own_bridge(database: Session, uplink: Uplink, wire: WiringPlan, wiring: CurrentWiring) -> list[Row]:
     other = [name for name in wiring.bridges if name != wire.bridge]
     if other:
-        raise InvalidInput([Fault("bridge", f"the uplink {uplink.name} has the bridge {other[0]} on this host already. "
-                                            "Remove the uplink first (state absent), or leave the bridge's name.")])
+        raise InvalidInput([Fault("bridge", (
+            f"the uplink {uplink.name} already uses the bridge {other[0]} on this host. "
+            "Keep that bridge name, or delete the uplink first (state: absent)."
+        ))])
     columns: dict = {"external_ids": Merge({UPLINK_MARK: uplink.name})} if _is_own(database, wire, wiring) else {}
     if uplink.datapath_type is not None:
         columns["datapath_type"] = uplink.datapath_type
@@ -182,8 +184,10 @@ def _host_row(uplink: Uplink, bridge: str | None, note: str | None, records: dic
 def _nothing_foreign(database: Session, bridge: str, uplink: Uplink, wiring: CurrentWiring) -> list[Guard]:
     foreign = _foreign_ports(database, bridge, uplink, wiring)
     if foreign:
-        raise InvalidInput([Fault("name", f"the uplink's bridge {bridge} holds ports that are not the uplink's: "
-                                          f"{', '.join(foreign)}. Move or remove them first, they would be lost.")])
+        raise InvalidInput([Fault("name", (
+            f"the uplink's bridge {bridge} has unmanaged ports that would be deleted with it: {', '.join(foreign)}. "
+            "Move or delete those ports first."
+        ))])
     return unchanged_ports(database, bridge)
 
 

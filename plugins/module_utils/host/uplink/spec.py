@@ -55,12 +55,13 @@ def read_uplink(params: dict) -> Uplink:
 def input_faults(uplink: Uplink) -> list[Fault]:
     faults = mapping_faults("name", uplink.name) + link_faults("bridge", uplink.bridge) + link_faults("parent", uplink.parent)
     if uplink.vlan is not None and uplink.vlan not in VLANS:
-        faults.append(Fault("vlan", f"{uplink.vlan} is out of range, which is 1 to 4094."))
+        faults.append(Fault("vlan", f"{uplink.vlan} is out of range. Valid values: 1 to 4094."))
     if uplink.mtu is not None and uplink.mtu not in MTUS:
-        faults.append(Fault("mtu", f"{uplink.mtu} is out of range, which is 576 to 65535."))
+        faults.append(Fault("mtu", f"{uplink.mtu} is out of range. Valid values: 576 to 65535."))
     if uplink.migrate_address:
-        faults.append(Fault("migrate_address", "true is not supported: the host would depend on Open vSwitch for its own address, and "
-                                               "lose it halfway when anything fails. Let the host's network configuration put the card "
-                                               "into an Open vSwitch or Linux bridge with the address on the bridge, and give that "
-                                               "bridge as the parent."))
+        faults.append(Fault("migrate_address", (
+            "true is not supported, because a failure during the migration would make the host unreachable. "
+            "In the host's network configuration, add the interface to an Open vSwitch or Linux bridge and move the address to that "
+            "bridge. Then use the bridge as the parent."
+        )))
     return faults

@@ -66,11 +66,12 @@ def _faults(session: Session, params: dict) -> list[Fault]:
     members = params["interfaces"]
     faults = link_faults("name", params["name"])
     if len(set(members)) < 2:
-        faults.append(Fault("interfaces", f"{', '.join(members) or 'none'} is no bond: name two links or more. For one link use "
-                                          "overlay.ovn.ovs_port."))
+        faults.append(Fault("interfaces", (
+            f"a bond needs at least two interfaces (got {', '.join(members) or 'none'}). Use overlay.ovn.ovs_port for a single interface."
+        )))
     for name, options in (params["interface_options"] or {}).items():
         if name not in members or not isinstance(options, dict):
-            faults.append(Fault(f"interface_options.{name}", "must be the name of a member, with a map of its options."))
+            faults.append(Fault(f"interface_options.{name}", "the key must be a bond member, and the value a dictionary of options."))
     wrong = {index: link_faults(f"interfaces[{index}]", member) for index, member in enumerate(members)}
     faults += [fault for found in wrong.values() for fault in found]
     return faults + _link_faults([(index, name) for index, name in _links_among(session, params) if not wrong[index]])
@@ -93,10 +94,12 @@ def _link_faults(members: list[tuple[int, str]]) -> list[Fault]:
         for index, member in members:
             path, link = f"interfaces[{index}]", links.get(member)
             if link is None:
-                faults.append(Fault(path, f"there is no link {member} on this host. Correct the name (ip link shows all), make it first, or "
-                                          "give interface_type where it is none of the kernel's."))
+                faults.append(Fault(path, (
+                    f"there is no interface {member} on this host. "
+                    "Correct the name (see ip link), create the interface first, or set interface_type if it is not a kernel interface."
+                )))
             elif first.setdefault(link.index, member) != member:
-                faults.append(Fault(path, f"{member} is another name of {first[link.index]}. Name each link once."))
+                faults.append(Fault(path, f"{member} is another name of {first[link.index]}. List each interface only once."))
             else:
                 faults += card_faults(links, path, link)
     return faults

@@ -111,7 +111,7 @@ def port_want(database: Session, params: dict) -> Want:
         return _absent_port(database, name, bridge)
     port = read_port(database, name)
     if port and len(port.names) > 1:
-        raise InvalidInput([Fault("name", f"{name} is {port.what}. Use overlay.ovn.ovs_bond, or remove it first.")])
+        raise InvalidInput([Fault("name", f"{name} is {port.what}. Use overlay.ovn.ovs_bond, or delete the bond first.")])
     if port is None and params["type"] in (None, ""):
         require(_faults_of_link(name))
     columns = columns_of(model.PORT, params)
@@ -127,8 +127,10 @@ def _faults_of_link(name: str) -> list[Fault]:
 
 def _absent_port(database: Session, name: str, bridge: str | None) -> Want:
     if name == bridge or name in bridges(database):
-        raise InvalidInput([Fault("name", f"{name} is the local port of the bridge {name} and goes only with the bridge. "
-                                          "Use overlay.ovn.ovs_bridge to remove that.")])
+        raise InvalidInput([Fault("name", (
+            f"{name} is the local port of the bridge {name} and cannot be deleted separately. "
+            "Use overlay.ovn.ovs_bridge to delete the bridge."
+        ))])
     if bridge and name not in ports_of(database, bridge):
         return Want()
     return Want([model.absent_port(name)])
@@ -138,7 +140,7 @@ def columns_of(table: Table, params: dict) -> dict:
     """The columns that a module's options of the same names give."""
     unset = params.get("unset") or []
     both = [name for name in unset if params.get(name) is not None]
-    require([Fault("unset", f"{name} is given a value and unset. Do one of them.") for name in both])
+    require([Fault("unset", f"{name} has a value and is also listed in unset. Remove one of the two.") for name in both])
     given = {
         option.target: _wish(option.type, params[option.name], params["replace"])
         for option in table.options

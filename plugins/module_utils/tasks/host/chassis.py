@@ -77,7 +77,7 @@ def host_row(session: Session) -> dict:
 def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_mode: bool) -> dict:
     now, version = row["external_ids"], installed_version()
     if not params["sb_connection"]:
-        require_endpoints("remote", list(chassis.remote), "whether this chassis is another host's. Give remote.")
+        require_endpoints("remote", list(chassis.remote), "to check for duplicate chassis. Set remote.")
     connection = Connection.of(params)
     known, unasked = _ask_southbound(connection, chassis)
     south = by_remote(connection, chassis.remote)
@@ -94,7 +94,9 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
     replaced = was_chassis(chassis, now) | (rivals(chassis, now, known) if faults and known else set())
     stale = stale_rows(chassis, now, known) if params["rbac"] and known else set()
     if faults and known and not params["rbac"]:
-        with having_done("The host's settings are written; in the southbound database the chassis stay that have its name or address."):
+        with having_done(
+            "The chassis settings were applied, but the southbound database still has other chassis with the same name or address."
+        ):
             result = joined(result, remove_chassis(south, params["owner"], check_mode, lambda all_known: rivals(chassis, now, all_known)))
     if params["wait"] and not check_mode and not stale:
         wait_for_chassis(south, chassis.system_id, chassis.encap_ip, params["wait_timeout"], matches_northd=params["match_northd_version"])
@@ -115,8 +117,10 @@ def _restart_warnings(chassis: Chassis, now: dict) -> list[str]:
     """What the task changes and that ovs-vswitchd does not see while it runs."""
     after = Merge(chassis.other_config).apply(now)
     names = [name for name in READ_AT_START if _is_on(now, name) != _is_on(after, name)]
-    return [f"{name} takes effect when ovs-vswitchd is started again: systemctl restart openvswitch-switch (openvswitch on some "
-            "distributions). That interrupts the traffic of this host." for name in names]
+    return [(
+        f"{name} takes effect when ovs-vswitchd is restarted: systemctl restart openvswitch-switch (openvswitch on some distributions). "
+        "The restart interrupts traffic on this host."
+    ) for name in names]
 
 
 def _is_on(settings: dict, name: str) -> bool:
@@ -130,4 +134,4 @@ def _ask_southbound(connection: Connection, chassis: Chassis) -> tuple[list[Know
     except Unreachable as exc:
         if connection.sb:
             raise
-        return None, [f"Not checked whether another host has this system-id or tunnel address: {exc.reason}"]
+        return None, [f"Could not check whether another host has this system-id or tunnel address: {exc.reason}"]

@@ -63,8 +63,9 @@ def _south(chassis: Chassis, now: dict, params: dict) -> South | None:
     remote = [part.strip() for part in (now.get("ovn-remote") or noted).split(",") if part.strip()]
     if not params["sb_connection"] and remote:
         try:
-            require_endpoints("sb_connection", remote, f"to remove the chassis {name}. Give sb_connection; with force true only the "
-                                                       "host's half goes.")
+            require_endpoints("sb_connection", remote, (
+                f"to remove the chassis {name}. Set sb_connection, or set force: true to remove only the settings on this host."
+            ))
         except InvalidInput:
             if not params["force"]:
                 raise
@@ -83,8 +84,10 @@ def _southern_half(session: Session, chassis: Chassis, south: South, params: dic
     try:
         missed = _remove(south, params, False)[1]
     except OvnError as exc:
-        raise HalfDone(f"The host's half is done: its settings are removed. In the southbound database the chassis {south.name} "
-                       f"stays: {exc.reason}", REST) from exc
+        raise HalfDone((
+            f"The chassis settings were removed from the host, but the chassis {south.name} could not be deleted from the southbound "
+            f"database: {exc.reason}"
+        ), REST) from exc
     if not missed:
         _host_half(session, chassis, params, False, None)
     return missed
@@ -96,7 +99,10 @@ def _remove(south: South, params: dict, check_mode: bool) -> tuple[dict, str | N
     try:
         return remove_chassis(asking, params["owner"], check_mode, lambda known: own(south.hostnames, south.ips, south.name, known)), None
     except Unreachable as exc:
-        return {}, (f"The host's settings are removed, but the chassis {south.name} may still be in the southbound database. {exc.reason}")
+        return {}, (
+            f"The chassis settings were removed from the host, but the chassis {south.name} may still be in the southbound database. "
+            f"{exc.reason}"
+        )
 
 
 def absent_want(database: Session, chassis: Chassis, note: str | None) -> Want:

@@ -34,7 +34,7 @@ from ...host.ovs.apply import apply_host, host_database
 from ...ovsdb.session import Session
 from ...run import uncollected
 
-AGAIN = "See whether the instance still runs, then run the task again."
+AGAIN = "Check that the instance is still running, then run the task again."
 KINDS = {VETH: PAIR, TAP: TAPS, REPRESENTOR: REPRESENTORS, LINK: LINKS}
 COMMON = merge(
     {
@@ -99,11 +99,14 @@ def _run(entries: list[tuple[str, dict]], params: dict, check_mode: bool) -> dic
 def _require(view: View, bridge: str, faults: list[Fault]) -> None:
     coming = [nic for nic, _state in view.nics if nic.has_port]
     if coming and bridge not in view.attached.bridges:
-        faults = [Fault("integration_bridge", f"this host's Open vSwitch has no bridge {bridge}. Run the role chassis first, or make it "
-                                              "with overlay.ovn.ovs_bridge.")]
+        faults = [Fault("integration_bridge", (
+            f"this host's Open vSwitch has no bridge {bridge}. "
+            "Run the chassis role first, or create the bridge with overlay.ovn.ovs_bridge."
+        ))]
     if not view.attached.offload:
-        faults = faults + [nic.fault("type", "a representor carries nothing while Open vSwitch does not hand flows to the card. Set "
-                                             "other_config:hw-offload to true (overlay.ovn.chassis), and restart ovs-vswitchd.")
+        faults = faults + [nic.fault("type", (
+            "a representor requires hardware offload. Set hw_offload: true (overlay.ovn.chassis), and restart ovs-vswitchd."
+        ))
                            for nic in coming if nic.type == REPRESENTOR]
     if faults:
         raise InvalidInput(faults)
@@ -131,7 +134,7 @@ def _finish(session: Session, coming: list[Nic], params: dict) -> list[Fault]:
     usable = [nic for nic in coming if nic.name not in names]
     if params["wait"] and usable:
         wait_until_up(session, usable, params["wait_timeout"])
-    return [nic.fault("", f"ovs-vswitchd cannot use its interface {nic.name}: {error}. {AGAIN}") for nic, error in bad]
+    return [nic.fault("", f"ovs-vswitchd cannot use the interface {nic.name}: {error}. {AGAIN}") for nic, error in bad]
 
 
 def _told(nic: Nic) -> dict:

@@ -50,22 +50,24 @@ def patch_want(database: Session, params: dict) -> Want:
 def _foreign(database: Session, params: dict) -> list[Fault]:
     """Bridges that are not there, and ports of these names that are something else, or somebody else's patch."""
     known = bridges(database) if params["state"] == "present" else {}
-    faults = [Fault(bridge, f"there is no bridge {params[bridge]} on this host. Make it first (overlay.ovn.ovs_bridge).")
+    faults = [Fault(bridge, f"there is no bridge {params[bridge]} on this host. Create it first with overlay.ovn.ovs_bridge.")
               for _name, bridge, _peer in ENDS if params["state"] == "present" and params[bridge] not in known]
     for name, _bridge, peer in ENDS:
         port = read_port(database, params[name])
         if port and port.types != ["patch"]:
-            faults.append(Fault(name, f"{params[name]} is {port.what}, not a patch. Choose another name, or remove that port first."))
+            faults.append(Fault(name, f"{params[name]} is {port.what}, not a patch port. Choose another name, or delete that port first."))
         elif port and port.peer != params[peer] and OWNER_MARK not in port.external_ids:
-            faults.append(Fault(name, f"{params[name]} is a patch to {port.peer} which was not made here. Choose another name, or remove "
-                                      "it first."))
+            faults.append(Fault(name, (
+                f"{params[name]} is a patch port to {port.peer} that this collection does not manage. "
+                "Choose another name, or delete that port first."
+            )))
     return faults
 
 
 def _faults(params: dict) -> list[Fault]:
     faults = [Fault(option, "must not be empty.") for end in ENDS for option in end[:2] if not params[option].strip()]
     if params["name"] == params["peer"]:
-        faults.append(Fault("peer", f"{params['peer']} is the name of the first port. The two ports need two names."))
+        faults.append(Fault("peer", f"{params['peer']} is also the value of name. The two patch ports need different names."))
     if params["bridge"] == params["peer_bridge"]:
-        faults.append(Fault("peer_bridge", f"{params['peer_bridge']} is the first bridge. A bridge that is connected to itself loops."))
+        faults.append(Fault("peer_bridge", f"{params['peer_bridge']} is also the value of bridge. Connecting a bridge to itself creates a loop."))
     return faults
