@@ -9,6 +9,14 @@
       Set address, key or both. Nothing was changed.
     quiet: true
 
+- name: Validate the addresses and keys for the NSD configuration
+  ansible.builtin.fail:
+    msg: "{{ __dns_zone_errors }}"
+  when: __dns_zone_errors | length > 0
+  vars:
+    __dns_zone_errors: >-
+      {{ {'ovn_dns_zones': ovn_dns_zones | default([]), 'ovn_dns_addresses': ovn_dns_addresses | default([])} | overlay.ovn._template_errors }}
+
 - name: Install the NSD name server
   ansible.builtin.include_role:
     name: overlay.ovn.common
