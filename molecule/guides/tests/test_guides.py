@@ -28,7 +28,8 @@ REFUSED = {
 }
 # What check runs say where there is no OVN yet; the others succeed.
 ON_BARE_HOSTS = {
-    **dict.fromkeys(("decommission", "drift", "explain", "graph", "instances", "restore", "return_to_service", "status"), "Check that the server listens there"),
+    **dict.fromkeys(("decommission", "drift", "explain", "graph", "instances", "restore", "return_to_service", "status"),
+                    "Check that the server listens there"),
     "backup": "No server of OVN_Northbound runs", "central_recover": "nothing to recover", "central_remove": "host2 is no central host",
     "central_restore": "no backup is named", "dns": "ovn_dns", "evacuate": "Install python3-ovsdbapp", "rotate": "Run the playbook site first",
     "undo": "the undo history in",

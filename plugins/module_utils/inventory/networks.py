@@ -45,5 +45,8 @@ def _mtu(facts: Mapping, address: str) -> int:
 
 def change_keeper(hostvars: Mapping[str, Mapping], hosts: Iterable[str], asked: str) -> str | None:
     """Return the host that stores the rollback data of the change `asked` (a name, or last), or None."""
-    kept = {PurePath(file["path"]).stem: host for host in hosts for file in (hostvars[host].get("__network_kept") or {}).get("files", [])}
+    histories = {host: sorted((PurePath(file["path"]).stem for file in (hostvars[host].get("__network_kept") or {}).get("files", [])), reverse=True)
+                 for host in hosts}
+    # Of several hosts with the same record, the one with the most recent history wins.
+    kept = {name: host for host in sorted(reversed(histories), key=histories.__getitem__) for name in histories[host]}
     return kept.get(max(kept, default="") if asked == "last" else PurePath(asked).stem)

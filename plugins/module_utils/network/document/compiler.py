@@ -41,7 +41,18 @@ from .damage import damage
 from .guards import Guards
 from .kinds import INSIDE, KINDS, marked_for, references_of
 from .made import Made
-from .orphans import DEFAULT_ORIGIN, DELETED, UNKNOWN_ORIGIN, Orphan, PruneScope, classify, limit_faults, origin_guards, origins_in_scope, stored_origin
+from .orphans import (
+    DEFAULT_ORIGIN,
+    DELETED,
+    UNKNOWN_ORIGIN,
+    Orphan,
+    PruneScope,
+    classify,
+    limit_faults,
+    origin_guards,
+    origins_in_scope,
+    stored_origin,
+)
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import names_to_change, renamed
 from .takeover import take_over
