@@ -32,7 +32,8 @@ try:
     from ansible.module_utils.common.arg_spec import ModuleArgumentSpecValidator, ValidationResult
     from ansible.module_utils.errors import UnsupportedError
 
-    from ansible_collections.overlay.ovn.plugins.module_utils.errors import MissingLibrary, OvnError, Unforeseen
+    from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, MissingLibrary, OvnError, Unforeseen
+    from ansible_collections.overlay.ovn.plugins.module_utils.normalize import normalize
     from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.pool import Pool
     from ansible_collections.overlay.ovn.plugins.module_utils.progress import PROGRESS
     from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, failure, perform
@@ -106,8 +107,12 @@ class ActionModule(normal.ActionModule):
         self._compute_environment_string(environment)
         surroundings = partial(_surroundings, environment, self._loader.get_basedir())
         given = {name: value for name, value in self._task.args.items() if not name.startswith("_ansible_")}
+        try:
+            given = normalize(task.argument_spec, _to_module(given))
+        except InvalidInput as exc:
+            return partial(_from_module, {"failed": True, **failure(exc), "invocation": {"module_args": {}}})
         with surroundings():
-            validation = ModuleArgumentSpecValidator(task.argument_spec, **task.rules).validate(_to_module(given))
+            validation = ModuleArgumentSpecValidator(task.argument_spec, **task.rules).validate(given)
         params, refusal = validation.validated_parameters, self._refusal(validation)
         self._display.vvv(f"{self._task.action} runs in the controller's process", host=self._play_context.remote_addr)
 

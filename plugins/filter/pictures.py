@@ -10,8 +10,10 @@ from collections.abc import Iterable, Mapping
 
 from ansible.errors import AnsibleFilterError
 
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import FORMATS, HTML, drawn
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.inventory import logical, physical
+from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
 
 
 def inventory_graph(
@@ -20,6 +22,7 @@ def inventory_graph(
     for name, given, choices in (("form", form, FORMATS), ("view", view, ("logical", "physical"))):
         if given not in choices:
             raise AnsibleFilterError(f"{name}: must be one of {', '.join(choices)}, got {given!r}.")
+    variables = {name: resource_list(variables.get(name), name)[0] for name in LISTS}
     try:
         views = [logical(variables), physical(variables, chassis, gateways)]
     except KeyError as exc:

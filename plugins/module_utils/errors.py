@@ -9,6 +9,7 @@ Every message is complete: it names the thing, the value, the rule and the remed
 from __future__ import annotations
 
 import os
+import re
 import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
@@ -22,6 +23,9 @@ MOST_LINES = 30
 UNTOUCHED = "Nothing was changed."
 REST = "Correct the cause and run the task again: it does the rest."
 Value = TypeVar("Value")
+# A quoted value or a single word that is too long to repeat in a message.
+LONG_VALUE = re.compile(r"""(?<![^\s(\[])(?:'[^'\n]{300,}'|"[^"\n]{300,}")|\S{300,}""")
+MAX_LINE = 4000
 
 
 class OvnError(Exception):
@@ -30,6 +34,7 @@ class OvnError(Exception):
     left = ""
 
     def __init__(self, reason: str, left: str | None = None):
+        reason = shorten(reason)
         super().__init__(reason)
         self.reason = reason
         self.left = self.left if left is None else left
@@ -144,6 +149,15 @@ def having_done(done: str) -> Iterator[None]:
         raise
     except OvnError as exc:
         raise HalfDone(exc.reason, f"{done} {REST}") from exc
+
+
+def shorten(message: str) -> str:
+    """Return a message with the middle of each very long value or line left out."""
+    def cut(text: str, keep: int) -> str:
+        return f"{text[:keep]}...({len(text) - 2 * keep} more characters)...{text[-keep:]}"
+
+    lines = LONG_VALUE.sub(lambda found: cut(found[0], 50), message).split("\n")
+    return "\n".join(cut(line, MAX_LINE // 8) if len(line) > MAX_LINE else line for line in lines)
 
 
 def path_to(path: str, option: object) -> str:

@@ -17,7 +17,8 @@ from ansible.module_utils.ansible_release import __version__ as CORE_VERSION
 from ansible.module_utils.basic import AnsibleModule
 
 from . import zipped  # noqa: F401, pylint: disable=unused-import
-from .errors import OvnError, Unforeseen
+from .errors import InvalidInput, OvnError, Unforeseen, shorten
+from .normalize import normalize
 from .report import limit, report
 from .sendable import refuse_unsendable
 
@@ -48,6 +49,15 @@ class Task:
 
 class Module(AnsibleModule):
     """A module whose log takes any text: syslog has no place for a NUL, and Ansible would fail of it before we can refuse it."""
+
+    def _load_params(self) -> None:
+        """Normalize the parameters before AnsibleModule validates them."""
+        super()._load_params()
+        try:
+            self.params: dict = normalize(self.argument_spec, self.params)
+        except InvalidInput as exc:
+            self.params = {}
+            self.fail_json(**failure(exc))
 
     def log(self, msg: str, log_args: dict | None = None) -> None:
         super().log(msg.replace("\0", r"\0"), log_args)
@@ -93,7 +103,7 @@ def _report(exc: Exception) -> str:
 
 def failure(exc: OvnError) -> dict:
     """What a task says that failed."""
-    faults = [{"path": fault.path, "message": str(fault.message)} for fault in getattr(exc, "faults", ())][:MOST_FAULTS]
+    faults = [{"path": shorten(fault.path), "message": shorten(str(fault.message))} for fault in getattr(exc, "faults", ())][:MOST_FAULTS]
     trace = "".join(traceback.format_exception(exc)) if isinstance(exc, Unforeseen) else ""
     return {"msg": str(exc), **({"faults": faults} if faults else {}), **({"exception": trace} if trace else {})}
 

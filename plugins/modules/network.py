@@ -181,6 +181,10 @@ options:
         type: str
         choices: [l2proxy, routed]
         default: l2proxy
+      description:
+        description:
+          - Free-form description of the uplink. It is stored with the configuration and does not affect traffic.
+        type: str
       user:
         description:
           - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
@@ -454,6 +458,10 @@ options:
         description:
           - The time to live of packets to the multicast group.
         type: int
+  description:
+    description:
+      - Free-form description of the network. It is stored with the configuration and does not affect traffic.
+    type: str
   user:
     description:
       - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.

@@ -8,6 +8,7 @@ from __future__ import annotations
 import difflib
 
 from ..errors import Fault, InvalidInput, path_to
+from ..spelling import canonical_choice
 from .coerce import is_nothing, items_of, key_value, kind, reference, values_of
 from .edits import Members, Merge, Replace
 from .entry_schema import EntrySchema, entry_schema, is_named, preserved
@@ -92,6 +93,8 @@ class WantBuilder:
     def entry(self, table: Table, entry: dict, path: str, link: Link | None, state: str = "present") -> Ref | None:
         """Add the row that an entry describes, hanging at C(link), and those nested in it."""
         form = entry_schema(table)
+        if self.open_ended and isinstance(entry, dict):
+            entry = _with_canonical_choices(form, entry)
         if self.open_ended and not self._is_well_formed(table, form, entry, path):
             return None
         state = "absent" if self.absent else entry.get("state") or state
@@ -289,6 +292,14 @@ class WantBuilder:
 
     def _fault(self, path: str, message: str) -> None:
         self.faults.append(Fault(path, message))
+
+
+def _with_canonical_choices(form: EntrySchema, entry: dict) -> dict:
+    """Return a topology entry in which values such as TCP or Absent have their documented spelling."""
+    for name, choices in (("state", STATES), *form.choices.items()):
+        if name in entry and isinstance(entry[name], str) and entry[name] not in choices:
+            entry = {**entry, name: canonical_choice(entry[name], choices)}
+    return entry
 
 
 def _with(edit, key: str, value: str):

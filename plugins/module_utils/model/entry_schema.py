@@ -25,6 +25,7 @@ class EntrySchema:
         self.key = [("name", None) if mark else (name, self.options.get(name)) for name, mark in table.key_parts]
         self.required = [name for name, option in self.key if option is None or option.required]
         self.settable = {name: option for name, option in self.options.items() if name not in table.key}
+        self.choices = {name: option.choices for name, option in self.options.items() if option.choices and option.type == "str"}
         named = {"name"} if table.is_named_by_mark else set()
         named |= {"id"} if table.edited else set()
         self.known = frozenset(named | {"state", "uuid"} | self.options.keys() | self.children.keys())

@@ -10,6 +10,8 @@ import re
 import socket
 from collections.abc import Callable, Iterator
 
+from ..spelling import canonical_mac
+
 MAC = re.compile(r"[0-9a-f]{2}(:[0-9a-f]{2}){5}")
 BYTE = r"(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])"
 IPV4 = re.compile(rf"{BYTE}(\.{BYTE}){{3}}")
@@ -54,8 +56,10 @@ def _without_zone(parse: Callable, text: str):
 
 def mac(value: str) -> str:
     """An Ethernet address, in lower case."""
-    text = value.strip().lower()
-    if not MAC.fullmatch(text):
+    text = value if MAC.fullmatch(value) else canonical_mac(value)
+    if text is None:
+        if value.isdigit():
+            raise ValueError(f"{value!r} is not a MAC address. YAML can read one as a number, so put it in quotes: '52:54:00:12:34:56'.")
         raise ValueError(f"{value!r} is not a MAC address. Use six pairs of hex digits, for example 00:16:3e:01:02:03.")
     return text
 
@@ -151,7 +155,7 @@ def nexthop(value: str) -> str:
 
 def set_member(value: str) -> str:
     """What an address set may hold: an address, a network or an Ethernet address (ovn-nb(5), Address_Set)."""
-    if MAC.fullmatch(value.strip().lower()):
+    if canonical_mac(value):
         return mac(value)
     return ip_or_network(value)
 
@@ -349,7 +353,7 @@ def announced(value: str) -> str:
 def proxied(value: str) -> str:
     """Addresses and networks, and before them the Ethernet address to answer with, if it is not the router's."""
     words = value.split()
-    first = [unicast_mac(words.pop(0))] if words and MAC.match(words[0].lower()) else []
+    first = [unicast_mac(words.pop(0))] if words and canonical_mac(words[0]) else []
     if not words:
         raise ValueError(f"{value!r} contains no IP address. Use a value such as 169.254.239.254 169.254.238.0/24.")
     return " ".join([*first, *map(_masked, words)])

@@ -13,7 +13,7 @@ from ..errors import InvalidInput
 from ..host.links.files import read_text, replace_text
 from ..network.base.reading import Reading
 from ..network.document.compiler import DocumentChange
-from ..network.document.zone import check_zone, read_zone, serial_of, zone_file, zone_records
+from ..network.document.zone import check_zone, read_zone, serial_of, zone_file, zone_records, zone_warnings
 from ..reconcile.summary import summary
 from ..run import uncollected
 from .document.recollection import compiled
@@ -46,7 +46,7 @@ ARGUMENTS = merge(
 def run_network_zone(params: dict, check_mode: bool) -> dict:
     """The result of the module: what changed in the file, and its serial."""
     before = read_text(params["path"])
-    after = "" if params["state"] == "absent" else _text(params, before)
+    after, warnings = ("", []) if params["state"] == "absent" else _text(params, before)
     if after != before and not check_mode:
         replace_text(params["path"], after)
     verb = "add" if not before else "change" if after else "destroy"
@@ -56,11 +56,12 @@ def run_network_zone(params: dict, check_mode: bool) -> dict:
         "plan": summary([(verb, "file", f"file {params['path']}")] if after != before else ()),
         "diff": [{**header, "before": before, "after": after}] if after != before else [],
         "serial": serial_of(after),
+        **({"warnings": warnings} if warnings else {}),
     }
 
 
 @uncollected
-def _text(params: dict, before: str) -> str:
+def _text(params: dict, before: str) -> tuple[str, list[str]]:
     given = Reading(params)
     zone = read_zone(given)
     _raise(given)
@@ -69,7 +70,7 @@ def _text(params: dict, before: str) -> str:
     records = zone_records(zone, document)
     check_zone(zone, records, given)
     _raise(given)
-    return zone_file(zone, records, before, time.strftime("%Y%m%d", time.gmtime()))
+    return zone_file(zone, records, before, time.strftime("%Y%m%d", time.gmtime())), list(zone_warnings(zone, document))
 
 
 def _raise(given: Reading) -> None:

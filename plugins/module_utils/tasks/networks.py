@@ -16,13 +16,14 @@ from ..network.document.compiler import UPLINK_ADDRESSES, Compiled, DocumentChan
 from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
 from ..network.gateway.turnover import turned_back_twice
+from ..normalize import normalize
 from ..picture.formats import FORMATS
 from ..run import uncollected
 from . import backup, network, nic
 from .backup import is_wanted, recalled, require_folder, way_back
 from .document.change import run_change
 from .options.checked import Checker
-from .options.entries import ENTRIES
+from .options.entries import DOCUMENT, ENTRIES
 from .reachability import EXPECTATIONS
 from .rehearsal import FAIL, WARN, rehearsed
 
@@ -55,6 +56,7 @@ ARGUMENTS = merge(
 @uncollected
 def run_networks(params: dict, check_mode: bool) -> dict:
     """The result of the module."""
+    params = {**params, **normalize(DOCUMENT, {kind: params[kind] for kind in DOCUMENT})}
     params = _taking_back(params) if params["restore"] else params
     kept: dict = {}
     if params["backup"] and not check_mode:

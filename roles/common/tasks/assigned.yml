@@ -6,7 +6,7 @@
 - name: Group the instance NICs by host
   ansible.builtin.set_fact:
     __common_assigned: >-
-      {{ ovn_instances | default([])
-      | overlay.ovn.host_nics(ovn_networks | default([]), __common_system_ids, ovn_state | default(none), __common_only,
+      {{ __common_input_instances
+      | overlay.ovn.host_nics(__common_input_networks, __common_system_ids, ovn_state | default(none), __common_only,
                               __common_remembered | default({}), __common_nics_come) }}
   run_once: true

@@ -15,7 +15,7 @@
     quiet: true
   run_once: true
   vars:
-    __common_unknown: "{{ __common_only | difference(ovn_instances | default([]) | map(attribute='name')) }}"
+    __common_unknown: "{{ __common_only | difference(__common_input_instances | map(attribute='name')) }}"
 
 - name: List the NICs of the selected instances
   ansible.builtin.import_tasks: assigned.yml

@@ -62,6 +62,16 @@
   vars:
     __common_texts: "{{ hostvars | overlay.ovn.texts_for_lists(inventory_hostname) }}"
 
+# The filter also warns about misspelt variable names. The loop is empty unless a setting such as "ovn_wait: HV" needs correcting.
+- name: Normalize the values of ovn_* variables
+  ansible.builtin.set_fact:
+    "{{ item.name }}": "{{ item.value }}"  # noqa: var-naming[no-jinja]
+  loop: "{{ hostvars | overlay.ovn._review_variables(ansible_play_hosts_all) }}"
+  delegate_to: "{{ item.host }}"
+  delegate_facts: true
+  run_once: true
+  no_log: true
+
 - name: Add the resources from ovn_extra
   ansible.builtin.import_tasks: extra.yml
   when: ovn_extra | default('', true) != ''

@@ -43,8 +43,7 @@ argument_specs:
       ovn_instances: &id006
         description:
           - The instances and their NICs.
-        type: list
-        elements: dict
+        type: raw
         default: []
         options:
           name:
@@ -271,8 +270,7 @@ argument_specs:
       ovn_networks: &id007
         description:
           - The networks, as for the role P(overlay.ovn.network#role). Only C(name) and C(base_name) are read.
-        type: list
-        elements: dict
+        type: raw
         default: []
       ovn_system_id:
         description:

@@ -139,8 +139,7 @@ argument_specs:
         description:
           - Who shall reach whom, and who shall not. site.yml warns before a change that breaks one, and fails in the end when one is not
             met. playbooks/status.yml checks them too.
-        type: list
-        elements: dict
+        type: raw
         default: []
         options:
           from:
@@ -199,8 +198,7 @@ argument_specs:
       ovn_networks:
         description:
           - The networks. The keys are LXD's, with underscores; see the module P(overlay.ovn.network#module).
-        type: list
-        elements: dict
+        type: raw
         default: []
         options:
           name:
@@ -512,50 +510,47 @@ argument_specs:
             type: str
             choices: [present, absent]
             default: present
+          description:
+            description:
+              - Free-form description of the network. It is stored with the configuration and does not affect traffic.
+            type: str
       ovn_network_acls:
         description:
           - ACLs, each with the options of the module P(overlay.ovn.network_acl#module), and C(state).
           - Networks and NICs name them. One with C(state=absent) goes when nothing names it any more.
-        type: list
-        elements: dict
+        type: raw
         default: []
       ovn_network_address_sets:
         description:
           - Address sets, each with the options of the module P(overlay.ovn.network_address_set#module), and C(state).
-        type: list
-        elements: dict
+        type: raw
         default: []
       ovn_network_forwards:
         description:
           - Forwards, each with the options of the module P(overlay.ovn.network_forward#module), and C(state).
-        type: list
-        elements: dict
+        type: raw
         default: []
       ovn_network_load_balancers:
         description:
           - Load balancers, each with the options of the module P(overlay.ovn.network_load_balancer#module), and C(state).
           - Those with C(pools) need the NICs of the instances that they name.
-        type: list
-        elements: dict
+        type: raw
         default: []
       ovn_network_peers:
         description:
           - Pairs of networks, each with the options of the module P(overlay.ovn.network_peer#module), and C(state).
           - One entry makes both sides.
-        type: list
-        elements: dict
+        type: raw
         default: []
       ovn_instances:
         description:
           - The instances, as for the role P(overlay.ovn.instance_nic#role), which attaches them. Here their NICs get their ports.
-        type: list
-        elements: dict
+        type: raw
         default: []
       ovn_uplinks:
         description:
           - The uplinks that networks reach the outside through. The keys are LXD's, with underscores.
-        type: list
-        elements: dict
+        type: raw
         default: []
         options:
           name:
@@ -680,6 +675,10 @@ argument_specs:
             type: str
             choices: [present, absent]
             default: present
+          description:
+            description:
+              - Free-form description of the uplink. It is stored with the configuration and does not affect traffic.
+            type: str
       ovn_system_id:
         description:
           - Variable of a chassis. Its name in the southbound database, unique in the cluster.
@@ -789,8 +788,7 @@ argument_specs:
       ovn_networks:
         description:
           - The networks, as the role makes them.
-        type: list
-        elements: dict
+        type: raw
         default: []
       ovn_wait_timeout: *gateway_timeout
   restore:

@@ -14,11 +14,11 @@
   overlay.ovn.networks:
     uplinks: "{{ __network_known_uplinks }}"
     networks: "{{ __network_entries }}"
-    network_address_sets: "{{ ovn_network_address_sets | default(omit) }}"
-    network_acls: "{{ ovn_network_acls | default(omit) }}"
-    network_forwards: "{{ ovn_network_forwards | default(omit) }}"
-    network_load_balancers: "{{ ovn_network_load_balancers | default(omit) }}"
-    network_peers: "{{ ovn_network_peers | default(omit) }}"
+    network_address_sets: "{{ ovn_network_address_sets | default(omit, true) }}"
+    network_acls: "{{ ovn_network_acls | default(omit, true) }}"
+    network_forwards: "{{ ovn_network_forwards | default(omit, true) }}"
+    network_load_balancers: "{{ ovn_network_load_balancers | default(omit, true) }}"
+    network_peers: "{{ ovn_network_peers | default(omit, true) }}"
     network_nics: "{{ __common_nic_entries }}"
     purge: true
     allow_empty: true
@@ -41,5 +41,5 @@
     # One without networks is remembered where it had some, and made where it gets one.
     __network_known_uplinks: >-
       {{ __common_uplinks | rejectattr('name', 'in', __common_uplinks_gone)
-         | selectattr('name', 'in', ovn_networks | default([]) | map(attribute='network', default='none') | list
+         | selectattr('name', 'in', __common_input_networks | map(attribute='network', default='none') | list
                                     + __common_status.document.uplinks | map(attribute='name') | list) }}

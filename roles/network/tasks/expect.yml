@@ -8,7 +8,7 @@
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
   when:
-    - ovn_expectations | default([]) | length > 0
+    - ovn_expectations | default([], true) | length > 0
     - ovn_state | default('present') == 'present'
     - not ansible_check_mode
   run_once: true

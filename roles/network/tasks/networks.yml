@@ -13,16 +13,16 @@
          | overlay.ovn._with_extra_origin('uplinks', ovn_extra | default(none)) }}
     networks: "{{ __network_entries | overlay.ovn._with_extra_origin('networks', ovn_extra | default(none)) }}"
     network_address_sets: >-
-      {{ ovn_network_address_sets | default([])
+      {{ ovn_network_address_sets | default([], true)
          | overlay.ovn._with_extra_origin('network_address_sets', ovn_extra | default(none)) }}
-    network_acls: "{{ ovn_network_acls | default([]) | overlay.ovn._with_extra_origin('network_acls', ovn_extra | default(none)) }}"
+    network_acls: "{{ ovn_network_acls | default([], true) | overlay.ovn._with_extra_origin('network_acls', ovn_extra | default(none)) }}"
     network_forwards: >-
-      {{ ovn_network_forwards | default([])
+      {{ ovn_network_forwards | default([], true)
          | overlay.ovn._with_extra_origin('network_forwards', ovn_extra | default(none)) }}
     network_load_balancers: >-
-      {{ ovn_network_load_balancers | default([])
+      {{ ovn_network_load_balancers | default([], true)
          | overlay.ovn._with_extra_origin('network_load_balancers', ovn_extra | default(none)) }}
-    network_peers: "{{ ovn_network_peers | default([]) | overlay.ovn._with_extra_origin('network_peers', ovn_extra | default(none)) }}"
+    network_peers: "{{ ovn_network_peers | default([], true) | overlay.ovn._with_extra_origin('network_peers', ovn_extra | default(none)) }}"
     network_nics: "{{ __common_nic_entries | overlay.ovn._with_extra_origin('network_nics', ovn_extra | default(none)) }}"
     origin: "{{ __common_origin | default(omit) }}"
     prune: "{{ __network_prune.prune | default(omit) }}"

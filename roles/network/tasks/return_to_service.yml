@@ -16,11 +16,11 @@
     # Those of the uplinks that it was just wired to: with the ones that came while it was away.
     __network_uplinks: "{{ __network_wired | dict2items | selectattr('value', 'contains', __network_system_id) | map(attribute='key') }}"
     __network_here: >-
-      {{ ovn_networks | default([]) | selectattr('network', 'defined') | selectattr('network', 'in', __network_uplinks)
+      {{ __common_input_networks | selectattr('network', 'defined') | selectattr('network', 'in', __network_uplinks)
       | map(attribute='name') | intersect(__network_gateways.gateways | map(attribute='network')) }}
     # It left them when it was evacuated, and would join them again.
     __network_elsewhere: >-
-      {{ ovn_networks | default([]) | selectattr('network', 'defined') | rejectattr('network', 'in', __network_uplinks)
+      {{ __common_input_networks | selectattr('network', 'defined') | rejectattr('network', 'in', __network_uplinks)
       | map(attribute='name') }}
   block:
     - name: Drop gateway memberships for uplinks that the host no longer has

@@ -8,8 +8,8 @@ __network_replaced: >-
 # The gateways that lose an uplink and stay gateways of others, with the networks that are on it.
 __network_unwired: >-
   {{ hostvars | overlay.ovn.unwired_gateways(
-       __common_gateway_hosts | select('in', ansible_play_hosts_all), ovn_uplinks | default([]),
-       __network_document.networks | default([]) + ovn_networks | default([]),
+       __common_gateway_hosts | select('in', ansible_play_hosts_all), __common_input_uplinks,
+       __network_document.networks | default([]) + __common_input_networks,
        (__common_membership | default({})).gateways | default([])) }}
 
 # Whether the networks are only judged, and not made.
@@ -69,10 +69,10 @@ __network_underlay: "{{ hostvars | overlay.ovn.tunnel_underlay(__common_chassis_
 
 # The uplinks that the inventory's networks are on; others are the business of hosts alone.
 __network_uplinks: >-
-  {{ __common_uplinks | selectattr('name', 'in', ovn_networks | default([]) | map(attribute='network', default='none')) }}
+  {{ __common_uplinks | selectattr('name', 'in', __common_input_networks | map(attribute='network', default='none')) }}
 
 # The uplinks that nobody needs when the inventory's networks are gone: an uplink may have networks of others too.
-__network_free_uplinks: "{{ __common_uplinks | overlay.ovn.free_uplinks(__network_document, ovn_networks | default([])) }}"
+__network_free_uplinks: "{{ __common_uplinks | overlay.ovn.free_uplinks(__network_document, __common_input_networks) }}"
 
 # The uplinks that are marked absent and that the database still remembers.
 __network_uplinks_gone: >-
@@ -81,4 +81,4 @@ __network_uplinks_gone: >-
 __network_document: "{{ (__common_remembered | default({})).document | default({}) }}"
 
 # The networks of the inventory, with what the hosts know of them.
-__network_entries: "{{ ovn_networks | default([]) | overlay.ovn.network_entries(__network_wired, __network_underlay) }}"
+__network_entries: "{{ __common_input_networks | overlay.ovn.network_entries(__network_wired, __network_underlay) }}"

@@ -23,8 +23,7 @@ argument_specs:
       ovn_uplinks:
         description:
           - The uplinks that networks reach the outside through. The keys are LXD's, with underscores.
-        type: list
-        elements: dict
+        type: raw
         default: []
         options:
           name:
@@ -151,11 +150,14 @@ argument_specs:
             type: str
             choices: [present, absent]
             default: present
+          description:
+            description:
+              - Free-form description of the uplink. It is stored with the configuration and does not affect traffic.
+            type: str
       ovn_networks:
         description:
           - The networks. The keys are LXD's, with underscores; see the module P(overlay.ovn.network#module).
-        type: list
-        elements: dict
+        type: raw
         default: []
         options:
           name:
@@ -467,11 +469,14 @@ argument_specs:
             type: str
             choices: [present, absent]
             default: present
+          description:
+            description:
+              - Free-form description of the network. It is stored with the configuration and does not affect traffic.
+            type: str
       ovn_instances:
         description:
           - The instances and their NICs.
-        type: list
-        elements: dict
+        type: raw
         default: []
         options:
           name:

@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: Check an inventory for OVN as a whole before anything is written.
+  description: Validate the OVN inventory before any change is made.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

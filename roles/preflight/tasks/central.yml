@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # preflight_central: the host to look at. Not in a loop of one task: with one host that is dead, the facts of all others would be lost.
-- name: Look whether the central host answers, and has the databases
+- name: Check that the central host is reachable and has OVN installed
   overlay.ovn.package_facts:
     names: "{{ ['*ovn*-central'] + hostvars[preflight_central].ovn_central_packages | default([]) }}"
   when: not (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_lost)).found

@@ -3,14 +3,34 @@
 ---
 # To be run once. What no module can see: whether the lists and the hosts of the inventory fit together, whichever hosts the run is
 # limited to. Nothing is written before this has passed.
-- name: Look for a central host that northbound tasks can run on, among those that this run leaves out
+- name: Validate option names, types and sizes in the resource lists
+  ansible.builtin.fail:
+    msg: "{{ __preflight_errors }}"
+  when:
+    # Always true. The filter warns about misspelt variable names, here including play variables.
+    - hostvars | overlay.ovn._review_variables([inventory_hostname], query('ansible.builtin.varnames', '^ovn_')) is sequence
+    - __preflight_errors | length > 0
+  vars:
+    __preflight_errors: "{{ __preflight_lists | overlay.ovn._resource_errors }}"
+    __preflight_lists:
+      ovn_uplinks: "{{ ovn_uplinks | default(none) }}"
+      ovn_networks: "{{ ovn_networks | default(none) }}"
+      ovn_network_acls: "{{ ovn_network_acls | default(none) }}"
+      ovn_network_address_sets: "{{ ovn_network_address_sets | default(none) }}"
+      ovn_network_forwards: "{{ ovn_network_forwards | default(none) }}"
+      ovn_network_load_balancers: "{{ ovn_network_load_balancers | default(none) }}"
+      ovn_network_peers: "{{ ovn_network_peers | default(none) }}"
+      ovn_instances: "{{ ovn_instances | default(none) }}"
+      ovn_expectations: "{{ ovn_expectations | default(none) }}"
+
+- name: Find a usable central host among the hosts excluded from this run
   ansible.builtin.include_tasks: central.yml
   loop: "{{ __common_central_hosts | reject('in', ansible_play_hosts_all) }}"
   loop_control:
     loop_var: preflight_central
   when: __common_central_hosts | length > 1
 
-- name: Refuse an inventory whose lists and hosts do not fit together
+- name: Validate references between hosts, uplinks, networks and instances
   ansible.builtin.fail:
     msg: "{{ __common_faults }}"
   when: __common_faults | length > 0
@@ -19,9 +39,9 @@
       {{ __common_lists | overlay.ovn.inventory_faults(
            __common_chassis_hosts, __common_gateway_hosts, __common_identities, __common_southbound | length > 0) }}
     __common_lists:
-      ovn_uplinks: "{{ ovn_uplinks | default([]) }}"
-      ovn_networks: "{{ ovn_networks | default([]) }}"
-      ovn_instances: "{{ ovn_instances | default([]) }}"
+      ovn_uplinks: "{{ __common_input_uplinks }}"
+      ovn_networks: "{{ __common_input_networks }}"
+      ovn_instances: "{{ __common_input_instances }}"
       ovn_state: "{{ ovn_state | default(none) }}"
       tls: "{{ __preflight_tls if __common_tls else {} }}"
     __preflight_tls:
@@ -32,7 +52,7 @@
         {{ '' if ovn_ca_cert is defined or not __common_client_files or __common_northbound_host in __common_certified
            else __common_northbound_host }}
 
-- name: Refuse hosts whose packages and services are not known
+- name: Check that each host runs a supported distribution
   ansible.builtin.fail:
     msg: "{{ __common_faults }}"
   when: __common_faults | length > 0

@@ -31,8 +31,7 @@ argument_specs:
       ovn_uplinks:
         description:
           - The uplinks that networks reach the outside through. The keys are LXD's, with underscores.
-        type: list
-        elements: dict
+        type: raw
         default: []
         options:
           name:
@@ -159,6 +158,10 @@ argument_specs:
             type: str
             choices: [present, absent]
             default: present
+          description:
+            description:
+              - Free-form description of the uplink. It is stored with the configuration and does not affect traffic.
+            type: str
       ovn_uplink_parents:
         description:
           - Variable of a gateway. What an uplink is there, by its name, where it differs from what C(ovn_uplinks) says of all hosts.

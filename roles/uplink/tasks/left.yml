@@ -22,7 +22,7 @@
     # Networks that a check run only foresees elsewhere are still there; those that it has no parent for stay, on others.
     force: "{{ ansible_check_mode or item not in __common_uplinks_gone + __uplink_pruned }}"
   loop: >-
-    {{ ovn_uplinks | default([]) | map(attribute='name') | difference(__uplink_wishes | map(attribute='name')) + __uplink_pruned }}
+    {{ __common_input_uplinks | map(attribute='name') | difference(__uplink_wishes | map(attribute='name')) + __uplink_pruned }}
   register: __uplink_left
   when:
     - __uplink_is_gateway or item in __uplink_pruned

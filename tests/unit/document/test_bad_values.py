@@ -85,19 +85,19 @@ def refused(site, kind: str, options: dict, without: str | None = None) -> Inval
 @pytest.mark.parametrize(("kind", "options", "option", "value", "choice"), CHOICES)
 def test_a_word_that_is_no_choice_is_told_with_the_choices(site, kind, options, option, value, choice):
     text = str(refused(site, kind, options))
-    assert re.search(rf"{kind}\[0\]: value of {option} must be one of: .*\b{choice}\b.*, got: {value}\b", text), text
+    assert re.search(rf"{kind}\[0\]\S*\.{option}\b.*\b{choice}\b.*'{value}'", text), text
 
 
 @pytest.mark.parametrize(("kind", "options", "option"), REQUIRED)
 def test_what_an_entry_of_a_list_cannot_do_without_is_asked_for(site, kind, options, option):
     text = str(refused(site, kind, options))
-    assert re.search(rf"{kind}\[0\]: missing required arguments: {option}\b", text), text
+    assert re.search(rf"{kind}\[0\]\S*\.{option}\b.*required", text), text
 
 
 @pytest.mark.parametrize(("kind", "option"), IDENTITIES)
 def test_what_tells_entries_apart_is_asked_for(site, kind, option):
     text = str(refused(site, kind, {}, without=option))
-    assert re.search(rf"{kind}\[0\]: missing required arguments: {option}\b", text), text
+    assert re.search(rf"{kind}\[0\]\S*\.{option}\b.*required", text), text
 
 
 @pytest.mark.parametrize(("kind", "options", "path", "words"), VALUES)

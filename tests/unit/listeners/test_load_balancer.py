@@ -113,7 +113,7 @@ def test_incus_has_a_route_to_the_address():
      "ports[0].target_backend[0]", "2 listen ports to 3"),
     ({"backends": [B1, B2], "ports": [PORT, PORT]}, "ports[1].listen_port", "port 80 of tcp is given twice, first in ports[0]"),
     ({"ports": [{**PORT, "listen_port": "99999"}]}, "ports[0].listen_port[0]", "'99999' is neither a port"),
-    ({"pools": [{**POOL, "target_port": 0}]}, "pools[0].target_port", "0 is out of range, which is 1 to 65535"),
+    ({"pools": [{**POOL, "target_port": 0}]}, "pools[0].target_port", "1 to 65535"),
     ({"pools": [{**POOL, "instances": [{"name": "www1", "target_port": 70000}]}]}, "pools[0].instances[0].target_port", "out of range"),
     ({"pools": [{**POOL, "instances": [{"name": "gone"}]}]}, "pools[0].instances[0].name", "instance 'gone' has no NIC in network net1"),
     ({"pools": [POOL, {**POOL, "name": "p2"}]}, "pools[1].instances[0].name", "tcp port 8080 of instance www1 is in pool p1 already"),

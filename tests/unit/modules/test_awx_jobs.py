@@ -139,7 +139,7 @@ def test_the_workflow_checks_applies_and_verifies(tmp_path, cloud, credentials):
     assert has_networks(cloud) and told["ovn_differences"] == [] and list((tmp_path / "facts").iterdir())
 
 
-@pytest.mark.parametrize(("hosts", "words"), [(["h0"], "no host in the group ovn_central"), (["central", "h1"], "h0, which is no chassis")])
+@pytest.mark.parametrize(("hosts", "words"), [(["h0"], "no host in the group ovn_central"), (["central", "h1"], "c0 on h0")])
 def test_a_slice_is_refused(cloud, monkeypatch, hosts, words):
     """AWX gives each a part of the hosts, and does not say so."""
     monkeypatch.setattr(cloud, "hosts", [each for each in cloud.hosts if each in hosts])
@@ -177,7 +177,7 @@ def test_instances_of_a_text_area_join_those_that_the_chassis_know(cloud, monkey
 
 
 @pytest.mark.parametrize(("given", "words"), [
-    ({"ovn_extra": "ovn_networks: [a"}, "ovn_extra: is no YAML"),
+    ({"ovn_extra": "ovn_networks: [a"}, "ovn_extra: is not valid YAML"),
     ({"ovn_extra": "ovn_networks: [{name: guests}]", "ovn_networks": []}, "ovn_networks is set with -e"),
 ])
 def test_a_text_area_that_cannot_be_added_is_refused(cloud, given, words):

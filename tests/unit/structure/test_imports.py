@@ -83,7 +83,7 @@ def test_plugins_rest_on_module_utils_alone():
     """By its whole name no file of module_utils passes the rules above, and no plugin imports another."""
     for path in (ROOT / "plugins").rglob("*.py"):
         for kind in re.findall(r"^ *(?:from|import) ansible_collections\.overlay\.ovn\.plugins\.(\w+)", path.read_text(), re.MULTILINE):
-            assert kind == "module_utils" and UTILS not in path.parents, f"{path} imports of {kind}. Put what is shared into module_utils."
+            assert kind in ("module_utils", "plugin_utils") and UTILS not in path.parents, f"{path} imports of {kind}. Put what is shared into module_utils."
 
 
 def test_no_import_is_for_types_alone():

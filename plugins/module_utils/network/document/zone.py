@@ -15,6 +15,7 @@ from ..base.addresses import Address
 from ..base.reading import Reading
 from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
+from .reverse_zone import address_range, pointer_name
 
 TTL = 300
 TTL_RANGE = range(2**31)
@@ -179,11 +180,26 @@ def _record(zone: Zone, network: Network, name: str, address: Address) -> Record
         return None
     if zone.version is None:
         return Record(f"{name}.{zone.name}", "A" if address.version == 4 else "AAAA", str(address))
-    pointer = address.reverse_pointer
-    if not pointer.endswith(f".{zone.name}"):
+    pointer = pointer_name(address, zone.name)
+    if pointer is None:
         return None
     forward = network.settings.options.get("dns_zone_forward") or [network.settings.domain]
     return Record(pointer, "PTR", f"{name}.{forward[0].rstrip('.').lower()}.")
+
+
+def zone_warnings(zone: Zone, document: Document) -> Iterator[str]:
+    """Yield the reasons why a reverse zone has no PTR records for a network."""
+    if zone.version is None:
+        return
+    option, covered = f"dns_zone_reverse_ipv{zone.version}", address_range(zone.name)
+    networks = [network for network in document.networks.values() if _is_in(zone, network)]
+    if not networks and not zone.extra:
+        yield f"Reverse zone {zone.name} has no PTR records, because no network uses it. Set {option} on a network."
+    for network in networks:
+        subnet = network.settings.sides[zone.version].subnet
+        if not (subnet and covered and int(subnet[0]) <= covered[-1] and covered[0] <= int(subnet[-1])):
+            yield (f"Reverse zone {zone.name} has no PTR records for network {network.name}, because it does not match the network's "
+                   f"IPv{zone.version} subnet ({subnet or 'none'}). Correct {option} and the zone name.")
 
 
 def check_zone(zone: Zone, records: list[Record], reading: Reading) -> None:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...arguments import STATE, merge
 from . import acl, address_set, forward, load_balancer, network, nic, peer, uplink
 
 ENTRIES = {
@@ -17,3 +18,5 @@ ENTRIES = {
     "network_peers": peer.OPTIONS,
     "network_nics": nic.OPTIONS,
 }
+# The argument specification of a whole network configuration.
+DOCUMENT: dict[str, dict] = {kind: {"type": "list", "elements": "dict", "options": merge(options, STATE)} for kind, options in ENTRIES.items()}

@@ -66,6 +66,7 @@ OPTIONS = {
     "l2proxy": {"type": "str", "choices": ["dnat_and_snat", "arp_proxy"]},
     **SECURITY,
     "tunnels": {"type": "list", "elements": "dict", "options": TUNNEL},
+    "description": TEXT,
     "user": {"type": "dict"},
     "volatile_bridge_hwaddr": TEXT,
     "volatile_network_ipv4_address": TEXT,

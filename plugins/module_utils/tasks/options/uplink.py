@@ -32,5 +32,6 @@ OPTIONS = {
     **_family(6),
     "dns_nameservers": TEXTS,
     "ovn_ingress_mode": {"type": "str", "choices": ["l2proxy", "routed"], "default": "l2proxy"},
+    "description": TEXT,
     "user": {"type": "dict"},
 }

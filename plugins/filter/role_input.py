@@ -1,0 +1,55 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Internal filters that normalize and validate role variables. Each filter is documented in the YAML file of its name."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+
+from ansible import plugins
+from ansible.errors import AnsibleFilterError
+from ansible.utils.display import Display
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import corrected_settings, resource_list, variable_warnings
+
+# From ansible-core 2.19 on, an undefined variable inside a list only fails the tasks that use that value.
+keep_undefined = getattr(plugins, "accept_lazy_markers", lambda function: function)
+
+
+@keep_undefined
+def _resource_list(value: Any, variable: str) -> list[Any]:
+    """Return the canonical form of a resource list, or fail if the list is invalid."""
+    resources, faults = resource_list(value, variable)
+    if faults:
+        raise AnsibleFilterError(InvalidInput(faults).reason)
+    return resources
+
+
+@keep_undefined
+def _resource_errors(lists: Mapping[str, Any]) -> str:
+    """Return one message with the validation errors of several resource lists, or an empty string."""
+    faults = [fault for variable, value in lists.items() for fault in resource_list(value, variable)[1]]
+    return str(InvalidInput(faults)) if faults else ""
+
+
+def _review_variables(hostvars: Any, hosts: Iterable[str], other_names: Iterable[str] = ()) -> list[dict[str, Any]]:
+    """Warn about misspelt and empty variables, and return the settings that have to be replaced by their canonical form."""
+    corrections = []
+    warnings: set[str] = set()
+    for host in hosts:
+        variables = hostvars.raw_get(host)
+        warnings.update(variable_warnings(variables, other_names))
+        corrections += [{"host": host, "name": name, "value": value} for name, value in corrected_settings(variables).items()]
+    for warning in sorted(warnings):
+        Display().warning(warning)
+    return corrections
+
+
+class FilterModule:
+    """Filters for role variables."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        return {"_resource_list": _resource_list, "_resource_errors": _resource_errors, "_review_variables": _review_variables}
