@@ -15,6 +15,7 @@ from ...host.chassis.release import installed_version
 from ...host.chassis.southbound import Bound, Registered, registered
 from ...host.chassis.spec import chassis_want, completed, read_chassis
 from ...host.ovs.apply import host_database, reconcile_host
+from ...normalize import normalize
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from .chassis import WISHES, host_row
@@ -64,7 +65,7 @@ def _expected(options: dict | None) -> dict | None:
     """The options of the module chassis, checked as that would."""
     if options is None:
         return None
-    result = ArgumentSpecValidator(WISHES).validate(options)
+    result = ArgumentSpecValidator(WISHES).validate(normalize(WISHES, options, "expected"))
     if result.error_messages:
         raise InvalidInput([Fault("expected", message) for message in result.error_messages])
     return result.validated_parameters
