@@ -23,6 +23,7 @@ from .northd import recompute
 from .ovsdb import operations as op
 from .ovsdb.session import Session
 from .ovsdb.watch import require_library, wait_for_northbound
+from .prerequisites.check import missing_prerequisites
 from .reconcile.engine import Counter, Outcome, reconcile
 from .reconcile.state.change import Plan
 from .reconcile.summary import NOTHING, with_entries
@@ -100,7 +101,7 @@ def apply_northbound(
         outcome = reconcile(
             session, TABLES, program, owner=options.owner, adopt=adopt, strict=options.strict, check_mode=options.check_mode, foresee=foresee,
             counter=NB_CFG if wait else None, beside=lambda plan: [*recompute(plan), *beside(plan)], hints=hints, keeps=landed is not None,
-            most_rows=options.most_rows,
+            most_rows=options.most_rows, review=lambda plan: missing_prerequisites(plan, session, options.connection),
         )
         if landed and outcome.changed:
             landed(outcome)

@@ -13,6 +13,8 @@ OUR_KEYS = (MARK_PREFIX,)
 
 # Whose it is: the option owner.
 OWNER_MARK = "overlay_owner"
+# The owner of the Connection rows that the central role creates.
+CENTRAL_OWNER = "overlay.ovn.central"
 # What a user calls a row that is found by what it holds: the option id.
 ID_MARK = "overlay_id"
 # The name of a row in a table that has no column for one, as the key of a declaration says it.

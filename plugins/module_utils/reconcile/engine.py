@@ -109,6 +109,7 @@ def reconcile(
     hints: dict[Table, Hint] | None = None,
     keeps: bool = False,
     most_rows: int | None = None,
+    review: Callable[[Plan], Iterable[Fault]] = lambda plan: (),
 ) -> Outcome:
     """Make a database with these C(tables) hold what C(program) wants of it.
 
@@ -117,9 +118,11 @@ def reconcile(
     will speak of, where that is known before it has run: it is read while it runs. What is doubtful is a warning in
     the result, and C(strict) an error. With C(check_mode) nothing is written; with C(foresee) too, rows that are named and not there are
     warnings: earlier tasks may make them, which have only been checked. With C(keeps) the outcome will be asked for its way back. Raises
-    InvalidInput before anything is written, Conflict when other writers were first in every attempt.
+    InvalidInput before anything is written, Conflict when other writers were first in every attempt. C(review) returns further warnings
+    about a plan whose rows the user specified directly.
     """
-    run = _Run(database, tables, program, owner, adopt, strict, check_mode, foresee and check_mode, counter, beside, hints, keeps, most_rows)
+    run = _Run(database, tables, program, owner, adopt, strict, check_mode, foresee and check_mode, counter, beside, hints, keeps, most_rows,
+               review)
     for attempt in range(ATTEMPTS):
         if isinstance(run.trouble, (Conflict, OutcomeUnknown)):
             time.sleep(random.uniform(0, PAUSE * attempt))
@@ -146,6 +149,7 @@ class _Run:
     hints: dict[Table, Hint] | None
     keeps: bool
     most_rows: int | None
+    review: Callable[[Plan], Iterable[Fault]]
     trouble: Exception | None = None
     # A transaction whose answer was lost: what it would have done, and how it was lost.
     uncertain: Outcome | None = None
@@ -183,6 +187,7 @@ class _Run:
         PROGRESS.begin(f"comparing {len(want.rows)} rows")
         plan = make_plan(left, have, owner=self.owner, adopt=self.adopt, foresee=self.foresee)
         have = with_full_rows(have, plan.to_check(), database)
+        plan.doubts += () if want.closed else self.review(plan)
         doubts = check_plan(plan, want, left, have, database, owner=self.owner, strict=self.strict)
         mend(plan, want, have, database)
         lost = aside(plan, have, database) if self.keeps else []

@@ -21,6 +21,7 @@ from .endpoints import (
     monitored,
     version_of,
     vip,
+    with_brackets,
 )
 from .health import CHECK_KEYS
 
@@ -122,6 +123,14 @@ def template_has_a_family(balancer: dict) -> tuple[str, str] | None:
     return None
 
 
+def ipv6_ports_have_brackets(balancer: dict) -> tuple[str, str] | None:
+    """Warn when a protocol is set and a VIP and all its backends look like IPv6 addresses with ports but without brackets."""
+    for key, value in balancer["vips"].items() if balancer["protocol"] else ():
+        if all(with_brackets(text) for text in (key, *value.split(",")) if text):
+            return "vips", f"key {key!r}: OVN reads this as an IPv6 address without a port. For a port, use brackets: {with_brackets(key)}."
+    return None
+
+
 LOAD_BALANCER = Table(
     "Load_Balancer",
     DATABASE,
@@ -146,7 +155,7 @@ LOAD_BALANCER = Table(
         can_be_checked,
         template_is_of_its_family,
     ),
-    doubts=(template_has_a_family,),
+    doubts=(template_has_a_family, ipv6_ports_have_brackets),
     mentions=(by_values("ip_port_mappings", "Logical_Switch_Port", "cannot monitor that backend", lambda text: text.partition(":")[0]),),
 )
 

@@ -78,6 +78,9 @@ def check_vip(key: str, value: str) -> None:
 
 def check_template(key: str, value: str) -> None:
     """The same with variables."""
+    for name in sorted(variable_names({key: value})):
+        if not values.LEXABLE.fullmatch(name):
+            raise ValueError(f"{name!r} is not a valid variable name. Use letters, digits, _ and . only, and do not begin with a digit.")
     if not 0 < len(_words(key)) < 3:
         raise ValueError("the VIP of a template load balancer must have the form ^NAME, ^NAME:^NAME or ^NAME:PORT.")
     for text in _parts(value):
@@ -85,6 +88,18 @@ def check_template(key: str, value: str) -> None:
             _endpoint(text)
         elif len(_words(text)) > 2:
             raise ValueError(f"the backend {text} of a template load balancer must have the form ^NAME, ^NAME:^NAME or ^NAME:PORT.")
+
+
+def variable_names(vips: dict[str, str]) -> set[str]:
+    """Return the names of the template variables in VIPs and their backends."""
+    return {name for key, value in vips.items() for name in re.findall(r"\^([^\]^:,\s]*)", f"{key},{value}")}
+
+
+def with_brackets(text: str) -> str | None:
+    """Return [ADDRESS]:PORT if an IPv6 address can also be read as an address followed by a port."""
+    address, _colon, port = text.rpartition(":")
+    bracketed = f"[{address}]:{port}"
+    return bracketed if port.isdigit() and version_of(bracketed) == 6 else None
 
 
 def _parts(value: str) -> list[str]:

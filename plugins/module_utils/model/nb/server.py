@@ -53,7 +53,7 @@ def target(value: str) -> str:
 
 def _in_brackets(value: str, address: str) -> None:
     try:
-        ipaddress.IPv6Address(address)
+        ipaddress.ip_address(address)
     except ValueError:
         raise ValueError(f"{value!r}: {address} is not an IP address. Only IP addresses can be enclosed in brackets.") from None
 

@@ -35,7 +35,12 @@ def _said(after: After, rules: Callable[[Table], Iterable[Callable]], keys: Call
     for change in after.judged:
         row, table = after.of(change), change.wanted.ref.table
         for rule in rules(table):
-            wrong = rule(row)
+            try:
+                wrong = rule(row)
+            except KeyError as exc:
+                if exc.args[0] in row or exc.args[0] not in table.by_column:
+                    raise
+                wrong = "", f"this server's {table} table has no column {exc.args[0]}. The collection needs OVN 22.03 or newer."
             if wrong:
                 yield change.wanted.fault(*wrong)
         for name, option in table.keyed.items():

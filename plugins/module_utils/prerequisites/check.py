@@ -1,0 +1,19 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Check that the OVN deployment can do what a northbound plan configures."""
+
+from __future__ import annotations
+
+from ..connect import Connection
+from ..errors import Fault
+from ..ovsdb.database import Database
+from ..reconcile.state.change import Plan
+from .rbac import blocked_by_rbac
+from .releases import unsupported_keys
+from .templates import undefined_variables
+
+
+def missing_prerequisites(plan: Plan, northbound: Database, connection: Connection) -> list[Fault]:
+    """Return warnings for settings that will have no effect. Raise InvalidInput for those that would stop traffic."""
+    return [*unsupported_keys(plan, northbound.schema), *undefined_variables(plan, northbound), *blocked_by_rbac(plan, northbound, connection)]
