@@ -208,6 +208,8 @@ class Want:
     may_have_gone: bool = False
     # What it comes to in the user's own words, where these are others than rows.
     entries: tuple[EntryChange, ...] | None = None
+    # Validation warnings about the input. With strict they are errors.
+    warnings: list[Fault] = field(default_factory=list)
 
     @property
     def may_remove(self) -> bool:

@@ -89,10 +89,10 @@ def test_a_row_that_was_made_without_an_id_gets_one(site, four_steps):
 
 def test_two_ids_are_not_for_one_row(site):
     site.task(nb.ACL, **ACL, id="one")
-    with pytest.raises(InvalidInput, match="^id: there is ACL .* already, with the id 'one'"):
+    with pytest.raises(InvalidInput, match="^id: ACL .* id 'one'"):
         site.task(nb.ACL, **ACL, id="two")
     site.task(nb.ACL, **{**ACL, "match": CLOSED}, id="two")
-    with pytest.raises(InvalidInput, match="^id: there is ACL .* already, with the id 'one'"):
+    with pytest.raises(InvalidInput, match="^id: ACL .* id 'one'"):
         site.task(nb.ACL, **ACL, id="two")
 
 

@@ -42,9 +42,9 @@ LACKING = [
     (nb.LOGICAL_SWITCH_PORT, {**LSP, "switch": "nowhere"}, "switch: there is no Logical_Switch nowhere"),
     (nb.LOGICAL_SWITCH_PORT, {**LSP, "dhcpv4_options": "nothing"}, "dhcpv4_options: there is no DHCP_Options nothing"),
     (nb.LOGICAL_SWITCH_PORT, {**LSP, "ha_chassis_group": "nobody"}, "ha_chassis_group: there is no HA_Chassis_Group nobody"),
-    (nb.LOGICAL_ROUTER_PORT, {**LRP, "mac": None}, "mac: must be given"),
-    (nb.ROUTER_POLICY, {**POLICY, "action": None}, "action: must be given"),
-    (nb.DHCP_OPTIONS, {"name": "d"}, "cidr: must be given"),
+    (nb.LOGICAL_ROUTER_PORT, {**LRP, "mac": None}, "mac: is required"),
+    (nb.ROUTER_POLICY, {**POLICY, "action": None}, "action: is required"),
+    (nb.DHCP_OPTIONS, {"name": "d"}, "cidr: is required"),
     (nb.PORT_GROUP, {"name": "pg", "ports": ["p9"]}, "ports: there is no Logical_Switch_Port p9"),
 ]
 
@@ -71,7 +71,7 @@ def test_a_check_run_takes_what_is_lacking_for_made_and_tells_it(site):
     before = site.dump()
     for table, options, _message in LACKING:
         result = site.task(table, check=True, **options)
-        assert result["changed"] and "This check run takes it for made" in " ".join(result["warnings"]), options
+        assert result["changed"] and "Check mode assumes" in " ".join(result["warnings"]), options
     assert site.dump() == before
 
 

@@ -89,14 +89,14 @@ def test_what_is_there_is_not_told_and_stays_while_it_is_named(database, name):
                  {"routers": [{"name": "r0", "ports": [{"name": "r0-x", "state": "absent"}]}]},
                  {kind: [{"name": each["name"], "state": "absent"} for each in entries] for kind, entries in named.items()}]
     told = [words for document in documents if (words := refusal(database, document))]
-    assert all(f" goes, and {table} " in words and "Nothing was changed" in words for words in told)
+    assert all(f" deleted, but {table} " in words and "Nothing was changed" in words for words in told)
     assert bool(told) != (name in LOOSE) and database.dump() == before
 
 
 def refusal(database, document: dict) -> str:
     """Why a document is refused; nothing where it is not."""
     try:
-        database.topology(document, check=True)
+        database.topology(document, check=True, strict=True)
     except InvalidInput as exc:
         return str(exc)
     return ""
@@ -115,7 +115,7 @@ def test_a_bulk_state_keeps_what_rules_name_too(database):
     document = {**THERE, "switches": [{"name": "sw0", "acls": [rule]}]}
     database.topology(document)
     left = {"switches": document["switches"]}
-    refused(lambda: database.topology(left, state="overridden"), "Address_Set office goes", f"ACL to-lport 1 {rule['match']} names it (match)")
+    refused(lambda: database.topology(left, state="overridden", strict=True), "Address_Set office", f"ACL to-lport 1 {rule['match']}", "(match)")
     other = {"switches": [{"name": "sw0", "acls": [{**rule, "match": "ip4"}]}]}
     assert database.topology(other, state="overridden")["changed"]
 

@@ -106,9 +106,9 @@ def test_a_route_names_the_session_of_its_next_hop(gateway, four_steps):
     gateway.task(nb.BFD, **{**SESSION, "dst_ip": "10.0.0.253"})
     gateway.task(nb.BFD, **SESSION)
     other = {**SESSION, "dst_ip": "10.0.0.253"}
-    refused(lambda: gateway.task(nb.STATIC_ROUTE, **ROUTE, bfd=other), "^bfd: .*10.0.0.253.*10.0.0.254")
+    refused(lambda: gateway.task(nb.STATIC_ROUTE, **ROUTE, bfd=other, strict=True), "^bfd: .*10.0.0.253.*10.0.0.254")
     document = {"routers": [{"name": "r0", "static_routes": [{"ip_prefix": "0.0.0.0/0", "nexthop": "10.0.0.254", "bfd": other}]}]}
-    refused(lambda: gateway.topology(document), r"routers\[0\]\.static_routes\[0\]\.bfd: the BFD session")
+    refused(lambda: gateway.topology(document, strict=True), r"routers\[0\]\.static_routes\[0\]\.bfd: the BFD session")
     four_steps(lambda **rest: gateway.task(nb.STATIC_ROUTE, **rest, strict=True), **ROUTE, bfd=SESSION)
 
 
@@ -122,7 +122,7 @@ def test_a_policy_names_the_sessions_of_its_next_hops(gateway):
         pytest.skip("bfd_sessions came with OVN 24.03")
     gateway.task(nb.BFD, **SESSION)
     policy = {"router": "r0", "priority": 1, "match": "ip4", "action": "reroute", "bfd_sessions": [SESSION]}
-    refused(lambda: gateway.task(nb.ROUTER_POLICY, **policy, nexthops=["10.0.0.9"]), "^bfd_sessions: .*10.0.0.254")
+    refused(lambda: gateway.task(nb.ROUTER_POLICY, **policy, nexthops=["10.0.0.9"], strict=True), "^bfd_sessions: .*10.0.0.254")
     assert not warnings(gateway.task(nb.ROUTER_POLICY, **policy, nexthops=["10.0.0.9", "10.0.0.254"]))
 
 
@@ -185,14 +185,14 @@ def test_a_group_makes_gateway_chassis_count_for_nothing(router):
 def test_a_router_that_is_a_gateway_has_no_gateway_port(router):
     router.task(nb.LOGICAL_ROUTER, name="r0", options={"chassis": "c1"})
     wrong = "r0 is a gateway router bound to c1"
-    refused(lambda: router.task(nb.LOGICAL_ROUTER_PORT, router="r0", name="r0-up", ha_chassis_group="g"), f"^ha_chassis_group: {wrong}")
-    refused(lambda: router.task(nb.GATEWAY_CHASSIS, router_port="r0-up", chassis_name="c1"), f"^chassis_name: {wrong}")
+    refused(lambda: router.task(nb.LOGICAL_ROUTER_PORT, router="r0", name="r0-up", ha_chassis_group="g", strict=True), f"^ha_chassis_group: {wrong}")
+    refused(lambda: router.task(nb.GATEWAY_CHASSIS, router_port="r0-up", chassis_name="c1", strict=True), f"^chassis_name: {wrong}")
 
 
 @pytest.mark.parametrize("made", [{"ha_chassis_group": "g"}, {"gateway_chassis": GATEWAY}])
 def test_a_router_with_a_gateway_port_is_none_as_a_whole(router, made):
     router.topology({"routers": [{"name": "r0", "ports": [{"name": "r0-up", **made}]}]}, strict=True)
-    refused(lambda: router.task(nb.LOGICAL_ROUTER, name="r0", options={"chassis": "c1"}), "r0 is a gateway router bound to c1")
+    refused(lambda: router.task(nb.LOGICAL_ROUTER, name="r0", options={"chassis": "c1"}, strict=True), "r0 is a gateway router bound to c1")
     gone = {"name": "r0-up", "ha_chassis_group": ""} if "ha_chassis_group" in made else {"name": "r0-up", "gateway_chassis": [
         {**GATEWAY[0], "state": "absent"}]}
     assert not warnings(router.topology({"routers": [{"name": "r0", "options": {"chassis": "c1"}, "ports": [gone]}]}))

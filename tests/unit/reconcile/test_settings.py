@@ -65,7 +65,7 @@ def test_what_copies_are_sent_to_is_an_address_or_a_name(database, four_steps, k
 ])
 def test_what_northd_does_not_read_is_refused(database, column, given):
     with pytest.raises(InvalidInput, match=f"^other_config: key '{column}': "):
-        database.task(nb.LOGICAL_SWITCH, name="s", other_config={"subnet": "10.20.0.0/24", column: given})
+        database.task(nb.LOGICAL_SWITCH, name="s", other_config={"subnet": "10.20.0.0/24", column: given}, strict=True)
     assert not database.count("Logical_Switch")
 
 
@@ -91,7 +91,7 @@ def web(database):
 def test_a_set_of_dhcp_options_stays_whole(web, options, rest, words):
     before = web.dump()
     with pytest.raises(InvalidInput, match=words):
-        web.task(nb.DHCP_OPTIONS, name="web", options=options, **rest)
+        web.task(nb.DHCP_OPTIONS, name="web", options=options, strict=True, **rest)
     assert web.dump() == before
 
 
@@ -101,7 +101,7 @@ def test_a_set_of_dhcp_options_stays_whole(web, options, rest, words):
 ])
 def test_a_new_set_of_dhcp_options_has_what_ovn_needs(database, cidr, options, needs):
     with pytest.raises(InvalidInput, match=f"^options: {needs};"):
-        database.task(nb.DHCP_OPTIONS, name="bare", **cidr, options=options)
+        database.task(nb.DHCP_OPTIONS, name="bare", **cidr, options=options, strict=True)
 
 
 def test_a_set_that_is_still_empty_is_doubted(database):
@@ -111,7 +111,7 @@ def test_a_set_that_is_still_empty_is_doubted(database):
 def test_each_dhcp_option_that_cannot_be_read_is_named(database):
     options = {
         "server_id": "169.254.0.1", "server_mac": "0f:ff:ee:00:00:02", "lease_time": "86400", "mtu": "1500", "router": "10.210.4.1",
-        "dns_server": "{10.210.4.201", "domain_name": "lab.example", "classless_static_route": "{10.1.0.0/16 10.210.4.9}",
+        "dns_server": "{10.210.4.201", "domain_name": "lab.example", "classless_static_route": "{10.1.0.0/16 via 10.210.4.9}",
         "ntp_server": "{10.210.4.5, fd42::5}", "tftp_server": "10.210.4.300",
     }
     with pytest.raises(InvalidInput) as caught:
@@ -187,7 +187,7 @@ def test_router_advertisements_are_taken(port):
 ])
 def test_numbers_have_the_bounds_of_ovn(port, column, key, value):
     with pytest.raises(InvalidInput, match=f"^{column}: key '{key}'"):
-        port(**{column: {key: value}})
+        port(**{column: {key: value}}, strict=key in ("mtu", "min_interval", "max_interval"))
 
 
 @pytest.mark.parametrize("rest, words", [

@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import os
 import subprocess
+from itertools import permutations
 
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound import TABLES
+from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import row
 
 from ...support.servers import Server
 from ...support.sites import port, rule, site
@@ -30,6 +32,13 @@ GATEWAY = {
     "ha_chassis_groups": [{"name": "ha0", "ha_chassis": [{"chassis_name": "host1", "priority": 1}]}],
     "routers": [{"name": "gw", "ports": [{"name": "gw-p", "mac": "00:16:3e:00:00:02", "networks": ["10.9.0.1/24"], "ha_chassis_group": "ha0"}]}],
 }
+
+WEAKLY_REFERENCED = {
+    "load_balancers": [{"name": "l"}],
+    "dns": [{"name": "d"}],
+    "switches": [{"name": "s", "load_balancer": ["l"], "dns_records": ["d"]}, {"name": "t"}],
+}
+DELETED = {**WEAKLY_REFERENCED, "switches": [{"name": "t"}]}
 
 # What is there before, the document, and the task's options.
 STEPS = {
@@ -53,6 +62,12 @@ STEPS = {
         "switches": [{"name": "sw", "other_config": {"mcast_snoop": "true"}, "ports": [{"name": "sw-p1", "state": "absent"}]}],
         "port_groups": [{"name": "pg", "external_ids": {"note": "x"}}],
     }, {}),
+    "a switch loses weak references to two tables": (WEAKLY_REFERENCED, DELETED, {"state": "absent"}),
+    "more than 200 updated rows lose a weak reference": (
+        {"dns": [{"name": "d"}], "switches": [{"name": f"s{each}", "dns_records": ["d"]} for each in range(210)]},
+        {"dns": [{"name": "d", "state": "absent"}], "switches": [{"name": f"s{each}", "external_ids": {"a": "b"}} for each in range(210)]},
+        {},
+    ),
     "adopted": (site(), site(), {"adopt": True, "owner": "somebody else"}),
 }
 
@@ -92,6 +107,13 @@ def test_the_script_works_in_a_database_that_nobody_has_opened_yet(database, sho
         assert Database(server).count("NB_Global") == 1
     finally:
         server.stop()
+
+
+def test_no_order_of_deletions_leaves_a_dangling_reference(database):
+    for order in permutations([("Load_Balancer", "l"), ("DNS", "d"), ("Logical_Switch", "t")]):
+        database.topology(WEAKLY_REFERENCED)
+        assert database.apply(*(row(TABLES[table], (name,), state="absent") for table, name in order))["plan"]["destroy"] == 3
+        assert database.holes() == [], order
 
 
 def everything(database: Database) -> dict:

@@ -218,7 +218,7 @@ def test_rows_of_other_systems_are_not_touched(database):
 def test_a_row_that_was_renamed_by_hand_is_named_with_its_new_name(database):
     database.task(nb.LOGICAL_SWITCH, name="sw0")
     database.write(op.update("Logical_Switch", [], {"name": "renamed"}))
-    with pytest.raises(InvalidInput, match="was renamed to 'renamed' since"):
+    with pytest.raises(InvalidInput, match="was renamed to 'renamed'"):
         database.task(nb.LOGICAL_SWITCH, name="sw0")
 
 

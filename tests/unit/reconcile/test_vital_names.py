@@ -63,7 +63,7 @@ def test_a_session_comes_with_its_port_or_after_it(database):
 ], ids=["port", "router", "replaced", "overridden", "absent", "renamed", "disabled"])
 def test_a_port_stays_while_a_session_names_it(watched, take):
     before = watched.dump()
-    refused(lambda: take(watched), "Logical_Router_Port r0-up", "BFD r0-up 10.0.0.2 names it (logical_port)")
+    refused(lambda: take(watched), "Logical_Router_Port r0-up", "BFD r0-up 10.0.0.2", "(logical_port)")
     assert watched.dump() == before
 
 

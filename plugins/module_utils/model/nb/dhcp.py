@@ -26,7 +26,7 @@ def address_list(address: Form) -> Form:
 
     def form(value: str) -> str:
         several = _in_braces(value)
-        for word in [value] if several is None else re.split(r"\s*,\s*|\s+", several):
+        for word in [value] if several is None else _items(several):
             try:
                 address(word)
             except ValueError as exc:
@@ -38,7 +38,7 @@ def address_list(address: Form) -> Form:
 
 def routes(value: str) -> str:
     """Pairs of a network and the router to it, in braces."""
-    words_ = [word.strip() for word in (_in_braces(value) or "").split(",")]
+    words_ = _items(_in_braces(value) or "")
     try:
         if len(words_) % 2:
             raise ValueError("Each destination network must be followed by a router address.")
@@ -75,6 +75,11 @@ def quoted_names(value: str) -> str:
 def host(value: str) -> str:
     """A server: its IPv4 address, or its name in double quotes."""
     return quoted(value) if re.search(r'["A-Za-z]', value) else values.ipv4(value)
+
+
+def _items(text: str) -> list[str]:
+    """Split the contents of a set. In OVN's syntax, the comma after each item is optional."""
+    return re.split(r"\s*,\s*|\s+", text.removesuffix(",").rstrip())
 
 
 def _in_braces(value: str) -> str | None:
@@ -127,16 +132,8 @@ IPV6 = keys(
 )
 
 
-def _has_what_dhcp_needs(row: dict) -> tuple[str, str] | None:
-    """A set without any options is one that is still to be filled."""
-    return _lacks(row) if row.get("options") else None
-
-
-def _is_still_empty(row: dict) -> tuple[str, str] | None:
-    return None if row.get("options") else _lacks(row)
-
-
 def _lacks(row: dict) -> tuple[str, str] | None:
+    """Report missing mandatory options. This is a warning because a later task may add them."""
     held = row.get("options") or {}
     version = 6 if ":" in (row.get("cidr") or "") else 4
     missing = [key for key in NEEDED[version] if not held.get(key)]
@@ -156,8 +153,7 @@ DHCP_OPTIONS = Table(
         Option("options", "dict", keys=ByFamily({**IPV6.forms, **IPV4.forms}, four=IPV4, six=IPV6), several=several),
         EXTERNAL_IDS,
     ),
-    rules=(_has_what_dhcp_needs,),
-    doubts=(_is_still_empty,),
+    doubts=(_lacks,),
 )
 
 DHCP_RELAY = Table(

@@ -190,7 +190,7 @@ ROUTE = (
         at=NAMES, when="nexthop", beside=SUBNETS,
     ),
     Relation(
-        "bfd", "BFD", rules=(_session_is_of_the_next_hop,), doubts=(_session_is_at_the_way_out("bfd"),),
+        "bfd", "BFD", doubts=(_session_is_of_the_next_hop, _session_is_at_the_way_out("bfd")),
         mine=frozenset({"nexthop", "output_port"}), theirs=frozenset({"dst_ip", "logical_port"}),
     ),
     WAY_OUT,
@@ -201,7 +201,7 @@ POLICY = (
         at=NAMES, when="nexthops", beside=SUBNETS,
     ),
     Relation(
-        "bfd_sessions", "BFD", rules=(_session_is_of_a_next_hop,), doubts=(_session_is_at_the_way_out("bfd_sessions"),),
+        "bfd_sessions", "BFD", doubts=(_session_is_of_a_next_hop, _session_is_at_the_way_out("bfd_sessions")),
         mine=frozenset({"nexthops", "output_port"}), theirs=frozenset({"dst_ip", "logical_port"}),
     ),
     WAY_OUT,
@@ -212,13 +212,13 @@ TRANSLATION = (
 )
 GATEWAY = (
     Relation(
-        None, "Logical_Router", rules=(_router_has_no_chassis,), mine=frozenset({"ha_chassis_group"}), theirs=frozenset({"name", "options"}),
+        None, "Logical_Router", doubts=(_router_has_no_chassis,), mine=frozenset({"ha_chassis_group"}), theirs=frozenset({"name", "options"}),
         when="ha_chassis_group",
     ),
 )
 CHASSIS = (
     Relation(
-        None, "Logical_Router_Port", rules=(_its_router_has_no_chassis,), doubts=(_group_counts_alone,),
+        None, "Logical_Router_Port", doubts=(_its_router_has_no_chassis, _group_counts_alone),
         theirs=frozenset({"name", "ha_chassis_group"}), above=frozenset({"name", "options"}),
     ),
 )

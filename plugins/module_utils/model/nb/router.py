@@ -41,10 +41,7 @@ ADVERTISED = keys(
     texts(values.ipv6, "rdnss"),
     texts(values.domain_names, "dnssl"),
     texts(values.advertised_routes, "route_info"),
-    # What is outside of these, OVN leaves out or changes to the nearest.
-    numbers(1280, 65535, "mtu", zero=True),
-    numbers(4, 1800, "max_interval"),
-    numbers(3, 1350, "min_interval"),
+    numbers(0, 65535, "mtu", "max_interval", "min_interval"),
     flags("send_periodic"),
 )
 PORT_KEYS = keys(
@@ -165,6 +162,18 @@ def _mtu_is_enough(port: dict) -> tuple[str, str] | None:
     return None
 
 
+def _advertised_values_are_in_range(port: dict) -> tuple[str, str] | None:
+    """Report a router advertisement setting that OVN ignores or clamps. The advertisements are still sent."""
+    mtu = number_of(port, "ipv6_ra_configs", "mtu")
+    if mtu and mtu < 1280:
+        return "ipv6_ra_configs", f"key 'mtu': OVN does not advertise {mtu}, which is below the IPv6 minimum. Use 0, or at least 1280."
+    for key, least, most in (("max_interval", 4, 1800), ("min_interval", 3, 1350)):
+        value = number_of(port, "ipv6_ra_configs", key)
+        if value is not None and not least <= value <= most:
+            return "ipv6_ra_configs", f"key {key!r}: OVN replaces {value} with the nearest valid interval. Use {least} to {most} seconds."
+    return None
+
+
 def _advertisements_are_apart(port: dict) -> tuple[str, str] | None:
     most, least = (number_of(port, "ipv6_ra_configs", name) for name in ("max_interval", "min_interval"))
     if most and least and least > most * 3 // 4:
@@ -253,7 +262,7 @@ LOGICAL_ROUTER_PORT = Table(
     ),
     rules=(is_readable("options", BYPASS),),
     relations=related.GATEWAY,
-    doubts=(_mtu_is_enough, _advertisements_are_apart, is_known("options", BYPASS)),
+    doubts=(_mtu_is_enough, _advertised_values_are_in_range, _advertisements_are_apart, is_known("options", BYPASS)),
     mentions=(
         by_name("peer", "Logical_Router_Port", "forwards no packets to the peer router", loose=True),
         by_sets_and_groups("options", "ignores the MTU bypass", BYPASS),

@@ -178,8 +178,7 @@ LOGICAL_SWITCH = Table(
         Option("other_config", "dict", keys=SWITCH_KEYS),
         EXTERNAL_IDS,
     ),
-    rules=(_excluded_are_of_the_subnet,),
-    doubts=(_links_are_named,),
+    doubts=(_excluded_are_of_the_subnet, _links_are_named),
 )
 
 LOGICAL_SWITCH_PORT = Table(

@@ -22,6 +22,9 @@ class Reading:
         self.faults: list[Fault] = [] if faults is None else faults
         # Not given by the task, but found in the database.
         self.is_remembered = is_remembered
+        self.warnings: list[Fault] = []
+        # The options that the database holds for the same resource.
+        self.stored: dict = {}
 
     @cached_property
     def text(self) -> str:
@@ -51,8 +54,18 @@ class Reading:
     def judged(self, option: str, rule: Callable, *args) -> None:
         """Note where what is given breaks a rule, for which C(rule) raises ValueError. What is remembered was judged when it came:
         a rule that is newer must not keep tasks from their work that do not speak of it."""
-        if not self.is_remembered:
+        if option in self.stored and self.stored[option] == self.get(option):
+            self.warn_unless(option, rule, *args)  # an earlier release accepted this value
+        elif not self.is_remembered:
             self.checked(option, rule, *args)
+
+    def warn_unless(self, option: str, rule: Callable, *args: object) -> None:
+        """Record a warning for a resource of the task if C(rule) raises ValueError."""
+        try:
+            if not self.is_remembered:
+                rule(*args)
+        except ValueError as exc:
+            self.warnings.append(Fault(self.where(option), str(exc)))
 
     def items(self, option: str) -> Iterator[tuple[str, Any]]:
         """Each value of a list, with the name under which it can be at fault."""
@@ -62,4 +75,6 @@ class Reading:
     def each(self, option: str) -> Iterator[Reading]:
         """Each entry of a list of entries, its faults collected with ours."""
         for where, value in self.items(option):
-            yield Reading(value, self.where(where), self.faults, is_remembered=self.is_remembered)
+            nested = Reading(value, self.where(where), self.faults, is_remembered=self.is_remembered)
+            nested.warnings = self.warnings
+            yield nested

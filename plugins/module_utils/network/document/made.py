@@ -17,17 +17,18 @@ class Made:
     """The same entry is made of the same options once, as long as what it is read with is the same."""
 
     def __init__(self) -> None:
-        self._known: dict[tuple, tuple[object, tuple[Fault, ...]]] = {}
+        self._known: dict[tuple, tuple[object, tuple[Fault, ...], tuple[Fault, ...]]] = {}
 
     def of(self, kind: Kind, reading: Reading, entries: Mapping[str, Mapping]) -> object:
         """The entry of a Reading, which gets its faults. Who gives an entry comes before who remembers the same: more is judged of it."""
         around = kind.around(reading, entries)
         key = kind.plural, reading.text, around
         if around is not None and key in self._known:
-            entry, faults = self._known[key]
+            entry, faults, warnings = self._known[key]
             reading.faults += faults
+            reading.warnings += warnings
             return entry
         entry = kind.read(reading, entries)
         if around is not None:
-            self._known[key] = entry, tuple(reading.faults)
+            self._known[key] = entry, tuple(reading.faults), tuple(reading.warnings)
         return entry

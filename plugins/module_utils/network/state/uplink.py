@@ -115,7 +115,7 @@ def _side(reading: Reading, version: int) -> UplinkSide:
     _check_apart(reading, version, ranges, leased)
     _check_usable(reading, ranges, gateway)
     if version == 6 and gateway and not ranges:
-        reading.judged("ipv6_ovn_ranges", _may_choose, gateway)
+        reading.warn_unless("ipv6_ovn_ranges", _may_choose, gateway)
     return UplinkSide(
         gateway,
         tuple(each for _where, each in ranges),
@@ -159,7 +159,7 @@ def _ranges(reading: Reading, option: str, version: int, gateway: Interface | No
 
 def _check_usable(reading: Reading, ranges: list[tuple[str, Range]], gateway: Interface | None) -> None:
     for where, each in ranges if gateway else ():
-        reading.judged(where, _usable, each, gateway)
+        reading.warn_unless(where, _usable, each, gateway)
 
 
 def _usable(each: Range, gateway: Interface) -> None:

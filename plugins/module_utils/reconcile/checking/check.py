@@ -31,8 +31,10 @@ def check_plan(plan: Plan, want: Want, left: Want, have: Have, database: Databas
     names, after = Names(plan, have, database), After(plan, have)
     faults = Written(names, left).faults() + Taken(names, left).faults() + check_relations(left, names, after)
     faults += check_edited(plan, want, have, owner) + check_emptied(plan, database)
+    plan.doubts += want.warnings
     note_doubles(left, plan, after, have, database, strict=strict)
-    faults += check_rivals(plan, after, have, database)
+    # A playbook may create the new NAT rule before it deletes the old one. Compiled networks and rollbacks have no such later step.
+    (faults if want.closed else plan.doubts).extend(check_rivals(plan, after, have, database))
     find_doubts = partial(doubts, left, plan, after)
     check_rules(after, faults + (find_doubts() if strict else []))
     return find_doubts

@@ -40,12 +40,14 @@ class Taken:
         users = {(table, row["_uuid"], name): mentions for table, mentions, rows in self._rows(lost)
                  for row in rows for name in self._names_of(mentions, row, lost)}
         labels = self._labels({(table, uuid) for table, uuid, _name in users})
-        told: dict[Name, int] = {}
-        faults = []
+        told: dict[tuple[Name, bool], int] = {}
+        faults: list[Fault] = []
         for (_table, uuid, name), mentions in users.items():
-            told[name] = told.get(name, 0) + 1
-            if told[name] <= TOLD and uuid in labels:
-                faults.append(self._fault(lost[name], name, mentions, labels[uuid]))
+            # A later task may delete the referencing row, so this is only a warning, unless OVN would crash or a change is being undone.
+            fatal = mentions.vital or self.want.may_have_gone
+            told[name, fatal] = told.get((name, fatal), 0) + 1
+            if told[name, fatal] <= TOLD and uuid in labels:
+                (faults if fatal else self.names.plan.doubts).append(self._fault(lost[name], name, mentions, labels[uuid]))
         return faults
 
     def _rows(self, lost: dict[Name, RowChange]) -> Iterator[tuple[Table, Mentions, list[dict]]]:

@@ -102,4 +102,4 @@ class Written:
 
 def _nowhere(mentions: Mentions, mention: Mention) -> str:
     rows = " or ".join(" ".join(row) for row in mention.rows)
-    return f"{rows} does not exist, so OVN {mentions.effect}. Create it first or in the same task, or correct the name."
+    return f"there is no {rows}, so OVN {mentions.effect}. Create it first or in the same task, or correct the name."

@@ -86,11 +86,26 @@ class _Mender:
     def mend(self) -> None:
         """What refers to nothing in the rows that the plan writes, and what will when its rows are gone."""
         held = {(table, row["_uuid"], column.name): (members(row[column.name]) - self.made.keys(), row, column)
-                for table, column, row in self._read(self._touched())}
+                for table, column, row in (*self._bystanders(), *self._read(self._touched()))}
         lost = self._lost({place: refs for place, (refs, _row, _column) in held.items()})
         for (table, uuid, _name), (refs, row, column) in held.items():
             if refs & lost:
                 self._take_out(table, uuid, refs & lost, row, column)
+
+    def _bystanders(self) -> list[tuple[str, Column, dict]]:
+        """Return the rows that lose weak references to two tables while the plan writes to their own table.
+
+        The server cleans each row once, table by table. If it reaches the row's table between the other two, the second reference stays.
+        """
+        deleted = {change.uuid: change for change in self.plan.changes if change.action == "delete"}
+        if not deleted:
+            return []
+        written = {change.table for change in self.plan.changes} | {change.holder[0] for change in self.plan.changes if change.holder}
+        weak = {table: [each for each in weak_columns(self.schema, table) if each.key.ref_table in self.losing] for table in written}
+        exposed = {table for table, columns in weak.items() if len({each.key.ref_table for each in columns}) > 1}
+        queries = referring(self.schema, deleted, lambda table: self._columns(table, weak.get(table))) if exposed else []
+        return [(table, column, row) for table, column, row in self._read([each for each in queries if each["table"] in exposed])
+                if len({each.key.ref_table for each in weak[table] if members(row[each.name]) & self.going}) > 1]
 
     def _read(self, queries: list[dict]) -> list[tuple[str, Column, dict]]:
         """The rows found, by each of their columns that may have holes."""
@@ -106,7 +121,9 @@ class _Mender:
             rows += [change.holder[:2] for change in self.plan.changes if change.holder]
         there = [each for each in dict.fromkeys(rows)
                  if each[1] not in self.going and each[1] not in self.made and self._read_whole(each[0])]
-        return [op.select(table, [op.by_uuid(uuid)], self._columns(table, self._read_whole(table))) for table, uuid in there[:MOST]]
+        # ovn-nbctl reorders the returned commands, so every written row must drop its references to deleted rows explicitly.
+        there[MOST:] = [each for each in there[MOST:] if any(column.key.ref_table in self.losing for column in self._read_whole(each[0]))]
+        return [op.select(table, [op.by_uuid(uuid)], self._columns(table, self._read_whole(table))) for table, uuid in there]
 
     def _read_whole(self, table: str) -> list[Column]:
         """A compiled change looks only where it may itself leave a hole: a group may hold all ports of a cloud."""
