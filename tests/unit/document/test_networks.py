@@ -181,7 +181,7 @@ def test_an_entry_that_is_given_twice_is_refused(site):
 
 
 def test_an_entry_cannot_stay_and_go(site):
-    with pytest.raises(InvalidInput, match=r"network_nics\[1\]: is the same NIC as network_nics\[0\]. Give it once."):
+    with pytest.raises(InvalidInput, match=r"network_nics\[1\]: is the same NIC as network_nics\[0\]"):
         site.apply({"uplinks": [UPLINK], "networks": [network()], "network_nics": [nic("c1", 11), nic("c1", 11, state="absent")]})
 
 

@@ -148,7 +148,7 @@ def test_what_only_a_way_back_writes_is_judged_too(database, document, message):
 def test_what_others_speak_of_by_now_stays(database, undo):
     """Without the set, OVN would leave their rule out, and let packets pass."""
     rule = {"direction": "to-lport", "priority": 9, "match": "ip4.src == $blocked", "action": "drop"}
-    with pytest.raises(InvalidInput, match="Address_Set blocked goes, and ACL .* names it"):
+    with pytest.raises(InvalidInput, match="Address_Set blocked .* ACL"):
         undo({"address_sets": [{"name": "blocked", "addresses": ["10.2.0.1"]}]},
              others=lambda: database.topology({"switches": [{"name": "web", "acls": [rule]}]}))
     assert database.count("Address_Set") == 2

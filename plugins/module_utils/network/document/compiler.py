@@ -173,6 +173,8 @@ class _Compiler:
         want = Want(self._adopted(rows), scopes, guards=guards, closed=True)
         effective = {address: self._effective(address, document, former) for address in self.given}
         want.entries = entry_changes(effective, self.removed, self.homes)
+        if warnings := [each for address in self.given for each in self.readings[address].warnings]:
+            want.warnings = self._named(warnings)
         back = partial(self._way_back, effective, document, former, touched)
         return Compiled(want, document, tuple(touched), frozenset(self.given), is_marked=self._is_marked(former, touched), back=back,
                         orphans=tuple(each for each in self.orphans if each.status == DELETED or each.address not in self.removed))
@@ -281,6 +283,8 @@ class _Compiler:
             self._require_once(address, path)
             self.given[address] = path
             self.readings[address] = Reading(self._with_place(address, self._with_base(address, options)), path)
+            if address in self.homes:
+                self.readings[address].stored = self.homes[address][0].options
 
     def _with_base(self, address: Address, options: dict) -> dict:
         """A network that got another name keeps the names of its rows, which need not be said where they follow from its name again."""
@@ -316,7 +320,7 @@ class _Compiler:
 
     def _require_once(self, address: Address, path: str) -> None:
         if address in self.given:
-            self.faults.append(Fault(path, f"is the same {KINDS[address[0]].title} as {self.given[address]}. Give it once."))
+            self.faults.append(Fault(path, f"is the same {KINDS[address[0]].title} as {self.given[address]}. Remove the duplicate."))
 
     def _has_moved(self, address: Address, options: dict) -> bool:
         """Whether a NIC that shall leave one chassis asks for another by now: there it stays."""
@@ -471,9 +475,9 @@ class _Compiler:
         users = users_of(self.removed, self.readings, self.given, document, former)
         for address, who in users.items():
             names = first_few(map(_as_user, who))
-            remedy = ", or say force: true (-e ovn_networks_force=true) to remove it too" if address[0] == "networks" else ""
+            remedy = ", or set force: true (-e ovn_networks_force=true) to delete them too" if address[0] == "networks" else ""
             self.faults.append(Fault(self.removed[address].where("state"),
-                                     f"{_words(address)} is in use by {names}. Remove that first{remedy}."))
+                                     f"{_words(address)} is in use by {names}. Update or delete those resources first{remedy}."))
 
     def _rows(self, document: Document, former: Document, touched: list[Address]) -> tuple[list[Row], list[Scope]]:
         rows: list[Row] = []
