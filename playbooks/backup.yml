@@ -1,24 +1,25 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Back up both databases on each central host, into a folder of /var/backups/ovn that is named by the time. The last 14 stay.
-# -e ovn_central_backup_name=NAME makes one that stays; -e ovn_central_compact=true compacts the databases afterwards.
-# central_restore.yml is the way back.
-- name: Check what the run was started with
+# Back up both databases on every central host, to a timestamped directory in /var/backups/ovn. The last 14 backups are kept.
+#   -e ovn_central_backup_name=NAME   create a named backup, which is never deleted automatically
+#   -e ovn_central_compact=true       compact the databases afterwards
+# To restore a backup, run central_restore.yml.
+- name: Validate the playbook invocation
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
 
-- name: Backups
+- name: Back up the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   tasks:
-    - name: Back up the databases
+    - name: Create a backup on each central host
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: backup

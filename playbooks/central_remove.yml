@@ -1,32 +1,32 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Take hosts out of the clusters of the databases for good: -e ovn_hosts=host3 (or host2,host3), by their name in the inventory, or by
-# their address when they are not in it any more. They may be dead. A host that answers gives up its databases; the others have all rows.
-# Then take the host out of ovn_central, and run site.yml. A host that comes in its place joins with the same run.
-# What the host is as a chassis stays: decommission.yml ends that.
-- name: Check what the run was started with
+# Permanently remove working or dead hosts from the RAFT clusters: -e ovn_hosts=host3 (or host2,host3). Use the IP address for a host that
+# is no longer in the inventory. A reachable host's databases are deleted; the remaining members keep all data.
+# Afterwards delete the host from ovn_central and run site.yml, which also joins a replacement host.
+# A host that is also a chassis remains one until you run decommission.yml.
+- name: Validate the playbook invocation
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
 
-- name: Look where the databases are
+- name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: true
   gather_subset: ["!all", min, network]
   ignore_unreachable: true
 
-- name: Central services
+- name: Remove central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Take the hosts out of the clusters
+    - name: Remove the selected hosts from the RAFT clusters
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: remove

@@ -1,52 +1,53 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Take both databases back to a backup of backup.yml: -e ovn_restore=last, or its name; without that they are listed. It says what would be
-# lost, and does it with -e ovn_central_confirm=true. Rows keep their UUIDs, and packets flow meanwhile. The hosts may be bare.
-- name: Check what the run was started with
+# Restore both databases from a backup created by backup.yml: -e ovn_restore_backup=NAME (or last). Without a name, it lists the backups.
+# The playbook shows which rows would be deleted, recreated or reverted. To restore, add -e ovn_central_confirm=true.
+# Rows keep their UUIDs, and traffic keeps flowing. The central hosts may be newly installed. Repeat an interrupted run.
+- name: Validate the playbook invocation
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
 
-- name: Look at the hosts
+- name: Gather host facts
   hosts: &certified >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   gather_facts: true
   gather_subset: ["!all", min, network]
 
-- name: Check what is asked for
+- name: Plan the database restore
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Choose the backup
+    - name: Select the backup and preview the changes
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: restore
 
 # Central hosts may be new, and the one that had the authorities may be lost.
-- name: Certificates
+- name: Configure TLS certificates
   hosts: *certified
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Give the hosts what they show each other
+    - name: Issue host certificates
       ansible.builtin.include_role:
         name: overlay.ovn.pki
       when: ovn_tls | default(true) | bool
 
-- name: Central services
+- name: Restore the databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Begin anew with these rows
+    - name: Rebuild the databases from the backup
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: rebuild

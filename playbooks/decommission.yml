@@ -1,90 +1,90 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Remove hosts for good: -e ovn_hosts=host3 (or host2,host3), by their name in the inventory, or by their system-id when they are not in
-# it any more. They leave their gateway groups and the southbound database, and the other hosts take down their tunnels to them.
-# A host that answers gives up its NICs, uplinks and settings too, also bonds, patch ports, managers and TLS of Open vSwitch that
-# site.yml made, and its ovn-controller is stopped; one that does not answer is left as it is.
-# This only says what would go. To do it: -e ovn_decommission_confirm=true
-#   -e ovn_evacuate_force=true       even if networks lose their last gateway
-# Groups of gateways that this collection did not make are left only by name: ovn_evacuate_ha_chassis_groups,
-# ovn_evacuate_router_ports. A host that is in others is not removed.
-- name: Check what the run was started with
+# Permanently remove chassis: -e ovn_hosts=host3 (or host2,host3). Use the system ID for a host that is no longer in the inventory. The
+# chassis is removed from its HA chassis groups and the southbound database, and other hosts delete their tunnels to it.
+# On a reachable host, ovn-controller is stopped, and the NICs, uplinks, settings, bonds, patch ports, managers and Open vSwitch TLS
+# configuration created by site.yml are removed. An unreachable host is not changed.
+#   -e ovn_decommission_confirm=true   apply the changes (the default is a dry run)
+#   -e ovn_evacuate_force=true         continue even if a network loses its last gateway
+# A chassis in gateway groups that this collection did not create is removed only if you list them in ovn_evacuate_ha_chassis_groups or
+# ovn_evacuate_router_ports.
+- name: Validate the playbook invocation
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
 
-- name: Check what is asked for
+- name: Select the hosts to decommission
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   tasks:
-    - name: Find the hosts
+    - name: Validate ovn_hosts
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: select_hosts
       vars:
         common_strangers_too: true
 
-- name: Look where the databases are
+- name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: true
   gather_subset: ["!all", min, network]
 
-- name: Gateways move before anything stops
+- name: Fail over the gateways of the selected hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Take the chassis out of all gateway groups
+    - name: Remove the chassis from all HA chassis groups
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: leave
       run_once: true
 
-- name: Hosts that answer
+- name: Remove the OVN configuration from reachable hosts
   hosts: ovn_chosen
   gather_facts: false
   vars:
     ovn_state: absent
     __uplink_decommissioned: true
   tasks:
-    - name: Look whether the host answers
+    - name: Check whether the host is reachable
       ansible.builtin.ping:
       register: answer
       ignore_unreachable: true
 
-    - name: Leave a host alone that does not
+    - name: Skip unreachable hosts
       ansible.builtin.meta: end_host
       when: answer.unreachable | default(false)
 
-    - name: Take its NICs, uplinks and settings away
+    - name: Remove the NICs, uplinks and chassis settings
       check_mode: "{{ ansible_check_mode or not ovn_decommission_confirm | default(false) | bool }}"
       diff: true
       block:
-        - name: Detach the NICs of its instances
+        - name: Detach the instance NICs
           ansible.builtin.import_role:
             name: overlay.ovn.instance_nic
             tasks_from: detach
 
-        - name: Take it off its uplinks
+        - name: Detach the host from its uplinks
           ansible.builtin.import_role:
             name: overlay.ovn.uplink
 
-        - name: Stop ovn-controller, and remove the chassis from the host
+        - name: Stop ovn-controller and remove the chassis settings
           ansible.builtin.import_role:
             name: overlay.ovn.chassis
 
-- name: What is left in the southbound database
+- name: Clean up the southbound database
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Remove the chassis
+    - name: Delete the chassis records
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: decommission

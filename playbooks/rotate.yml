@@ -1,19 +1,19 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Give all hosts new keys and certificates, while connections stay. With -e ovn_rotate=authorities the authorities are new, too, and what
-# the former ones have signed opens nothing afterwards: for a host that is in other hands. A run that was broken off can be run again.
-- name: Check what the run was started with
+# Replace the keys and certificates of all hosts without dropping connections. Repeat an interrupted run.
+# After a host was compromised, add -e ovn_rotate=authorities to replace the CAs too, which invalidates all previous certificates.
+- name: Validate the playbook invocation
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
 
-- name: Look at the hosts
+- name: Gather host facts
   hosts: &certified >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
@@ -25,33 +25,33 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: See that all members are at work
+    - name: Require all RAFT members to be healthy
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: whole
 
-- name: Certificates
+- name: Rotate TLS certificates
   hosts: *certified
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Replace them
+    - name: Replace the keys and certificates
       ansible.builtin.import_role:
         name: overlay.ovn.pki
         tasks_from: rotate
 
 # A server never forgets an authority that it has trusted.
-- name: Central services
+- name: Restart central services after a CA rotation
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: See who trusts former authorities still
+    - name: Find services that still trust a retired CA
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: settle
 
-    - name: Restart these
+    - name: Restart services that still trust a retired CA
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: restart

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Backups of the databases: a folder for each, with a standalone file of either database. And the way back from such a file."""
+"""Create and restore backups. Each backup is a directory with one standalone file per database."""
 
 from __future__ import annotations
 
@@ -39,16 +39,18 @@ RESTORE = {
 NAME = re.compile(r"\w[\w.-]*", re.ASCII)
 # Backups that are named by their time go in time. Those that somebody has given a name stay.
 STAMP, STAMPED = "%Y%m%dT%H%M%SZ", re.compile(r"\d{8}T\d{6}Z")
-NONE_MADE = "No backup was made, and the older ones stay."
+NONE_MADE = "No backup was created, and existing backups were kept."
 
 
 def run_database_backup(params: dict, check_mode: bool) -> dict:
-    """The result of the module."""
+    """Run the database_backup module and return its result."""
     name = params["name"] or time.strftime(STAMP, time.gmtime())
     if not NAME.fullmatch(name):
-        raise InvalidInput([Fault("name", f"{name!r} is no name of a backup: letters, digits, _, and after the first also dots and -.")])
+        raise InvalidInput([Fault("name", (
+            f"{name!r} is not a valid backup name. Use letters, digits and _, and after the first character also . and -."
+        ))])
     if params["keep"] < 1:
-        raise InvalidInput([Fault("keep", f"{params['keep']} would leave no backup. Keep 1 at least.")])
+        raise InvalidInput([Fault("keep", f"{params['keep']} would delete every backup. Use 1 or more.")])
     backup, both = Path(params["folder"], name), [places(params, each) for each in DATABASES]
     with locked(both[0].file.parent, NONE_MADE):
         if backup.exists():
@@ -59,35 +61,37 @@ def run_database_backup(params: dict, check_mode: bool) -> dict:
         if not check_mode:
             _back_up(both, backup)
     if not check_mode:
-        with locked(both[0].file.parent, f"The backup {backup} is made."):
+        with locked(both[0].file.parent, f"The backup {backup} was created."):
             for each in old:
                 shutil.rmtree(each)
             for place in both if params["compact"] else ():
-                _compact(place, f"The backup {backup} is made.")
+                _compact(place, f"The backup {backup} was created.")
     told = "".join([f"+ {backup}\n", *(f"- {each}\n" for each in old)])
     return {"changed": True, "diff": [{"prepared": told}], "path": str(backup), "removed": [each.name for each in old]}
 
 
 def _compact(place: Places, left: str) -> None:
-    """A member whose log is empty has nothing to compact, and calls that an error (ovsdb/raft.c of Open vSwitch)."""
+    """Compact a database, ignoring the error that a member with an empty log reports (ovsdb/raft.c of Open vSwitch)."""
     try:
         place.ask("ovsdb-server/compact", place.database)
     except RpcError as exc:
         if "duplicate snapshot" not in str(exc):
-            raise Refused(f"{place.database} is not compacted: {str(exc).strip()}.", left) from exc
+            raise Refused(f"Cannot compact {place.database}: {str(exc).strip()}.", left) from exc
 
 
 def _require_current(place: Places) -> None:
-    """A server that is cut off gives its old rows without a word, and they would push good backups out. An election is waited for."""
+    """Require a server with a leader, waiting for one election. Stale data from an isolated member would displace good backups."""
     running, status = ask_status(place)
     deadline = time.monotonic() + (2 * status.election_timer / 1000 if status else 0)
     while status and not status.settled and time.monotonic() < deadline:
         time.sleep(0.1)
         running, status = ask_status(place)
     if not running:
-        raise Refused(f"No server of {place.database} runs on this host. Start ovn-central.", NONE_MADE)
+        raise Refused(f"The {place.database} server is not running on this host. Start ovn-central.", NONE_MADE)
     if status and not status.settled:
-        raise Refused(f"The server of {place.database} knows no leader, so its rows may be old. The playbook status says why.", NONE_MADE)
+        raise Refused((
+            f"The {place.database} server has no RAFT leader, so its data may be stale. Run the playbook status to find the cause."
+        ), NONE_MADE)
 
 
 def _outdated(backup: Path, keep: int) -> list[Path]:
@@ -96,7 +100,7 @@ def _outdated(backup: Path, keep: int) -> list[Path]:
 
 
 def _back_up(both: list[Places], backup: Path) -> None:
-    """The folder gets its name when all in it has been read back."""
+    """Write the backup to a temporary directory, and rename it after verifying both files."""
     new = backup.with_name(".new")
     shutil.rmtree(new, ignore_errors=True)
     new.mkdir(mode=0o700, parents=True)
@@ -119,16 +123,15 @@ def _fetch(place: Places, path: Path) -> None:
 
 
 def _verified(path: Path, database: str, left: str = UNTOUCHED) -> dict:
-    """The schema of a backup that is whole, and that a server can load. Raises Refused. OVSDB's own tools take a file that is cut short
-    for an empty database."""
+    """Verify a backup and return its schema, or raise Refused. The OVSDB tools would treat a truncated file as an empty database."""
     if read_file(path).model == CLUSTERED:
-        raise Refused(f"{path} is the file of a cluster's server, and no backup. Make one of it: ovsdb-tool cluster-to-standalone NEW {path}.", left)
+        raise Refused(f"{path} is a clustered database file, not a backup. Convert it with: ovsdb-tool cluster-to-standalone NEW {path}.", left)
     try:
         found = [record for _model, record in records(path, whole=True)]
     except ValueError as exc:
-        raise Refused(f"{path} is no backup that can be used: {exc}.", left) from exc
+        raise Refused(f"{path} is not a usable backup: {exc}.", left) from exc
     if len(found) < 2:
-        raise Refused(f"{path} is no backup that can be used: it ends before its rows.", left)
+        raise Refused(f"{path} is not a usable backup: the file is truncated before its data.", left)
     if found[0].get("name") != database:
         raise Refused(f"{path} is a backup of {found[0].get('name')}, not of {database}.", left)
     tool("query", path, json.dumps([database]), left=left)
@@ -136,35 +139,40 @@ def _verified(path: Path, database: str, left: str = UNTOUCHED) -> dict:
 
 
 def run_database_restore(params: dict, check_mode: bool) -> dict:
-    """The result of the module. A check run makes the new file, too, to see that it can be done."""
+    """Run the database_restore module and return its result. Check mode also builds the new file, to validate the backup."""
     place, source = places(params, params["name"]), Path(params["src"])
-    with locked(place.file.parent, "The database is as it was."):
+    with locked(place.file.parent, "The database was not changed."):
         _require_schema(place, source, params["convert"])
         with draft(place) as new:
             tool("convert", source, place.schema, new)
             if read_file(place.file).model == STANDALONE and _contents(new) == _contents(place.file):
                 return result()
             if not params["force"] and (ask_status(place)[0] or read_file(place.file).model == CLUSTERED):
-                raise Refused(f"{place.database} is in service on this host, or a member of a cluster, whose other servers would go on with "
-                              "their rows. The playbook central_restore does it for all hosts. For this one alone, set force: true.")
+                raise Refused(
+                    f"{place.database} is running on this host or is a member of a cluster, whose other members would keep their data. "
+                    "Run the playbook central_restore to restore all hosts, or set force: true to restore only this one."
+                )
             backup = aside(place)
             if not check_mode:
                 place.stop()
                 exchange(place, new, backup)
-    return result(f"{place.database} gets the rows of {source}, and stands alone.", backup)
+    return result(f"Restore {place.database} from {source} as a standalone database.", backup)
 
 
 def _require_schema(place: Places, source: Path, convert: bool) -> None:
     has, installed = _verified(source, place.database)["version"], installed_version(place)
     if not installed:
-        raise Refused(f"There is no {place.schema}. Install the package ovn-central.")
+        raise Refused(f"The schema file {place.schema} does not exist. Install the package ovn-central.")
     if has != installed and not convert:
-        raise Refused(f"{source} has the schema {has}, and the packages of this host have {installed}. To convert it, and lose what the new "
-                      "schema has no place for, set convert: true (-e ovn_restore_convert=true).")
+        raise Refused(
+            f"{source} has the schema {has}, but the packages on this host have {installed}. "
+            "To convert the backup, set convert: true (-e ovn_restore_convert=true). "
+            "Tables and columns that the installed schema lacks are dropped."
+        )
 
 
 def _contents(path: Path) -> list[dict] | None:
-    """Without dates and comments; None for a file that is damaged."""
+    """Return the file's records without dates and comments, or None if the file is corrupt."""
     try:
         return [{key: value for key, value in record.items() if not key.startswith("_")} for _model, record in records(path)]
     except ValueError:

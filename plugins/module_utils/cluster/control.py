@@ -19,7 +19,7 @@ def ask(socket: Path, timeout: float, command: str, *words: str | dict) -> Any:
     try:
         return _call(socket, command, words, time.monotonic() + timeout)
     except TIMEOUTS:
-        raise TimeoutError(f"the daemon behind {socket} hangs, or needs more than the timeout of {timeout} s") from None
+        raise TimeoutError(f"the daemon at {socket} did not respond within the timeout of {timeout} s") from None
 
 
 def _call(socket: Path, command: str, words: tuple, deadline: float) -> Any:
@@ -41,5 +41,5 @@ def stop(socket: Path, timeout: float) -> None:
     deadline = time.monotonic() + timeout
     while ask(socket, timeout, "version") is not None:
         if time.monotonic() > deadline:
-            raise TimeoutError(f"the daemon behind {socket} does not end")
+            raise TimeoutError(f"the daemon at {socket} did not stop")
         time.sleep(0.1)

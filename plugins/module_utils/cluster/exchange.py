@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The file of a database is exchanged for another. The old one stays in place until the new one is whole, and beside it afterwards."""
+"""Replace a database file atomically, and keep the old file as a backup."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ from pathlib import Path
 from ..errors import UNTOUCHED, Refused
 from .places import Places
 
-STOPPED = "The database is as it was, and its server is stopped: it starts with the next run, or with systemctl."
+BECOME = "Root privileges are required: use --become (-b) or set ansible_become: true."
+STOPPED = "The database was not changed, but its server is stopped. Start it with the playbook site or with systemctl."
 
 
 @contextmanager
 def locked(folder: Path, left: str = "") -> Iterator[None]:
-    """While this lasts, no other task works in the folder: who comes second finds what the first has made. Raises Refused for what the
-    file system, or a daemon, does not allow; C(left) is what that leaves behind."""
+    """Lock the directory against concurrent tasks, and convert OSError to Refused. C(left) describes the state after a failure."""
     handle = None
     try:
         if folder.is_dir():
@@ -32,7 +32,8 @@ def locked(folder: Path, left: str = "") -> Iterator[None]:
             fcntl.flock(handle, fcntl.LOCK_EX)
         yield
     except OSError as exc:
-        raise Refused(f"{exc.filename or folder}: {exc.strerror or exc}. Correct that, and run the task again.", left) from exc
+        remedy = BECOME if isinstance(exc, PermissionError) and os.geteuid() else "Fix the cause and run the task again."
+        raise Refused(f"{exc.filename or folder}: {exc.strerror or exc}. {remedy}", left) from exc
     finally:
         if handle is not None:
             os.close(handle)
@@ -40,13 +41,13 @@ def locked(folder: Path, left: str = "") -> Iterator[None]:
 
 @contextmanager
 def draft(place: Places) -> Iterator[Path]:
-    """Where a new file is made, with room beside it."""
+    """Yield a path for the new database file in a temporary directory on the same file system."""
     with tempfile.TemporaryDirectory(prefix=".new-", dir=place.file.parent) as folder:
         yield Path(folder, place.file.name)
 
 
 def aside(place: Places) -> Path | None:
-    """Where the file that is there will be kept."""
+    """Return an unused backup path for the current database file, or None if there is no file."""
     stamp = f"{place.file}.backup-{time.strftime('%Y%m%dT%H%M%S')}"
     names = (Path(f"{stamp}-{number}" if number else stamp) for number in count())
     return next(name for name in names if not name.exists()) if place.file.exists() else None
@@ -66,12 +67,12 @@ def flush(path: Path) -> None:
 
 
 def tool(*words: object, left: str = UNTOUCHED) -> None:
-    """Run ovsdb-tool(1). Raises Refused with what it says of a failure."""
+    """Run ovsdb-tool(1). Raise Refused with its error message if it fails."""
     done = subprocess.run(["ovsdb-tool", "-vconsole:err", *map(str, words)], capture_output=True, text=True, check=False)
     if done.returncode:
         raise Refused(f"{done.stderr.strip()[-300:]}.", left)
 
 
 def result(done: str = "", backup: Path | None = None) -> dict:
-    """That of a module, which says in a sentence what it has C(done)."""
+    """Return a module result. C(done) describes the change, and is empty if nothing changed."""
     return {"changed": bool(done), "diff": [{"prepared": f"{done}\n"}] if done else [], "msg": done, "backup": backup and str(backup)}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What keeps the databases of central hosts from being one cluster without a loss. Pure."""
+"""Find conditions that prevent the central hosts from forming one RAFT cluster without data loss. No I/O."""
 
 from __future__ import annotations
 
@@ -17,11 +17,13 @@ def site_faults(site: Site) -> list[Fault]:
 
 
 def _alone(site: Site) -> Iterator[str]:
-    """One host has a database for itself, unless that is of a cluster."""
+    """Yield an error if the only central host is still in a cluster with other servers."""
     others = [each["address"] for look in site.seen.values() for each in look["servers"] if not site.host_of(each)]
     if others:
-        yield (f"the database of {_and(site.looks)} is in a cluster with {_and(others)}, but ovn_central has no other host. Add "
-               f"{'it' if len(others) == 1 else 'them'}, or take {'it' if len(others) == 1 else 'them'} out for good: {_removal(others)}.")
+        yield (
+            f"the database on {_and(site.looks)} is in a cluster with {_and(others)}, but the group ovn_central has no other host. "
+            f"Add the missing hosts to the group, or remove them permanently: run {_removal(others)}."
+        )
 
 
 def _faults(site: Site) -> Iterator[str]:
@@ -30,21 +32,29 @@ def _faults(site: Site) -> Iterator[str]:
     yield from _of_beginnings(site)
     yield from _of_tls(site)
     if not site.founder and not site.leader and site.joining and all(look["running"] for look in site.members.values()):
-        yield (f"{_and(site.joining)} cannot join: the cluster of {_and(site.members)} has no leader, as too few of its servers reach each "
-               "other. Start the others, or see what keeps them apart. Where they are lost for good: the playbook central_recover.")
+        yield (
+            f"{_and(site.joining)} cannot join: the cluster of {_and(site.members)} has no leader, because too few members are connected "
+            "for a quorum. Start the other members and check the network between them. "
+            "If they are permanently lost, run the playbook central_recover."
+        )
 
 
 def _of_files(site: Site) -> Iterator[str]:
     spoilt = [host for host, look in site.members.items() if look.get("spoilt")]
     if 2 * len(spoilt) >= len(site.looks):
-        yield (f"no server starts with the files on {_and(spoilt)}, whose logs contradict themselves, and the others are too few to elect a "
-               "leader. The playbook central_recover begins anew with the rows that are there; changes that were committed last may be lost.")
+        yield (
+            f"the RAFT logs on {_and(spoilt)} are corrupt, and the other members are too few for a quorum. "
+            "Run the playbook central_recover to rebuild the cluster from the remaining data. The most recent changes may be lost."
+        )
     for host, look in site.seen.items():
         if look["model"] == DAMAGED:
-            yield f"the file on {host} is no database that can be read. Move it away, and the host joins anew."
+            yield f"the database file on {host} is corrupt. Move the file away and run the playbook site to rejoin the host."
         elif host in site.members and site.host_of(look) != host:
-            yield (f"the server of {host} is known as {look['address']} to its cluster, and would be {site.addresses[host]} now. A server "
-                   "keeps its address: set ovn_central_address back, or move the file away, and the host joins anew.")
+            yield (
+                f"the server on {host} is known as {look['address']} in its cluster, but the inventory gives {site.addresses[host]}. "
+                "A RAFT member cannot change its address. "
+                "Revert ovn_central_address, or move the database file away so that the host rejoins."
+            )
 
 
 def _of_clusters(site: Site) -> Iterator[str]:
@@ -56,18 +66,27 @@ def _of_clusters(site: Site) -> Iterator[str]:
             clusters.setdefault(look["cluster_id"], []).append(host)
     if len(clusters) > 1:
         which = "; ".join(f"{name} on {_and(hosts)}" for name, hosts in clusters.items())
-        yield (f"there are {len(clusters)} clusters: {which}. Only you know whose rows are right: on the hosts of the others, stop "
-               "ovn-central and move the file away, and they join.")
+        yield (
+            f"there are {len(clusters)} clusters: {which}. Decide which one has the correct data. "
+            "On the hosts of the other clusters, stop ovn-central and move the database file away, then run the playbook site."
+        )
     for name, hosts in servers.items():
         if len(hosts) > 1:
-            yield f"{_and(hosts)} have the file of one server, {name}. Move it away on the host that it was copied to, which then joins."
+            yield (
+                f"the database files on {_and(hosts)} have the same server ID, {name}. "
+                "Move the copied file away, then run the playbook site to rejoin its host."
+            )
     if site.members and site.filled:
-        yield (f"{_and(site.filled)} has rows of its own beside the cluster of {_and(site.members)}, and would lose them by joining. Where "
-               "nobody needs them, stop ovn-central there and move the file away.")
+        yield (
+            f"{_and(site.filled)} has a standalone database with data, which would be lost by joining the cluster of "
+            f"{_and(site.members)}. If you do not need the data, stop ovn-central on that host and move the database file away."
+        )
     for each in site.counted:
         if not site.host_of(each):
-            yield (f"the cluster counts the server {each['id']} at {each['address']}, which no host of ovn_central has. Add its host, or "
-                   f"take it out for good: {_removal([each['address']])}.")
+            yield (
+                f"the cluster lists the server {each['id']} at {each['address']}, which is not a host of the group ovn_central. "
+                f"Add the host to the group, or remove it permanently: run {_removal([each['address']])}."
+            )
 
 
 def _of_beginnings(site: Site) -> Iterator[str]:
@@ -76,15 +95,19 @@ def _of_beginnings(site: Site) -> Iterator[str]:
     unseen = [host for host, look in site.looks.items() if not look]
     fileless = [host for host, look in site.seen.items() if look["status"] and look["model"] == ABSENT]
     if fileless:
-        yield (f"the files on {_and(fileless)} are gone, and the servers that still run there have the only rows. Do not stop them: run the "
-               "playbook backup, then central_restore.")
+        yield (
+            f"the database files on {_and(fileless)} are missing, and the running servers hold the only copy of the data. "
+            "Do not stop them. Run the playbook backup, then central_restore."
+        )
     elif len(site.filled) > 1:
-        yield (f"{_and(site.filled)} each have rows of their own, and a cluster can begin with those of one. On the others, stop "
-               "ovn-central and move the file away.")
+        yield (
+            f"{_and(site.filled)} each have a standalone database with data, but a cluster can be bootstrapped from only one. "
+            "On the other hosts, stop ovn-central and move the database file away."
+        )
     elif unseen:
-        yield f"{_and(unseen)} cannot be reached, and may have the databases. A cluster begins when all its hosts can be looked at."
+        yield f"{_and(unseen)} cannot be reached and may hold existing databases. All central hosts must be reachable to bootstrap a cluster."
     elif site.founder not in site.running:
-        yield f"there is no cluster yet. It begins on {site.founder}, which this run leaves out: run it without --limit."
+        yield f"there is no cluster yet. It must be bootstrapped on {site.founder}, which this run excludes. Run the playbook without --limit."
 
 
 def _of_tls(site: Site) -> Iterator[str]:
@@ -92,16 +115,21 @@ def _of_tls(site: Site) -> Iterator[str]:
     new = [host for host in site.joining if site.members and not site.ghosts(host)]
     left_out = [host for host in site.members if host not in site.running and not all(site.admits(host, each) for each in new)]
     if site.switching and missing:
-        yield (f"ovn_tls is another than the cluster has, and this run does not reach {_and(missing)}. The members change together: run it "
-               "without --limit, when all central hosts answer.")
+        yield (
+            f"ovn_tls changes the transport of the cluster, but this run does not reach {_and(missing)}. "
+            "All members must change together. Run the playbook without --limit when all central hosts are reachable."
+        )
     elif new and site.switching and scheme(site.addresses[new[0]]) == "tcp" and not site.certified.issuperset(new):
-        yield f"{_and(new)} cannot join in plain TCP while the cluster speaks TLS. Change ovn_tls in one run, and add hosts in another."
+        yield f"{_and(new)} cannot join over plain TCP while the cluster uses TLS. Change ovn_tls in one run, and add hosts in another."
     elif new and left_out and scheme(site.addresses[new[0]]) == "ssl":
-        yield f"{_and(new)} cannot join: the firewalls of {_and(left_out)} have to let it in, and this run leaves these out. Run it without --limit."
+        yield (
+            f"{_and(new)} cannot join: the firewalls of {_and(left_out)} must be updated, but this run excludes those hosts. "
+            "Run the playbook without --limit."
+        )
 
 
 def _removal(servers: list[str]) -> str:
-    """The playbook that takes out hosts which the inventory has no more."""
+    """Describe the central_remove run that removes these servers."""
     return "the playbook central_remove with -e ovn_hosts=" + ",".join(place_of(each).strip("[]") for each in servers)
 
 

@@ -107,13 +107,13 @@ def records(path: Path, whole: bool = False) -> Iterator[tuple[str, dict]]:
                 return
             model = next((model for magic, model in MAGIC.items() if line.startswith(magic)), None)
             if model is None:
-                raise ValueError("it is no database")
+                raise ValueError("the file is not an OVSDB database")
             length, checksum = line.split()[2:]
             text = file.read(int(length))
             if not whole and len(text) < int(length):
                 return
             if _checksum(text) != checksum:
-                raise ValueError("it is cut short, or its checksums are wrong")
+                raise ValueError("the file is truncated or has a wrong checksum")
             yield model, json.loads(text)
 
 

@@ -39,9 +39,14 @@ ARGUMENTS = {
 }
 NORTHD = "ovn-northd"
 FIREWALL = Path("/etc/overlay-ovn/central-firewall.nft")
-UNGUARDED = f"the rules of {FIREWALL} are not loaded, so each chassis can change all of the southbound database: the playbook site loads them"
-SPOILT = ("the log in its file contradicts itself, and no server starts with it: while the others have a leader, the playbook site lets the host "
-          "join anew; else run the playbook central_recover")
+UNGUARDED = (
+    f"the firewall rules in {FIREWALL} are not loaded, so any chassis can modify the whole southbound database: run the playbook site to "
+    "load them"
+)
+SPOILT = (
+    "the RAFT log is corrupt, so the server cannot start: if the other members have a leader, run the playbook site to rejoin this host; "
+    "otherwise run the playbook central_recover"
+)
 OF_STATUS = ("status", "role", "term", "leader", "election_timer", "index", "log_length", "unapplied")
 UNSERVED: dict = {"schema_version": "", "remotes": [], "connections": [], "clients": None, "storage": None}
 # Less room than this, beside as much as a new snapshot takes, is a disk that is full: bytes.
@@ -113,7 +118,9 @@ def _database(place: Places, params: dict, deadline: float) -> dict:
     except TIMEOUTS:
         running, status, served, hangs = True, None, UNSERVED, True
     file, installed = read_file(place.file), installed_version(place)
-    findings = [*(["its server runs, and does not answer"] if hangs else _findings(file, running, status)), *_of_disk(place, served["storage"])]
+    findings = [*([(
+        "the server is running but does not respond"
+    )] if hangs else _findings(file, running, status)), *_of_disk(place, served["storage"])]
     spoilt = not running and file.model == CLUSTERED and is_spoilt(place.file)
     findings += [SPOILT] if spoilt else []
     return {
@@ -186,32 +193,32 @@ def _is_guarded() -> bool | None:
 
 def _of_disk(place: Places, storage: str | None) -> Iterator[str]:
     if storage and storage != "ok":
-        yield f"its storage has failed: {storage}"
+        yield f"the database storage failed: {storage}"
     if place.file.exists() and (free := shutil.disk_usage(place.file).free) < place.file.stat().st_size + ROOM:
-        yield f"the disk of {place.file.parent} is full, or nearly: {free // 1024} kB are left"
+        yield f"the disk that holds {place.file.parent} is full or nearly full: {free // 1024} kB free"
 
 
 def _findings(file: File, running: bool, status: Status | None) -> Iterator[str]:
     if file.model == DAMAGED:
-        yield "its file is no database that can be read"
+        yield "the database file is corrupt"
     if not running:
-        yield "its server does not run"
+        yield "the server is not running"
     if file.model == CLUSTERED and running and not status:
-        yield "the server has left its cluster, or was removed from it"
+        yield "the server has left its RAFT cluster, or was removed from it"
     if status and file.model != CLUSTERED:
-        yield "the server runs, but its file is gone: it is lost when the server ends"
+        yield "the server is running, but its database file is missing: its data will be lost when it stops"
     if status:
         yield from _cluster_findings(status)
 
 
 def _cluster_findings(status: Status) -> Iterator[str]:
     if status.status != MEMBER:
-        yield f"the server is no working member: {status.status}"
+        yield f"the server is not an active RAFT member: {status.status}"
     elif not status.leader:
-        yield "the cluster has no leader: too few of its servers reach each other"
+        yield "the cluster has no leader: too few members are connected for a quorum"
     for each in status.servers:
         if not each.connected:
             yield f"no connection to the server {each.id} at {each.address}"
     for address, count in Counter(each.address for each in status.servers).items():
         if count > 1:
-            yield f"the cluster counts {count} servers at {address}, where one can be: the others are what was lost there"
+            yield f"the cluster lists {count} servers at {address}: all but one are stale members"

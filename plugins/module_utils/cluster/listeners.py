@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Where the databases listen with TLS: rows of Connection (ovn-nb(5), ovn-sb(5)), which all members of a cluster share. Pure."""
+"""Plan the Connection rows (ovn-nb(5), ovn-sb(5)) for TLS listeners, which all RAFT members share. No I/O."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ OWNER = "overlay.ovn.central"
 
 
 def wanted(database: str, places: Collection[str]) -> dict[str, str]:
-    """Targets and their roles, for central hosts with these addresses. One host's ovn-northd and tools use its socket."""
+    """Return the RBAC role of each listener target. A single central host needs no admin port, because it uses Unix sockets."""
     place = next(iter(places)) if len(places) == 1 else "[::]" if any(":" in each for each in places) else "0.0.0.0"
     roles = {PORTS[database]: ""}
     if database == "OVN_Southbound":
@@ -25,7 +25,7 @@ def wanted(database: str, places: Collection[str]) -> dict[str, str]:
 
 
 def changes(site: Site, tls: bool, probe: int) -> Iterator[dict]:
-    """Options for nb_connection or sb_connection, and the C(host) that takes them. What goes comes first, as it frees its port."""
+    """Yield options for nb_connection or sb_connection, with the C(host) to run on. Deletions come first, to free their ports."""
     host = site.teller or site.founder or min(site.members)
     there = {each["target"]: each for each in site.seen.get(host, {}).get("connections", ())}
     targets = wanted(site.name, [place_of(each) for each in site.addresses.values()]) if tls else {}
@@ -39,7 +39,7 @@ def changes(site: Site, tls: bool, probe: int) -> Iterator[dict]:
 
 
 def tls_faults(site: Site) -> Iterator[Fault]:
-    """Rows of others that would take a port of ours, or leave the database open beside TLS."""
+    """Yield errors for unmanaged Connection rows that use a required port or allow access without TLS."""
     targets = wanted(site.name, [place_of(each) for each in site.addresses.values()])
     ports = {target.split(":")[1] for target in targets}
     rows = {each["target"]: each["owner"] for look in site.seen.values() for each in look.get("connections", ())}
@@ -47,12 +47,14 @@ def tls_faults(site: Site) -> Iterator[Fault]:
         how, port, place = [*target.split(":", 2), "", ""][:3]
         is_open = how == "ptcp" and not place.startswith(("127.", "[::1]"))
         if rows[target] != OWNER and (is_open or how in ("ptcp", "pssl") and port in ports):
-            yield Fault(site.name, f"a row of Connection that the role has not made, {target}, would {'let everybody in' if is_open else 'take its port'}. "
-                                   "Remove it (nb_connection or sb_connection, state: absent), or set ovn_tls: false.")
+            yield Fault(site.name, (
+                f"the unmanaged Connection row {target} {'allows access without TLS' if is_open else 'uses a port that the role needs'}. "
+                "Delete it (nb_connection or sb_connection with state: absent), or set ovn_tls: false."
+            ))
 
 
 def is_serving(site: Site, tls: bool) -> bool:
-    """Whether clients can connect by now as they are to."""
+    """Return whether a server already accepts clients over the desired transport."""
     for host, look in site.seen.items():
         targets = {*look["remotes"], *(each["target"] for each in look["connections"])}
         places = (place_of(site.addresses[host]), "0.0.0.0", "[::]")

@@ -41,7 +41,7 @@ SERVER_ID = re.compile(r"[0-9a-f]{4}[0-9a-f-]*$")
 def run_cluster_member(params: dict, check_mode: bool) -> dict:
     """The result of the module."""
     if params["election_timer"] not in TIMERS:
-        raise InvalidInput([Fault("election_timer", f"{params['election_timer']} is not from {TIMERS[0]} to {TIMERS[-1]} milliseconds.")])
+        raise InvalidInput([Fault("election_timer", f"{params['election_timer']} is not between {TIMERS[0]} and {TIMERS[-1]} milliseconds.")])
     place = places(params, params["name"])
     work = {"present": _present, "absent": _kick, "left": _leave, "standalone": _standalone}[params["state"]]
     with locked(place.file.parent):
@@ -52,18 +52,20 @@ def _present(place: Places, params: dict, check_mode: bool) -> dict:
     file, remotes = read_file(place.file), params["remotes"]
     if file.model == CLUSTERED and file.server_id != params["discard"]:
         if params["cluster_id"] and file.cluster_id not in ("", params["cluster_id"]):
-            raise InvalidInput([Fault("cluster_id", f"{place.file} is of the cluster {file.cluster_id}, not {params['cluster_id']}.")])
+            raise InvalidInput([Fault("cluster_id", f"{place.file} belongs to the cluster {file.cluster_id}, not {params['cluster_id']}.")])
         return result()
     if remotes and file.model == STANDALONE and has_rows(place.file, place.database):
-        raise Refused(f"{place.file} has rows, which are in no cluster: to join would take them out of service. Found the cluster here, or "
-                      "move the file away.")
+        raise Refused(
+            f"{place.file} is a standalone database with data, which would be lost by joining a cluster. "
+            "Bootstrap the cluster on this host, or move the file away."
+        )
     backup = aside(place)
     if not check_mode:
         place.stop()
         with draft(place) as new:
             (_join if remotes else _found)(place, new, params)
             exchange(place, new, backup)
-    return result(f"{place.database} {'joins the' if remotes else 'founds a'} cluster as {params['address']}.", backup)
+    return result(f"{place.database} {'joins the' if remotes else 'bootstraps a'} cluster as {params['address']}.", backup)
 
 
 def _join(place: Places, new: Path, params: dict) -> None:
@@ -90,18 +92,20 @@ def _kick(place: Places, params: dict, check_mode: bool) -> dict:
         return status is not None and any(name.startswith(each.id) for each in status.servers)
 
     if not SERVER_ID.match(name):
-        raise InvalidInput([Fault("server_id", f"{name!r} is no id of a server. Give it as cluster_info does: four hexadecimal digits at least.")])
+        raise InvalidInput([Fault("server_id", f"{name!r} is not a server ID. Use at least four hexadecimal digits, as returned by cluster_info.")])
     status = _member(place)
     if not is_counted(status):
         return result()
     others = [each for each in status.servers if not name.startswith(each.id)]
     working = sum(each.connected for each in others)
     if 2 * working <= len(others):
-        raise Refused(f"Without the server {name}, {working} of {len(others)} servers of {place.database} would work, too few for a leader. "
-                      "Start the others first, or let those go that are dead.")
+        raise Refused(
+            f"Without the server {name}, only {working} of {len(others)} members of {place.database} would be working, too few for a "
+            "quorum. Start the others first, or remove the dead members."
+        )
     if not check_mode:
         _let_go(place, is_counted, "cluster/kick", name)
-    return result(f"The cluster of {place.database} counts the server {name} no longer.")
+    return result(f"Remove the server {name} from the {place.database} cluster.")
 
 
 def _leave(place: Places, params: dict, check_mode: bool) -> dict:
@@ -116,15 +120,17 @@ def _leave(place: Places, params: dict, check_mode: bool) -> dict:
             _let_go(place, bool, "cluster/leave")
         place.stop()
         place.file.rename(backup)
-    return result(f"{place.database} leaves this host, and its file is put aside.", backup)
+    return result(f"Remove {place.database} from this host, and keep a backup of its file.", backup)
 
 
 def _require_others(place: Places, status: Status) -> None:
     others = [each for each in status.servers if not status.server_id.startswith(each.id)]
     working = sum(each.connected for each in others)
     if not status.settled or 2 * working <= len(others):
-        raise Refused(f"The server of {place.database} cannot leave: {working} of {len(others)} others work, too few to go on with the rows. "
-                      "Start them first. To keep the rows here without a cluster: state: standalone.")
+        raise Refused(
+            f"The {place.database} server cannot leave: only {working} of {len(others)} other members are working, too few for a quorum. "
+            "Start them first. To keep the data on this host without a cluster, use state: standalone."
+        )
 
 
 def _standalone(place: Places, params: dict, check_mode: bool) -> dict:
@@ -132,10 +138,12 @@ def _standalone(place: Places, params: dict, check_mode: bool) -> dict:
     if read_file(place.file).model != CLUSTERED:
         return result()
     if not params["force"] and len(_member(place).servers) > 1:
-        raise Refused(f"The cluster of {place.database} has other servers, which would go on with rows of their own. Let them go first; "
-                      "where they are lost for good, set force: true.")
+        raise Refused(
+            f"The {place.database} cluster has other servers, whose data would diverge from this host. Remove them first. "
+            "If they are permanently lost, set force: true."
+        )
     if not log_end(place.file):
-        raise Refused(f"{place.file} is damaged, or has never had the rows of its cluster. Take the file of another server, or a backup.")
+        raise Refused(f"{place.file} is corrupt, or never received the data of its cluster. Use the file of another member, or a backup.")
     backup = aside(place)
     if not check_mode:
         place.stop()
@@ -145,24 +153,26 @@ def _standalone(place: Places, params: dict, check_mode: bool) -> dict:
         tool("compact", new, left=STOPPED)
         if not check_mode:
             exchange(place, new, backup)
-    return result(f"{place.database} stands alone, with the rows that it has of its cluster.", backup)
+    return result(f"Convert {place.database} to a standalone database, and keep its data.", backup)
 
 
 def _let_go(place: Places, is_counted: Callable[[Status | None], bool], command: str, *words: str) -> None:
     try:
         place.ask(command, place.database, *words)
     except RpcError as exc:
-        raise Refused(f"The cluster of {place.database} does not let the server go: {exc}.") from exc
+        raise Refused(f"Cannot remove the server from the {place.database} cluster: {exc}.") from exc
     deadline = time.monotonic() + PATIENCE
     while is_counted(ask_status(place)[1]):
         if time.monotonic() > deadline:
-            raise NotReached(f"After {PATIENCE} s the cluster of {place.database} still counts the server. It can only let one go while "
-                             "more than half of its servers reach each other.")
+            raise NotReached(
+                f"After {PATIENCE} s, the {place.database} cluster still lists the server. "
+                "Removing a member requires a quorum: more than half of the members must be connected."
+            )
         time.sleep(0.2)
 
 
 def _member(place: Places) -> Status:
     status = ask_status(place)[1]
     if not status:
-        raise Refused(f"No member of a cluster of {place.database} answers on {place.control}. Start ovn-central on this host.")
+        raise Refused(f"No RAFT member of {place.database} responds on {place.control}. Start ovn-central on this host.")
     return status

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which servers the clusters of the databases are to count no longer, so that their hosts can go. These may be dead."""
+"""Plan the removal of working or dead members from the RAFT clusters."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ PATH = "ovn_hosts"
 def cluster_removal(
     looks: dict[str, dict | None], addresses: dict[str, str], asked: list[str],
 ) -> tuple[list[Fault], list[str], list[dict]]:
-    """What is against it, the central hosts that go, and the servers with the host that lets each of them go.
+    """Return errors, the central hosts to remove, and the removal steps.
 
-    Hosts are asked for by name, or by address when they are in the inventory no more.
+    C(asked) contains host names, or addresses of hosts that are no longer in the inventory.
     """
     places = {addresses.get(each, each) for each in asked}
     places |= {f"[{place}]" for place in places if ":" in place}
@@ -29,8 +29,10 @@ def cluster_removal(
     servers = {site.name: [each for each in site.counted if place_of(each["address"]) in places] for site in found}
     faults = list(_of_words(asked, addresses, {place_of(each["address"]) for site in found for each in site.counted}))
     if not faults and not staying:
-        faults = [Fault(PATH, "no central host would stay, and all rows would be lost. To take everything away: the playbook teardown with "
-                              "-e ovn_teardown_central=true.")]
+        faults = [Fault(PATH, (
+            "no central host would remain, and all data would be lost. "
+            "To delete the whole site, run the playbook teardown with -e ovn_teardown_central=true."
+        ))]
     faults = faults or [Fault(site.name, text) for site in found for text in (
         *_of_site(site, servers[site.name]), *_of_strangers(site, {host: looks[host] for host in leaving}))]
     return faults, leaving, [step for site in found for step in _steps(site, servers[site.name])]
@@ -38,42 +40,53 @@ def cluster_removal(
 
 def _of_words(asked: list[str], addresses: dict[str, str], counted: set[str]) -> Iterator[Fault]:
     if not asked:
-        yield Fault(PATH, f"no host is named. Say which are to go: -e ovn_hosts=HOST[,HOST]; the central hosts are {', '.join(addresses)}.")
+        yield Fault(PATH, f"no host was selected. Use -e ovn_hosts=HOST[,HOST]. The central hosts are {', '.join(addresses)}.")
     for each in asked:
         if addresses.get(each) == "":
-            yield Fault(PATH, f"{each} does not answer, and the inventory has no address for it by which the clusters would know it. Say the "
-                              f"address instead; there are servers at {', '.join(sorted(counted)) or 'no address'}.")
+            yield Fault(PATH, (
+                f"{each} is unreachable, and the inventory does not give its IP address. Pass the address instead of the name. "
+                f"Member addresses: {', '.join(sorted(counted)) or 'none'}."
+            ))
         if each not in addresses and not {each, f"[{each}]"} & {*addresses.values(), *counted}:
-            yield Fault(PATH, f"{each} is no central host, and no server of the databases is there. The central hosts are "
-                              f"{', '.join(addresses)}; the clusters have servers at {', '.join(sorted(counted)) or 'no address'}.")
+            yield Fault(PATH, (
+                f"{each} is neither a central host nor the address of a RAFT member. The central hosts are {', '.join(addresses)}. "
+                f"Member addresses: {', '.join(sorted(counted)) or 'none'}."
+            ))
 
 
 def _of_site(site: Site, going: list[dict]) -> Iterator[str]:
-    """A cluster lets servers go while more than half of them work, and goes on only if more than half of the others do."""
+    """Yield errors unless the cluster has a quorum both before and after the removal."""
     if not site.leader:
-        yield ("there is no cluster with a leader on the hosts that stay. Where there is one, more than half of its servers must run and reach "
-               "each other: start them first. Where they are lost for good: the playbook central_recover.")
+        yield (
+            "there is no cluster with a leader on the remaining hosts. "
+            "Removing a member requires a quorum, so start the other members first. "
+            "If they are permanently lost, run the playbook central_recover."
+        )
         return
     others = [each for each in site.counted if each not in going]
     # Only a leader notices a server that hangs, and that may be one of those that go.
     ailing = {host for host, look in site.seen.items() if not is_working(look)}
     working = [each for each in others if each["connected"] and site.host_of(each) not in ailing]
     if 2 * len(working) <= len(others):
-        yield (f"of the {len(others)} servers that would stay only {len(working)} work, too few for a leader. Start the others first, or "
-               "let those go that are dead.")
+        yield (
+            f"only {len(working)} of the {len(others)} remaining members are working, too few for a quorum. "
+            "Start the others first, or remove the dead members."
+        )
 
 
 def _of_strangers(site: Site, leaving: dict[str, dict | None]) -> Iterator[str]:
-    """The databases are deleted where hosts leave: none may have rows that are nowhere else."""
+    """Yield errors for departing hosts whose databases hold data that exists nowhere else."""
     for host, look in leaving.items():
         own = next((each for each in look["databases"] if each["name"] == site.name), None) if look else None
         is_other = own and own["model"] == CLUSTERED and own["cluster_id"] and site.cluster_id not in ("", own["cluster_id"])
         if own and (is_other or own["model"] == STANDALONE and own["has_rows"]):
-            yield (f"{host} has rows of its own, which are not in the cluster of the hosts that stay, and would be deleted. Where nobody needs "
-                   "them, stop ovn-central there and move the file away.")
+            yield (
+                f"the database on {host} has data that is not in the remaining cluster and would be deleted. "
+                "If you do not need the data, stop ovn-central on that host and move the database file away."
+            )
 
 
 def _steps(site: Site, going: list[dict]) -> Iterator[dict]:
-    """The dead go first, as the living are needed for that, and the leader last, as the others elect another one then."""
+    """Yield removal steps: dead members first, to keep the quorum, and the leader last, because that causes an election."""
     for each in sorted(going, key=lambda each: (each["connected"], each["id"] == site.leader)):
         yield {"name": site.name, "server_id": each["id"], "address": each["address"], "member": site.teller}

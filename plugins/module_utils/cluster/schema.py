@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The release of OVN that a database is made for, and the one that its host has."""
+"""Compare the schema version of a running database with that of the installed packages."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from .places import Places
 
 
 def served_version(place: Places) -> str:
-    """The version of the schema that the server has. Empty where none runs, or it has not joined its cluster yet."""
+    """Return the server's schema version, or an empty string if it is not running or has not joined its cluster."""
     try:
         return (place.call("get_schema") or {}).get("version", "")
     except RpcError:
@@ -21,21 +21,25 @@ def served_version(place: Places) -> str:
 
 
 def installed_version(place: Places) -> str:
-    """The version of the schema that the packages have. Empty where they are not installed."""
+    """Return the packaged schema version, or an empty string if the packages are not installed."""
     return json.loads(place.schema.read_text(encoding="utf-8"))["version"] if place.schema.exists() else ""
 
 
 def version_findings(place: Places, served: str, installed: str) -> Iterator[str]:
-    """A cluster keeps its schema until somebody converts it, whatever packages its hosts get."""
+    """Yield a finding if the versions differ. Upgrading packages does not convert a clustered database."""
     if not served or not installed or served == installed:
         return
     if _numbers(installed) > _numbers(served):
-        remedy = ("Install the same packages on all central hosts, then let the cluster have their schema, on one of them "
-                  f"(ovsdb-client convert unix:{place.socket} {place.schema})")
+        remedy = (
+            "Install the same packages on all central hosts, then convert the database on one of them (ovsdb-client convert "
+            f"unix:{place.socket} {place.schema})"
+        )
     else:
-        remedy = "Install the packages here that the other central hosts have"
-    yield (f"the cluster has the schema {served}, and the packages of this host have {installed}: while its ovn-northd is the active one, "
-           f"changes may not reach the chassis. {remedy}")
+        remedy = "Upgrade the packages on this host to the version of the other central hosts"
+    yield (
+        f"the cluster has the schema {served}, but the packages on this host have {installed}: while ovn-northd is active on this host, "
+        f"changes may not reach the chassis. {remedy}"
+    )
 
 
 def _numbers(version: str) -> list[int]:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""One database as all central hosts have it, by what cluster_info says of each. Pure."""
+"""Combine the cluster_info results of all central hosts into one view per database. No I/O."""
 
 from __future__ import annotations
 
@@ -14,9 +14,10 @@ from .status import MEMBER
 
 @dataclass
 class Site:
-    """One database on all central hosts. C(looks) has what cluster_info says of it; None for a host that does not answer.
+    """One database on all central hosts.
 
-    C(addresses) are those that its servers are to have, and C(running) are the hosts of this run.
+    C(looks) holds each host's cluster_info result (None if unreachable), C(addresses) the desired RAFT addresses, and C(running) the hosts
+    of this run.
     """
 
     name: str
@@ -33,7 +34,7 @@ class Site:
     teller: str = ""
 
     def __post_init__(self) -> None:
-        """The servers that the cluster counts are those that the leader does, or else who knows a leader. C(teller) is its host."""
+        """Take the member list from the leader, otherwise from a member that knows a leader. C(teller) is that host."""
         knowing = [(host, each) for host, each in self.seen.items() if is_working(each)]
         for host, each in sorted(knowing, key=lambda known: (known[1]["role"] != "leader", -known[1]["term"]))[:1]:
             self.counted, self.cluster_id, self.leader, self.teller = each["servers"], each["cluster_id"], each["leader"], host
@@ -44,23 +45,23 @@ class Site:
 
     @property
     def members(self) -> dict[str, dict]:
-        """Those who have the file of a member. Where nobody has a cluster's id, nobody has ever been let in."""
+        """Return the hosts with a clustered database file, or none if no host has ever joined a cluster."""
         clustered = {host: look for host, look in self.seen.items() if look["model"] == CLUSTERED and not self.removed(look)}
         return clustered if any(look["cluster_id"] for look in clustered.values()) else {}
 
     def removed(self, look: dict) -> bool:
-        """Whether the cluster no longer counts the server of a file, or has all that the file lacks. It is not that of another cluster."""
+        """Return whether a file of this cluster can be discarded, because its server was removed or its log is corrupt."""
         ours = self.counted and look["cluster_id"] == self.cluster_id
         return bool(ours) and (bool(look.get("spoilt")) or not any(look["server_id"].startswith(each["id"]) for each in self.counted))
 
     @property
     def filled(self) -> list[str]:
-        """The hosts whose rows are in no cluster."""
+        """Return the hosts with a standalone database that contains data."""
         return [host for host, look in self.seen.items() if look["model"] == STANDALONE and look["has_rows"]]
 
     @property
     def founder(self) -> str:
-        """Who begins the cluster: nobody, where there is one."""
+        """Return the host that bootstraps the cluster, or an empty string if a cluster exists."""
         return "" if self.members else (self.filled or sorted(self.looks))[0]
 
     @property
@@ -69,41 +70,41 @@ class Site:
 
     @property
     def switching(self) -> list[str]:
-        """The members that speak plain TCP and are to speak TLS, or the other way round."""
+        """Return the members that must switch between TCP and TLS."""
         return [host for host, look in self.members.items() if scheme(look["address"]) != scheme(self.addresses[host])]
 
     @property
     def failing(self) -> list[str]:
-        """The hosts without which the cluster is not whole."""
+        """Return the hosts that the cluster lists but that are not working members."""
         counted = {self.host_of(each) for each in self.counted} or set(self.members)
         return [host for host in self.looks if host in counted and not (host in self.members and is_working(self.members[host]))]
 
     @property
     def has_quorum(self) -> bool:
-        """Whether there is a leader, and most servers are with it. Who is left alone names the last one for up to two election timers."""
+        """Return whether a majority follows a leader. An isolated member still reports its last leader for up to two election timers."""
         working = {look["server_id"][:4] for look in self.members.values() if is_working(look)}
         return 2 * sum(each["connected"] or each["id"] in working for each in self.counted) > len(self.counted)
 
     def host_of(self, server: dict) -> str | None:
-        """Where a server is, whatever it speaks."""
+        """Return the inventory host of a RAFT server, regardless of its transport."""
         return next((host for host, address in self.addresses.items() if address[3:] == server["address"][3:]), None)
 
     def admits(self, member: str, host: str) -> bool:
-        """Whether the firewall of a member lets a host in already."""
+        """Return whether the member's firewall already accepts the host."""
         return place_of(self.addresses[host]).strip("[]") in self.admitted[member]
 
     def discarded(self, host: str) -> str | None:
-        """The server whose file is worth nothing any more."""
+        """Return the server ID of the host's obsolete database file, if it has one."""
         return self.seen[host]["server_id"] or None if self.seen.get(host) else None
 
     def ghosts(self, host: str) -> list[str]:
-        """The servers that the cluster counts at the address of a host, and that are not there any more."""
+        """Return the IDs of stale members that the cluster still lists at the host's address."""
         own = self.members.get(host, {}).get("server_id", "")
         return [each["id"] for each in self.counted if self.host_of(each) == host and not own.startswith(each["id"])]
 
 
 def looks_of(results: list[dict]) -> dict[str, dict | None]:
-    """What cluster_info said of each central host, of a loop's results; none for a host that does not answer."""
+    """Index loop results by host, with None for an unreachable host."""
     return {each["item"]: None if each.get("unreachable") else each for each in results}
 
 
@@ -127,5 +128,5 @@ def scheme(address: str) -> str:
 
 
 def place_of(address: str) -> str:
-    """The middle of tcp:ADDRESS:PORT."""
+    """Return ADDRESS from tcp:ADDRESS:PORT."""
     return address.partition(":")[2].rpartition(":")[0]

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The central hosts: where their databases are, which of them can be worked on, and what ovn-ctl cannot be told. Pure."""
+"""Derive database endpoints, the host for database tasks and ovn-ctl options from the inventory. No I/O."""
 
 from __future__ import annotations
 
@@ -22,8 +22,7 @@ KEYS = ("nb", "sb")
 
 
 def central_databases(hostvars: Mapping[str, Mapping], hosts: Iterable[str], tls: bool) -> dict:
-    """The C(addresses) of the hosts, the same as endpoints have them (C(places)), and the endpoints of both databases; in C(admin)
-    those at which a central host has all rights."""
+    """Return the hosts' C(addresses), their bracketed forms (C(places)), the client endpoints and the C(admin) endpoints without RBAC."""
     addresses = {host: _address(host, hostvars[host]) for host in hosts}
     places = {host: bracketed(each) for host, each in addresses.items()}
     # All or none: who is told of some of them only is lost when these are.
@@ -35,7 +34,7 @@ def central_databases(hostvars: Mapping[str, Mapping], hosts: Iterable[str], tls
 
 
 def _address(host: str, variables: Mapping) -> str:
-    """What C(ovn_central_address) says, else what Ansible reaches the host by, else what the host says."""
+    """Return ovn_central_address, otherwise the connection address, otherwise the default IPv4 address."""
     return address(told(variables, "ovn_central_address", reached_by(host, variables)), variables)
 
 
@@ -44,9 +43,11 @@ def bracketed(place: str) -> str:
 
 
 def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost: Collection[str] = ()) -> dict:
-    """The central hosts in the order in which northbound tasks may run on them (C(hosts)): one may be down, or new and empty. And whether
-    no host that answers has the database yet (C(missing)), or one is known to have OVN (C(found)). C(lost) are those that this run has lost,
-    whatever facts are left of them."""
+    """Return the central hosts in order of preference for database tasks (C(hosts)).
+
+    C(missing) means that no reachable host has a database yet, and C(found) that one is known to have OVN. C(lost) lists the hosts that
+    failed or became unreachable in this run.
+    """
     known = {host: hostvars[host] for host in hosts}
     answering = [host for host, variables in known.items()
                  if host not in lost and {"default_ipv4", PACKAGES} & facts_of(variables).keys()]
@@ -56,7 +57,7 @@ def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost
 
 
 def _is_empty(variables: Mapping) -> bool:
-    """Whether there is no database by what this run has seen. What nobody has looked at is taken to be there."""
+    """Return whether this run found the host without a usable database. A host that was not inspected is assumed to have one."""
     options, plan, looked, file = (
         variables.get(name) or {} for name in ("__central_options", "__central_plan", "__pki_looked", "__common_database"))
     return (
@@ -68,25 +69,29 @@ def _is_empty(variables: Mapping) -> bool:
 
 
 def tls_faults(variables: Mapping) -> Iterator[Fault]:
-    """What could not reach databases that speak TLS. C(uncertified) is a host for northbound tasks that gets no certificate."""
+    """Yield errors for settings that conflict with TLS. C(uncertified) is a host for northbound tasks that gets no certificate."""
     for name in ("ovn_northbound_connection", "ovn_southbound_connection"):
         if "tcp:" in str(variables.get(name)):
-            yield Fault(name, "it says tcp:, and the databases speak TLS. Write ssl:, or set ovn_tls: false.")
+            yield Fault(name, "the endpoint uses tcp:, but the databases use TLS. Use ssl:, or set ovn_tls: false.")
     if variables.get("ovn_ovs_ssl"):
-        yield Fault("ovn_ovs_ssl", f"ovn-controller on {first_few(variables['ovn_ovs_ssl'])} would show the databases that certificate. Name "
-                                   "certificates of yours in ovn_pki_files; where the databases are others', set ovn_tls: false.")
+        yield Fault("ovn_ovs_ssl", (
+            f"this certificate would replace the one that ovn-controller on {first_few(variables['ovn_ovs_ssl'])} needs for the "
+            "databases. Set your own certificates in ovn_pki_files instead. If the databases are managed externally, set ovn_tls: false."
+        ))
     if variables.get("uncertified"):
-        yield Fault("ovn_northbound_host", f"{variables['uncertified']} has no certificate to show. Put it into the group ovn_clients, or name "
-                                           "its files with ovn_ca_cert, ovn_certificate and ovn_private_key.")
+        yield Fault("ovn_northbound_host", (
+            f"{variables['uncertified']} has no client certificate for the northbound database. "
+            "Add the host to the group ovn_clients, or set ovn_ca_cert, ovn_certificate and ovn_private_key."
+        ))
 
 
 def central_faults(options: Iterable[str], place: str, tls: bool = False) -> list[str]:
-    """What is wrong with options for ovn-ctl, on a host whose databases listen at this address."""
+    """Return validation errors for the ovn-ctl options of a host that listens on C(place)."""
     return [fault for option in options for fault in _faults(option, place, tls)]
 
 
 def _faults(option: str, place: str, tls: bool) -> Iterator[str]:
-    """systemd gives options to ovn-ctl word by word, and knows no quotes there. Roles look for the databases where they put them."""
+    """Validate one option. systemd splits options at whitespace, and the roles rely on fixed addresses and ports."""
     places = {
         **dict.fromkeys(("--db-nb-addr", "--db-sb-addr"), (bracketed(place), f"[{place}]")),
         **{f"--db-{name[0]}b-port": (str(port),) for name, port in PORTS.items()},
@@ -95,24 +100,23 @@ def _faults(option: str, place: str, tls: bool) -> Iterator[str]:
     if not re.match("--[a-z]", option):
         yield f'"{option}" does not begin with --'
     elif re.search(r"""[\s"'`$\\]""", option):
-        yield f'"{option}" has a blank, quote, dollar or backslash in it, which cannot reach ovn-ctl'
+        yield f'"{option}" contains whitespace, a quote, a dollar sign or a backslash, which cannot be passed to ovn-ctl'
     elif re.match("--db-[ns]b-cluster-", name):
-        yield f'"{option}" could let a server begin a second cluster; the group ovn_central says who is in it'
+        yield f'"{option}" could bootstrap a second RAFT cluster; define the members with the group ovn_central instead'
     elif tls and name.endswith("-create-insecure-remote") and value != "no":
-        yield f'"{option}" opens a database to everybody; if that is meant, set ovn_tls: false'
+        yield f'"{option}" allows unauthenticated access to a database; if you intend that, set ovn_tls: false'
     elif name in places and value not in places[name]:
-        yield (f'"{option}" is not where the roles look for the database, {places[name][0]}; ovn_central_address says which address it '
-               "listens on")
+        yield f'"{option}" differs from the value that the roles connect to, {places[name][0]}; to change the address, set ovn_central_address'
 
 
 def central_listeners(options: Collection[str]) -> list[dict]:
-    """The databases that listen by ovn-ctl's doing, and can be waited for."""
+    """Return the databases whose listening ports the role can wait for."""
     every = [{"key": f"{name[0]}b", "name": name, "port": port, "unit": f"ovn-ovsdb-server-{name[0]}b"} for name, port in PORTS.items()]
     return [each for each in every if f"--db-{each['key']}-create-insecure-remote=no" not in options]
 
 
 def central_arguments(place: str, others: Iterable[str], certificates: str, tls: bool) -> list[str]:
-    """What ovn-ctl is told on the host at C(place). C(certificates) is their folder; without TLS they serve for members that still have it."""
+    """Return the ovn-ctl options of the host at C(place). Without TLS, C(certificates) is used to reach members that still use it."""
     arguments = []
     for key in KEYS:
         arguments += [f"--db-{key}-addr={place}", f"--db-{key}-create-insecure-remote={'no' if tls else 'yes'}"]

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""An authority: a key that signs, and its own certificate, in a folder that its owner alone may read."""
+"""Create a certificate authority (CA) in a private directory, and issue certificates with it."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ authorityKeyIdentifier = keyid
 
 
 def run_pki_authority(params: dict, check_mode: bool) -> dict:
-    """The result of the module."""
+    """Run the pki_authority module and return its result."""
     faults = [fault for number, each in enumerate(params["requests"])
               for fault in name_faults(f"requests[{number}].", each["common_name"], each["names"])]
     faults += name_faults("", params["name"], [])
@@ -64,7 +64,7 @@ def run_pki_authority(params: dict, check_mode: bool) -> dict:
 
 
 def in_use(authority: Path) -> Path:
-    """Where its files are: a user's own lie in the folder itself."""
+    """Return the directory with the CA's files: the top directory for a user-provided CA, otherwise the current generation."""
     return authority if (authority / CERTIFICATE).exists() else authority / CURRENT
 
 
@@ -72,8 +72,11 @@ def _run(authority: Path, params: dict, check_mode: bool) -> dict:
     files = in_use(authority)
     new = not (files / CERTIFICATE).exists() or params["renew"] and files != authority
     if not new and params["requests"] and not (files / KEY).exists():
-        raise Refused(f"{files} has no {KEY}, so nothing can be signed for {', '.join(each['common_name'] for each in params['requests'])}. Put "
-                      "the key there, or give these hosts certificates of yours (ovn_pki_files).", "The certificates that they have stay.")
+        raise Refused((
+            f"The CA directory {files} has no {KEY}, so no certificate can be issued for "
+            f"{', '.join(each['common_name'] for each in params['requests'])}. "
+            "Add the CA key, or provide your own certificates for these hosts in ovn_pki_files."
+        ), "The existing certificates were not changed.")
     if new and not check_mode:
         _make(authority, params["name"], params["valid_days"])
     signed = {} if check_mode else {each["common_name"]: _sign(files, each, params["certificate_days"]) for each in params["requests"]}
@@ -82,7 +85,7 @@ def _run(authority: Path, params: dict, check_mode: bool) -> dict:
 
 
 def _make(authority: Path, name: str, days: int) -> None:
-    """Each has a subject of its own, as hosts trust the old one beside the new for a while."""
+    """Create a CA with a unique subject, because hosts trust both the old and the new CA during a rotation."""
     create_directory(authority, 0o700)
     with tempfile.TemporaryDirectory(dir=authority) as folder:
         told, key = Path(folder, "settings"), Path(folder, KEY)
@@ -93,7 +96,7 @@ def _make(authority: Path, name: str, days: int) -> None:
 
 
 def _sign(authority: Path, request: dict, days: int) -> str:
-    """The certificate for a request: it has the names that the task says, whatever the request asks for."""
+    """Return a certificate with the names given in the task. Names in the signing request are ignored."""
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as told:
         names = ",".join(map(alternative, request["names"]))
         told.write(OF_CERTIFICATE + (f"subjectAltName = {names}\n" if names else ""))

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Files that belong together, and change all at once, by one link.
+"""Replace a key and its certificates atomically, by switching one symbolic link.
 
-Daemons read such files again when these are new; one that finds a key beside the certificate of another takes neither, and looks no more
+OVS daemons reload these files when they change. A daemon that finds a mismatched key and certificate loads neither and does not retry
 (lib/stream-ssl.c of Open vSwitch).
 """
 
@@ -23,7 +23,7 @@ GENERATION = re.compile(r"\d{8}T\d{6}-\w+")
 
 
 def read_files(folder: Path) -> dict[str, str]:
-    """What each file holds; nothing where it is not there."""
+    """Return the contents of the PEM files by name, with an empty string for a missing file."""
     return {name: (folder / name).read_text() if (folder / name).exists() else "" for name in (KEY, CERTIFICATE, AUTHORITY, TRUSTED)}
 
 
@@ -36,7 +36,7 @@ def create_directory(path: Path, mode: int = 0o755) -> None:
 
 
 def put(folder: Path, files: dict[str, str]) -> None:
-    """Write all files to a folder of their own, and have C(current) lead there. The folder before stays for who is reading."""
+    """Write the files to a new directory and point C(current) at it. Keep the previous directory for concurrent readers."""
     create_directory(folder)
     new = Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%dT%H%M%S-"), dir=folder))
     for name, text in files.items():

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a host shows who it is with: a key and its certificate, beside the authorities that it trusts."""
+"""Manage a host's private key, certificate and trusted CA certificates."""
 
 from __future__ import annotations
 
@@ -32,11 +32,11 @@ NEXT = "next"
 # The authorities that are trusted no longer. A daemon that is older than this file still trusts them.
 RETIRED = "retired"
 SETTINGS = "[req]\ndistinguished_name = name\nprompt = no\n[name]\nCN = {name}\n"
-STAYS = "The certificate that was there stays."
+STAYS = "The existing certificate was not changed."
 
 
 def run_pki_certificate(params: dict, check_mode: bool) -> dict:
-    """The result of the module."""
+    """Run the pki_certificate module and return its result."""
     faults = name_faults("", params["common_name"], params["names"])
     if faults:
         raise InvalidInput(faults)
@@ -45,7 +45,7 @@ def run_pki_certificate(params: dict, check_mode: bool) -> dict:
 
 
 def _run(folder: Path, params: dict, check_mode: bool) -> dict:
-    """Whom the host trusts is written at once, so that all trust a new authority before any shows a certificate of it."""
+    """Update the files. Trusted CAs are written first, so all hosts trust a new CA before any presents a certificate from it."""
     has = read_files(folder / CURRENT)
     files = {**has, AUTHORITY: "".join(certificates(params["authority"])), TRUSTED: "".join(certificates(*params["ca_certs"] or [params["authority"]]))}
     shown = read_certificate(has[CERTIFICATE]) if has[KEY] and has[CERTIFICATE] else None
@@ -70,31 +70,31 @@ def _run(folder: Path, params: dict, check_mode: bool) -> dict:
 
 
 def _lack(has: Certificate | None, files: dict[str, str], params: dict) -> tuple[bool, str]:
-    """Whether the certificate is of no use as it is, and why another is needed; nothing where this one will do."""
+    """Return whether the certificate is unusable, and the reason to replace it (empty if there is none)."""
     if not has:
-        return True, "there is none yet"
+        return True, "the host has no certificate"
     if objection(files[CERTIFICATE], files[AUTHORITY]):
-        return True, "another authority signs now"
+        return True, "the certificate was not issued by a trusted CA"
     if has.common_name != params["common_name"] and not (params["certificate_file"] and params["names"]):
-        return True, f"it is that of {has.common_name}"
+        return True, f"the certificate has the common name {has.common_name}"
     if has.names != {spelt(name) for name in params["names"]}:
-        return False, f"it names {', '.join(sorted(has.names)) or 'no host'}"
+        return False, f"the certificate is valid for {', '.join(sorted(has.names)) or 'no host'}"
     if has.ends < time.time() + params["renew_days"] * DAY:
-        return has.ends < time.time(), f"it ends on {time.strftime('%Y-%m-%d', time.gmtime(has.ends))}"
-    return False, "another is asked for" if params["renew"] else ""
+        return has.ends < time.time(), f"the certificate expires on {time.strftime('%Y-%m-%d', time.gmtime(has.ends))}"
+    return False, "renewal was requested" if params["renew"] else ""
 
 
 def _given(files: dict[str, str], params: dict) -> dict[str, str]:
-    """The user's own key and certificate. Raises Refused where others would not take them."""
+    """Return the user-provided key and certificate. Raise Refused if peers would reject them."""
     given = {KEY: Path(params["private_key_file"]).read_text(), CERTIFICATE: Path(params["certificate_file"]).read_text()}
     has, names = read_certificate(given[CERTIFICATE]), params["names"]
     against = objection(given[CERTIFICATE], files[AUTHORITY], ("sslclient", "sslserver") if names else ("sslclient",))
     for is_wrong, fault in (
-        (not _is_pair(given), f"is not for the key in {params['private_key_file']}."),
-        (has.ends < time.time(), "has ended. Get a new one."),
-        (against, f"has to be signed by the authority, for clientAuth, and that of a server for serverAuth, too: {against}"),
-        (names and spelt(names[0]) not in has.names, f"does not have {''.join(names[:1])} as a subjectAltName, where clients look for it."),
-        (not names and has.common_name != params["common_name"], f"is that of {has.common_name}. Its CN has to be {params['common_name']}."),
+        (not _is_pair(given), f"does not match the private key {params['private_key_file']}."),
+        (has.ends < time.time(), "has expired. Provide a new certificate."),
+        (against, f"must be signed by the CA and allow clientAuth (on a server also serverAuth): {against}"),
+        (names and spelt(names[0]) not in has.names, f"does not have {''.join(names[:1])} as a subjectAltName, which clients verify."),
+        (not names and has.common_name != params["common_name"], f"has the CN {has.common_name}. Its CN must be {params['common_name']}."),
     ):
         if is_wrong:
             raise Refused(f"certificate_file: {params['certificate_file']} {fault}", STAYS)
@@ -102,7 +102,7 @@ def _given(files: dict[str, str], params: dict) -> dict[str, str]:
 
 
 def _request(folder: Path, name: str) -> str:
-    """Make the next key, and ask for a certificate. The key never leaves the host."""
+    """Generate the next private key, which never leaves the host, and return its certificate signing request."""
     create_directory(folder)
     coming = folder / NEXT
     shutil.rmtree(coming, ignore_errors=True)
@@ -119,10 +119,12 @@ def _is_pair(files: dict[str, str]) -> bool:
 
 def _require_signed(files: dict[str, str]) -> None:
     if not _is_pair(files):
-        raise Refused("certificate: it is not for the key that this host has made last. Run the task without it, and have the request "
-                      "signed that it returns.", STAYS)
+        raise Refused((
+            "certificate: the certificate does not match the private key that this host generated last. "
+            "Run the task without the certificate option, and sign the request that it returns."
+        ), STAYS)
     if against := objection(files[CERTIFICATE], files[AUTHORITY]):
-        raise Refused(f"certificate: others would not take it. The authority needs all certificates up to its root: {against}", STAYS)
+        raise Refused(f"certificate: verification failed. The authority option must contain the whole chain up to the root CA: {against}", STAYS)
 
 
 def retired(folder: Path) -> list[str]:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a host has of authorities and certificates, when these end, and whether its servers show them."""
+"""Report a host's CAs and certificates, their expiry, and whether its servers present them."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ WARNING, FINDING = 60, 30
 
 
 def run_pki_info(params: dict, _check_mode: bool) -> dict:
-    """The result of the module."""
+    """Run the pki_info module and return its result."""
     with own_files(params["timeout"]):
         own = {name: read_files(Path(params["folder"], name, CURRENT)) for name in NAMES}
         kept = {name: found for name in NAMES if (found := _authority(Path(params["authorities_folder"], name)))}
@@ -60,12 +60,13 @@ def _ends(kind: str, found: dict[str, list[str]]) -> Iterator[dict]:
 
 
 def _told(end: dict) -> str:
-    remedy = "site (dns, on a name server)" if end["kind"] == "certificate" else "rotate with -e ovn_rotate=authorities"
-    return f"the {end['name']} {end['kind']} {'has ended' if end['days'] < 0 else 'ends'} on {end['date']}: the playbook {remedy} replaces it"
+    kind = "certificate" if end["kind"] == "certificate" else "CA certificate"
+    remedy = "site (on a DNS server: dns)" if end["kind"] == "certificate" else "rotate with -e ovn_rotate=authorities"
+    return f"the {end['name']} {kind} {'expired' if end['days'] < 0 else 'expires'} on {end['date']}: to renew it, run the playbook {remedy}"
 
 
 def _await_shown(endpoint: str, folder: Path, seconds: int) -> None:
-    """Raises NotReached unless the server there shows the certificate of this folder."""
+    """Wait until the endpoint presents the certificate in this directory. Raise NotReached on timeout."""
     tls = Tls(str(folder / AUTHORITY), str(folder / CERTIFICATE), str(folder / KEY))
     wanted = [ssl.PEM_cert_to_DER_cert(each) for each in PEM.findall(read_files(folder)[CERTIFICATE])]
     deadline = time.monotonic() + seconds
@@ -74,9 +75,12 @@ def _await_shown(endpoint: str, folder: Path, seconds: int) -> None:
             with open_socket(parse_endpoint(endpoint, "endpoints"), tls, time.monotonic() + 10) as opened:
                 if isinstance(opened, ssl.SSLSocket) and opened.getpeercert(binary_form=True) in wanted:
                     return
-            reason = "it shows another"
+            reason = "it presents a different certificate"
         except OSError as exc:
             reason = str(exc)
         if time.monotonic() > deadline:
-            raise NotReached(f"After {seconds} s {endpoint} does not show the certificate in {folder}: {reason}. Restart ovn-central on this host.")
+            raise NotReached(
+                f"After {seconds} s, {endpoint} still does not present the certificate in {folder}: {reason}. "
+                "Restart ovn-central on this host."
+            )
         time.sleep(0.2)

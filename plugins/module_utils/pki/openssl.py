@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The openssl command. Python's own library reads no certificates from memory and makes none."""
+"""Wrap the openssl command, because Python's standard library cannot parse or create certificates."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ _timeout: ContextVar[int | None] = ContextVar("timeout", default=None)
 
 @dataclass(frozen=True)
 class Certificate:
-    """What a certificate says: whose it is, the hosts it names, and when it ends, in seconds since 1970."""
+    """A certificate's common name, subject alternative names and expiry (Unix time)."""
 
     common_name: str
     names: frozenset[str]
@@ -38,13 +38,13 @@ class Certificate:
 
 
 def openssl(*arguments: str, given: str = "") -> str:
-    """What the command prints. Raises Refused with what it says of a failure."""
+    """Run openssl and return its output. Raise Refused with its error message if it fails."""
     try:
         done = subprocess.run(["openssl", *arguments], input=given, capture_output=True, text=True, check=False, timeout=_timeout.get())
     except FileNotFoundError:
-        raise Refused("there is no command openssl on this host. Install the package openssl.") from None
+        raise Refused("The openssl command was not found on this host. Install the openssl package.") from None
     except subprocess.TimeoutExpired as exc:
-        raise TimeoutError(f"openssl {arguments[0]} hangs, or needs more than the timeout of {_timeout.get()} s") from exc
+        raise TimeoutError(f"openssl {arguments[0]} did not finish within the timeout of {_timeout.get()} s") from exc
     if done.returncode:
         raise Refused(f"openssl {arguments[0]} failed: {' '.join(done.stderr.split())[:300]}.")
     return done.stdout
@@ -52,12 +52,12 @@ def openssl(*arguments: str, given: str = "") -> str:
 
 @contextmanager
 def own_files(timeout: int) -> Iterator[None]:
-    """While a task works with files that few may read, and gives each run of openssl so many seconds. Raises Refused for what fails."""
+    """Set the timeout of openssl commands inside this context, and convert OSError to Refused."""
     before = _timeout.set(timeout)
     try:
         yield
     except OSError as exc:
-        remedy = "Run the task with become: true" if isinstance(exc, PermissionError) else "Make it possible, and run the task again"
+        remedy = "Run the task with become: true" if isinstance(exc, PermissionError) else "Fix the cause and run the task again"
         what = f"{exc.filename}: {exc.strerror}" if exc.strerror else exc
         raise Refused(f"{what}. {remedy}.", left="") from exc
     finally:
@@ -72,12 +72,12 @@ def read_certificate(pem: str) -> Certificate:
 
 
 def certificates(*bundles: str) -> list[str]:
-    """Those that are in these texts, each once."""
+    """Return the distinct certificates in these PEM bundles, sorted."""
     return sorted({f"{found}\n" for bundle in bundles for found in PEM.findall(bundle)})
 
 
 def objection(pem: str, authorities: str, purposes: tuple[str, ...] = ("sslclient",)) -> str:
-    """What somebody has against a certificate who trusts these authorities, dates aside; nothing where he takes it."""
+    """Verify a certificate against these CAs, ignoring dates. Return the error, or an empty string."""
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as trusted:
         trusted.write(authorities)
         trusted.flush()
@@ -90,7 +90,7 @@ def objection(pem: str, authorities: str, purposes: tuple[str, ...] = ("sslclien
 
 
 def spelt(name: str) -> str:
-    """An address or the name of a host, in the one way to write it."""
+    """Return the canonical form of an IP address or host name."""
     try:
         return str(ipaddress.ip_address(name))
     except ValueError:
@@ -98,7 +98,7 @@ def spelt(name: str) -> str:
 
 
 def alternative(name: str) -> str:
-    """A host as subjectAltName has it (x509v3_config(5))."""
+    """Format an IP address or host name as a subjectAltName entry (x509v3_config(5))."""
     try:
         return f"IP:{ipaddress.ip_address(name)}"
     except ValueError:
@@ -106,10 +106,12 @@ def alternative(name: str) -> str:
 
 
 def name_faults(path: str, common_name: str, names: list[str]) -> list[Fault]:
-    """What no certificate can say."""
+    """Return validation errors for names that a certificate cannot contain."""
     faults = []
     if not COMMON_NAME.fullmatch(common_name):
-        faults.append(Fault(f"{path}common_name", f"{common_name!r} cannot be in a certificate: 1 to 64 letters, digits, dots, colons, _ and -."))
-    faults += [Fault(f"{path}names", f"{name!r} is neither an address nor the name of a host.")
+        faults.append(Fault(f"{path}common_name", (
+            f"{common_name!r} is not a valid common name. Use 1 to 64 letters, digits, dots, colons, _ and -."
+        )))
+    faults += [Fault(f"{path}names", f"{name!r} is not a valid IP address or host name.")
                for name in names if not HOST_NAME.fullmatch(name) and alternative(name).startswith("DNS:")]
     return faults

@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Who keeps the authorities, and whom all hosts trust, by what pki_info says of the hosts. Pure.
+"""Select the CA host and the trusted CAs from pki_info results. No I/O.
 
-Trust only grows here: a new authority stands beside those before it until playbooks/rotate.yml retires them. So none is ever needed to
-make the next, and a host that keeps them may be lost. What chassis say is not asked: one may be in other hands.
+A new CA is trusted alongside the previous ones until playbooks/rotate.yml retires them. An old CA is never needed to create the next one,
+so the CA host may be lost. Chassis are not consulted, because one may be compromised.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from .openssl import certificates
 
 
 def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, missed: list[str], force: bool) -> tuple[list[Fault], dict]:
-    """C(named) is the keeper that the inventory wants, if any; C(missed) are the hosts with certificates that the run does not reach."""
+    """Return errors and the PKI plan. C(named) is ovn_pki_host; C(missed) lists hosts with certificates that the run does not reach."""
     seen = {host: look for host, look in looks.items() if look}
     dead = [host for host in looks if host not in seen]
     asked = [seen[host] for host in central if host in seen]
@@ -32,11 +32,18 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
     is_new = any(before.values()) and (missing or any(set(signing[name]) - set(before[name]) for name in NAMES))
     faults = list(_faults(trusted, dead if not kept and not any(before.values()) else []))
     if keeper in seen and _is_retired(seen[keeper], retired):
-        faults.append(Fault("", f"The authorities on {keeper} were retired, and would be trusted again. Delete their folder there."))
+        faults.append(Fault("", (
+            f"The CAs stored on {keeper} were retired and must not be trusted again. "
+            "Delete the CA directory (ovn_pki_folder) on that host."
+        )))
     if is_new and (unaware := [host for host in missed if not force or host in central]):
-        faults.append(Fault("", f"The authorities on {keeper} are not those that the hosts trust, or are gone, and all have to hear of the new "
-                                f"ones. This run does not reach {first_few(unaware)}: run the playbook site without --limit, when all hosts "
-                                "answer. To leave chassis behind until a later run reaches them: -e ovn_central_force=true."))
+        faults.append(Fault("", (
+            f"The CAs that the hosts trust were lost or replaced, so every host must receive the new CA certificates from {keeper}. "
+            f"This run does not reach {first_few(unaware)}. "
+            "If a host is permanently lost, remove it with the playbooks central_remove (central host) and decommission (chassis), and "
+            "delete it from the inventory. Otherwise run the playbook site without --limit when all hosts are reachable. "
+            "To leave unreachable chassis disconnected until a later run, add -e ovn_central_force=true."
+        )))
     return faults, {
         "keeper": keeper if keeper in seen else "", "missing": missing, "dead": dead, "given": [name for name in kept if kept[name]["given"]],
         "signing": {name: "".join(signing[name]) for name in NAMES},
@@ -46,7 +53,7 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
 
 
 def _keeper(seen: dict[str, dict], dead: list[str]) -> str:
-    """Who has the user's own, else the newest. Nobody makes new ones while a host that may have them does not answer."""
+    """Return the host with user-provided CAs, otherwise with the newest ones. Select no new CA host while a candidate is unreachable."""
     written = {host: max((each["given"], each["written"]) for each in look["authorities"].values())
                for host, look in seen.items() if look["authorities"]}
     return max(written, key=written.__getitem__) if written else "" if dead else min(seen)
@@ -62,15 +69,20 @@ def _is_ours(authorities: dict[str, dict]) -> bool:
 
 def _faults(trusted: dict[str, list[str]], dead: list[str]) -> Iterator[Fault]:
     if dead:
-        yield Fault("", f"No answer from {first_few(dead)}, and no other host knows the authorities that sign certificates. Run this when all "
-                        "central hosts answer, and that of ovn_pki_host.")
+        yield Fault("", (
+            f"Cannot reach {first_few(dead)}, and no reachable host has the CA certificates. "
+            "Run the playbook again when all central hosts and ovn_pki_host are reachable. "
+            "If the site uses plain TCP, set ovn_tls: false."
+        ))
     if set(trusted["central"]) & set(trusted["chassis"]):
-        yield Fault("ovn_pki_folder", "the authorities central and chassis are the same, or have the same root, so each chassis could change "
-                                      "the networks. Take yours for one of them, and remove the folder of the other: it is made then.")
+        yield Fault("ovn_pki_folder", (
+            "the central CA and the chassis CA are identical or share a root, so any chassis could modify the northbound database. "
+            "Use your own CA for only one of them, and delete the directory of the other so that it is generated."
+        ))
 
 
 def pki_requests(results: dict[str, list[dict]]) -> dict[str, list[dict]]:
-    """What each authority is to sign. A host gives the key; who it is, the inventory says."""
+    """Group signing requests by CA. The host supplies only the key; its names come from the inventory."""
     requests: dict[str, list[dict]] = {}
     for each in (each for of_host in results.values() for each in of_host if each["request"]):
         told = each["item"]

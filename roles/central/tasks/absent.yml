@@ -1,12 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Look for the packages
+- name: Check which OVN packages are installed
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: look
 
-- name: Look for the units that this role adds
+- name: Check for systemd units installed by this role
   ansible.builtin.stat:
     path: /etc/systemd/system/ovn-central.service
   register: __central_unit
@@ -21,13 +21,13 @@
     label: "{{ item.name }}"
   when: not __common_central_lacks and (__central_unit.stat.exists or not __central_adds_units)
 
-- name: Remove the databases, their options and their certificate
+- name: Delete the database files, their options and the central certificate
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
   loop: "{{ __central_files }}"
 
-- name: Remove the units that this role has added
+- name: Delete the systemd units installed by this role
   ansible.builtin.file:
     path: /etc/systemd/system/{{ item.path }}
     state: absent
@@ -35,17 +35,17 @@
   loop_control:
     label: "{{ item.path }}"
 
-- name: Look for authorities that were made here
+- name: Find the CAs stored on this host
   overlay.ovn.pki_info:
     authorities_folder: "{{ __common_authorities }}"
   register: __central_kept
 
-- name: Remove them, unless this host is meant to keep them
+- name: Delete generated CAs unless this host is ovn_pki_host
   ansible.builtin.file:
     path: "{{ __common_authorities }}/{{ item }}"
     state: absent
   loop: "{{ __central_kept.authorities | dict2items | rejectattr('value.given') | map(attribute='key') }}"
   when: ovn_pki_host | default('') != inventory_hostname
 
-- name: Open the ports of the cluster
+- name: Remove the cluster firewall
   ansible.builtin.import_tasks: firewall_absent.yml

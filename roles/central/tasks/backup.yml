@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Name the backup alike on all hosts
+- name: Choose one backup name for all central hosts
   ansible.builtin.set_fact:
     __central_backup: "{{ ovn_central_backup_name | default(now(true, '%Y%m%dT%H%M%SZ')) }}"
   run_once: true
 
 # One host at a time: a server does nothing else meanwhile.
-- name: Back up the databases, and read them back
+- name: Back up the databases and verify the backup
   overlay.ovn.database_backup:
     folder: "{{ __central_backups }}"
     name: "{{ __central_backup }}"
@@ -16,6 +16,7 @@
   throttle: 1
   register: __central_backed
 
-- name: Say where it is
+- name: Show the backup path
   ansible.builtin.debug:
-    msg: "{{ __central_backed.path }}{{ '' if __central_backed is changed else ' was there already, and stays as it is' }}"
+    msg: >-
+      {{ __central_backed.path }}{{ '' if __central_backed is changed else ' already exists and was not changed' }}

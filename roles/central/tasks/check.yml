@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Refuse to listen on an unknown address
+- name: Require a listen address for the databases
   ansible.builtin.assert:
     that: __central_address | length > 0
     fail_msg: >-
@@ -9,7 +9,7 @@
       Set ovn_central_address for it. Nothing was changed on this host.
     quiet: true
 
-- name: Refuse options of ovn-ctl that would keep the databases from starting, or from being found
+- name: Validate ovn_central_options
   ansible.builtin.assert:
     that: __central_faults | length == 0
     fail_msg: "ovn_central_options: {{ __central_faults | join('; ') }}. Nothing was changed on this host."

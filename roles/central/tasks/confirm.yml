@@ -1,16 +1,16 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Refuse what cannot be done
+- name: Fail if the databases cannot be rebuilt
   ansible.builtin.fail:
     msg: "{{ __central_rebuild.faults }}"
   when: __central_rebuild.faults | length > 0
   run_once: true
 
-- name: Check address and options
+- name: Validate the listen address and ovn-ctl options
   ansible.builtin.import_tasks: check.yml
 
-- name: Say what may be lost
+- name: Show the expected data loss and require confirmation
   ansible.builtin.assert:
     that: ansible_check_mode or ovn_central_confirm | default(false) | bool
     success_msg: "{{ told }}"

@@ -1,15 +1,15 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Guard the ports of the cluster before they open
+- name: Configure the cluster firewall
   ansible.builtin.include_tasks: firewall.yml
   when: __central_guarded
 
-- name: Begin a cluster, where there is to be one
+- name: Bootstrap the RAFT clusters if needed
   ansible.builtin.include_tasks: found.yml
   when: __central_plan.moves
 
-- name: Write the options of the databases
+- name: Write the ovn-ctl options file
   ansible.builtin.template:
     src: ovn-central.j2
     dest: "{{ __central_options_file }}"
@@ -17,7 +17,7 @@
   register: __central_options
 
 # Without this file the unit of ovn-northd stops the databases, too, whenever it ends.
-- name: Write where ovn-northd finds the databases
+- name: Write the database endpoints for ovn-northd
   ansible.builtin.copy:
     content: >
       --ovnnb-db={{ __common_central.admin.northbound | join(',') }}
@@ -27,14 +27,14 @@
   when: __common_central.admin.northbound | length > 0
 
 # After the options: with those of a member, ovn-ctl would put such a database aside.
-- name: Let the last member have its databases for itself
+- name: Convert the last RAFT member to standalone databases
   overlay.ovn.cluster_member:
     name: "{{ item }}"
     state: standalone
   loop: "{{ __central_steps | selectattr('action', 'equalto', 'alone') | map(attribute='name') }}"
 
 # Their old options may be why, and the cluster loses nothing by it.
-- name: Restart at once what has new options, and is no working member
+- name: Restart disconnected RAFT members whose options changed
   ansible.builtin.systemd_service:
     name: "{{ __central_units[item] }}.service"
     state: restarted
@@ -43,7 +43,7 @@
     - __central_options is changed or item in __central_here.behind
     - __central_steps | length == 0
 
-- name: Let the others join
+- name: Join new members to the RAFT clusters
   ansible.builtin.include_tasks: join.yml
   when: __central_plan.moves and __central_several
 
@@ -54,19 +54,19 @@
   vars:
     common_services: "{{ __central_services }}"
 
-- name: Wait for them
+- name: Wait for the central services
   ansible.builtin.include_tasks: settle.yml
   when: not ansible_check_mode
 
-- name: Restart what has new options
+- name: Restart central services whose options changed
   ansible.builtin.include_tasks: restart.yml
   when: __central_plan.restarts | length > 0
 
-- name: Let clients connect with TLS, or no longer
+- name: Update the TLS listeners of the databases
   ansible.builtin.include_tasks: listen.yml
   when: __central_plan.listeners | length > 0
 
-- name: Let the members speak TLS with each other, or no longer, one after the other
+- name: Switch RAFT members between TCP and TLS, one at a time
   ansible.builtin.include_tasks: rejoin.yml
   loop: "{{ __central_plan.rejoins }}"
   loop_control:
@@ -74,19 +74,19 @@
     label: "{{ central_turn.host }}"
   run_once: true
 
-- name: Guard no ports that need it no longer
+- name: Remove the cluster firewall if it is no longer needed
   ansible.builtin.include_tasks: firewall_absent.yml
   when: not __central_guarded and __central_here.guarded is not none
 
-- name: Say what nobody waits for
+- name: Report databases whose default listener is disabled
   ansible.builtin.debug:
     msg: >-
-      By ovn_central_options a database opens no port of its own. It listens where rows of overlay.ovn.nb_connection and
-      overlay.ovn.sb_connection say, made on {{ inventory_hostname }} over its socket; give ovn_northbound_connection and
-      ovn_southbound_connection these endpoints.
+      ovn_central_options disables the default listener of a database. Create a listener with overlay.ovn.nb_connection or
+      overlay.ovn.sb_connection over the Unix socket on {{ inventory_hostname }}, and set its endpoint in ovn_northbound_connection or
+      ovn_southbound_connection.
   when: __central_listeners | length < 2
 
-- name: Wait until the databases listen
+- name: Wait until the databases accept connections
   ansible.builtin.wait_for:
     host: "{{ __central_address }}"
     port: "{{ item.port }}"

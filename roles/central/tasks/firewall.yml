@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Make the folder of the rules
+- name: Create the directory for the firewall rules
   ansible.builtin.file:
     path: "{{ __central_firewall | dirname }}"
     state: directory
     mode: "0755"
   when: __central_here.guarded is none
 
-- name: Write who may reach the inner ports of the databases
+- name: Write the firewall rules for the cluster ports
   ansible.builtin.template:
     src: central-firewall.nft.j2
     dest: "{{ __central_firewall }}"
@@ -19,30 +19,30 @@
   register: __central_rules
 
 # The kernel comes last: a run that ends before has not been done.
-- name: Put these rules into force
+- name: Activate the firewall rules
   when: __central_rules is changed or not __central_here.guarded
   block:
-    - name: Make the folders for additions to units
+    - name: Create the systemd drop-in directories
       ansible.builtin.file:
         path: "{{ item | dirname }}"
         state: directory
         mode: "0755"
       loop: "{{ __central_firewall_units }}"
 
-    - name: Have them loaded before the database starts, and after the host's own
+    - name: Install systemd drop-ins that load the firewall rules
       ansible.builtin.template:
         src: "{{ item | basename }}.j2"
         dest: "{{ item }}"
         mode: "0644"
       loop: "{{ __central_firewall_units }}"
 
-    - name: Tell systemd
+    - name: Reload systemd
       ansible.builtin.systemd_service:
         daemon_reload: true
       # For a check run, which leaves the next task out.
       changed_when: true
 
-    - name: Load them now
+    - name: Load the firewall rules
       ansible.builtin.command:
         argv: [/usr/sbin/nft, --file, "{{ __central_firewall }}"]
       changed_when: true

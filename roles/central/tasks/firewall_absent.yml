@@ -1,30 +1,30 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Look for rules that guard the ports of a cluster
+- name: Check for the cluster firewall rules file
   ansible.builtin.stat:
     path: "{{ __central_firewall }}"
   register: __central_guard
 
-- name: Take them away
+- name: Remove the cluster firewall
   when: __central_guard.stat.exists
   block:
-    - name: Have them loaded no longer
+    - name: Delete the systemd drop-ins that load the firewall rules
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
       loop: "{{ __central_firewall_units }}"
 
-    - name: Tell systemd
+    - name: Reload systemd
       ansible.builtin.systemd_service:
         daemon_reload: true
 
-    - name: Take them out of the kernel
+    - name: Delete the nftables table of the cluster firewall
       ansible.builtin.command:
         argv: [/usr/sbin/nft, "add table inet overlay_ovn_central; delete table inet overlay_ovn_central"]
       changed_when: true
 
-    - name: Remove their file
+    - name: Delete the firewall rules file
       ansible.builtin.file:
         path: "{{ __central_firewall }}"
         state: absent

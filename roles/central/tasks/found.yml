@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Found the cluster, with the rows that are there
+- name: Bootstrap the RAFT clusters from the existing data
   overlay.ovn.cluster_member:
     name: "{{ item.name }}"
     address: "{{ item.address }}"

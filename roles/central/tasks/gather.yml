@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # central_wait_for: what the hosts of this run have been started for, and is worth a minute. central_logs: whether logs are read.
-- name: Refuse to work on databases that others run
+- name: Require databases that this collection manages
   ansible.builtin.fail:
-    msg: By ovn_manage_services the databases on {{ inventory_hostname }} are not ours. Use the tools of who runs them. Nothing was changed.
+    msg: >-
+      The databases on {{ inventory_hostname }} are managed externally (ovn_manage_services is false). Use the tool that manages them.
+      Nothing was changed.
   when: not __common_manages_services
 
-- name: Look at the databases of all central hosts, also of those that this run leaves out
+- name: Read the database state of all central hosts
   overlay.ovn.cluster_info:
     options_file: "{{ __central_options_file }}"
     rows: "{{ __central_several }}"
@@ -23,7 +25,7 @@
   ignore_errors: true  # noqa: ignore-errors
   register: __central_looked
 
-- name: Fail where a host that answers could not be looked at
+- name: Fail if the database state of a reachable host cannot be read
   ansible.builtin.assert:
     that: __central_blind | length == 0
     fail_msg: "{{ __central_blind | map(attribute='item') | join(', ') }}: {{ __central_blind | map(attribute='msg') | join('; ') }}"

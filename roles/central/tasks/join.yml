@@ -2,19 +2,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The files of members are in place: now nothing that is started begins a cluster of its own.
-- name: Start the databases that are members
+- name: Start the existing RAFT members
   ansible.builtin.systemd_service:
     name: "{{ __central_units[item] }}.service"
     state: started
   loop: "{{ ['OVN_Northbound', 'OVN_Southbound'] | difference(__central_joins | map(attribute='name')) }}"
 
-- name: See what they are by now
+- name: Refresh the cluster state
   ansible.builtin.include_tasks: plan.yml
   vars:
     central_wait_for: members
   when: not ansible_check_mode
 
-- name: Let the cluster forget the servers that were lost at this address
+- name: Remove stale RAFT members at the address of this host
   overlay.ovn.cluster_member:
     name: "{{ item.0.name }}"
     server_id: "{{ item.1 }}"
@@ -24,7 +24,7 @@
     label: "{{ item.0.name }} {{ item.1 }}"
   delegate_to: "{{ item.0.member }}"
 
-- name: Join the cluster
+- name: Join the RAFT clusters
   overlay.ovn.cluster_member:
     name: "{{ item.name }}"
     address: "{{ item.address }}"

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Say where the databases would listen, which may not run yet
+- name: Show the planned database listener changes
   ansible.builtin.debug:
     msg: "{{ __central_plan.listeners | items2dict('target', 'state') }}"
   changed_when: true
@@ -9,11 +9,11 @@
   run_once: true
 
 # Over the socket of who leads, as there may be no other way yet.
-- name: Write where they listen
+- name: Configure the database listeners
   when: not ansible_check_mode
   run_once: true
   block:
-    - name: Listen for who manages networks
+    - name: Configure the northbound TLS listener
       overlay.ovn.nb_connection:
         target: "{{ item.target }}"
         inactivity_probe: "{{ item.inactivity_probe }}"
@@ -24,7 +24,7 @@
         label: "{{ item.target }}"
       delegate_to: "{{ item.host }}"
 
-    - name: Listen for chassis, of which each may change what is its own, and for ovn-northd
+    - name: Configure the southbound TLS listeners
       overlay.ovn.sb_connection:
         target: "{{ item.target }}"
         role: "{{ item.role }}"

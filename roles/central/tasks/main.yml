@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Set up or take away, as ovn_state says
+- name: Install or remove the central services
   ansible.builtin.include_tasks: "{{ ovn_state | default('present') }}.yml"
   when: __common_manages_services

@@ -1,17 +1,17 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Look at the databases
+- name: Read the database state
   ansible.builtin.import_tasks: gather.yml
 
-- name: See what each host has to do
+- name: Plan the cluster changes for each central host
   ansible.builtin.set_fact:
     __central_plan: >-
       {{ __central_looked.results | overlay.ovn.cluster_plan(
            __common_central.places, ansible_play_hosts, __common_tls, ovn_central_inactivity_probe | default(60000) | int) }}
   run_once: true
 
-- name: Refuse databases that cannot be one cluster
+- name: Fail if the databases cannot safely form one cluster
   ansible.builtin.fail:
     msg: "{{ __central_plan.faults }}"
   when: __central_plan.faults | length > 0

@@ -2,11 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # To be run on a central host, before anything is written, in a play of all hosts of the run.
-- name: See where the databases listen
+- name: Read the current database listeners
   overlay.ovn.cluster_info:
   register: __central_seen
 
-- name: Refuse to leave chassis behind
+- name: Check that no chassis would be disconnected
   ansible.builtin.include_tasks: left.yml
   when: __central_lost | length > 0
   vars:

@@ -1,21 +1,21 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check address and options
+- name: Validate the listen address and ovn-ctl options
   ansible.builtin.import_tasks: check.yml
 
-- name: See who is to do what
+- name: Plan the cluster changes
   ansible.builtin.include_tasks: plan.yml
 
-- name: Warn of an even number of hosts
+- name: Warn about an even number of central hosts
   ansible.builtin.debug:
     msg: >-
-      {{ __common_central_hosts | length }} central hosts work while {{ __common_central_hosts | length // 2 + 1 }} of them do. One host
-      less would bear as many losses.
+      A cluster of {{ __common_central_hosts | length }} central hosts needs {{ __common_central_hosts | length // 2 + 1 }} for a quorum.
+      A cluster with one host fewer tolerates the same number of failures.
   when: __common_central_hosts | length is even
   run_once: true
 
-- name: Refuse TLS without a certificate
+- name: Require a certificate for TLS
   ansible.builtin.assert:
     that: __central_here.has_certificate or not __common_tls or __pki_looked is defined
     fail_msg: >-
@@ -23,7 +23,7 @@
       ovn_tls: false. Nothing was changed on this host.
     quiet: true
 
-- name: Install OVN's central packages
+- name: Install the OVN central packages
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: packages
@@ -31,10 +31,10 @@
     common_packages: "{{ __central_packages }}"
     common_start: false
 
-- name: Give each daemon a unit of its own
+- name: Install systemd units for the central services
   ansible.builtin.include_tasks: units.yml
   when: __central_adds_units
 
-- name: Run the databases and ovn-northd
+- name: Configure and start the databases and ovn-northd
   ansible.builtin.include_tasks: databases.yml
   when: not __central_pending

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # After restore.yml or recover.yml. One host gets a database that stands alone, the others none: of that the role makes a cluster.
-- name: Install OVN's central packages
+- name: Install the OVN central packages
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: packages
@@ -10,12 +10,12 @@
     common_packages: "{{ __central_packages }}"
     common_start: false
 
-- name: See that the rows can be read before anything stops
+- name: Verify the source data before stopping the databases
   ansible.builtin.import_tasks: source.yml
   vars:
     central_trying: true
 
-- name: Give each daemon a unit of its own
+- name: Install systemd units for the central services
   ansible.builtin.include_tasks: units.yml
   when: __central_adds_units
 
@@ -26,7 +26,7 @@
   loop: "{{ ['ovn-northd'] + __central_rebuild.sources | map(attribute='name') }}"
   when: not __central_pending
 
-- name: Put the files of the other hosts aside
+- name: Rename the obsolete database files to keep them as backups
   overlay.ovn.cluster_member:
     name: "{{ item }}"
     state: left
@@ -34,17 +34,17 @@
   loop: "{{ __central_rebuild.sources | rejectattr('host', 'equalto', inventory_hostname) | map(attribute='name') }}"
 
 # Should the run end here, and the host start anew: with them ovn-ctl would put the rows aside, and look for the old cluster.
-- name: Take the options of a member away
+- name: Clear the ovn-ctl options on the source host
   ansible.builtin.file:
     path: "{{ __central_options_file }}"
     state: absent
   when: inventory_hostname in __central_rebuild.sources | map(attribute='host')
 
-- name: Put the rows in place
+- name: Create standalone databases from the source data
   ansible.builtin.import_tasks: source.yml
   vars:
     central_trying: false
 
-- name: Run the databases with them
+- name: Start the rebuilt databases
   ansible.builtin.include_tasks: present.yml
   when: not ansible_check_mode

@@ -2,17 +2,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # central_turn: a host, and how its databases join. Where the run ends in between, the next one finds a host without a file.
-- name: Give one member its new address
+- name: Switch the transport of one RAFT member
   run_once: true
   delegate_to: "{{ central_turn.host }}"
   block:
-    - name: Leave the cluster
+    - name: Leave the RAFT cluster
       overlay.ovn.cluster_member:
         name: "{{ item }}"
         state: left
       loop: "{{ central_turn.daemons }}"
 
-    - name: Join it again
+    - name: Rejoin the RAFT cluster with the new transport
       overlay.ovn.cluster_member:
         name: "{{ item.name }}"
         address: "{{ item.address }}"
@@ -22,5 +22,5 @@
       loop_control:
         label: "{{ item.name }}"
 
-- name: Start it
+- name: Start the rejoined member
   ansible.builtin.import_tasks: turn.yml

@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Sets __central_rebuild, for rebuild.yml. Writes nothing.
-- name: Look at the databases
+- name: Read the database state
   ansible.builtin.import_tasks: gather.yml
 
-- name: Look for backups
+- name: Find the database backups
   ansible.builtin.find:
     paths: "{{ __central_backups }}"
     patterns: ovn?b_db.db
@@ -13,7 +13,7 @@
     depth: 2
   register: __central_found
 
-- name: See which one is meant
+- name: Select the backup to restore
   ansible.builtin.set_fact:
     __central_rebuild: >-
       {{ __central_looked.results | overlay.ovn.cluster_rebuild(
@@ -22,5 +22,5 @@
   vars:
     sources: "{{ ansible_play_hosts | intersect([ovn_restore_host]) if ovn_restore_host is defined else ansible_play_hosts }}"
 
-- name: Ask whether it is to be done
+- name: Require confirmation of the restore
   ansible.builtin.import_tasks: confirm.yml

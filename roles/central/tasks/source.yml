@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # central_trying: whether it is only seen that it can be done.
-- name: Make the databases that all begin with
+- name: Create the standalone databases that bootstrap the new cluster
   check_mode: "{{ ansible_check_mode or central_trying }}"
   when: not __central_pending
   vars:
     own: "{{ __central_rebuild.sources | selectattr('host', 'equalto', inventory_hostname) }}"
   block:
-    - name: "Take the rows of the backup{{ ', on trial' if central_trying else '' }}"
+    - name: "Restore the databases from the backup{{ ' (dry run)' if central_trying else '' }}"
       overlay.ovn.database_restore:
         name: "{{ item.name }}"
         src: "{{ item.src }}"
@@ -18,7 +18,7 @@
       loop_control:
         label: "{{ item.name }}"
 
-    - name: "Take the rows of the longest log{{ ', on trial' if central_trying else '' }}"
+    - name: "Convert the most recent RAFT log to a standalone database{{ ' (dry run)' if central_trying else '' }}"
       overlay.ovn.cluster_member:
         name: "{{ item }}"
         state: standalone

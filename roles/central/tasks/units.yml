@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Make the folder for an addition to the unit of ovn-northd
+- name: Create the systemd drop-in directory for ovn-northd
   ansible.builtin.file:
     path: /etc/systemd/system/ovn-northd.service.d
     state: directory
     mode: "0755"
 
-- name: Write the units
+- name: Write the systemd units of the central services
   ansible.builtin.template:
     src: "{{ item.template }}"
     dest: /etc/systemd/system/{{ item.path }}
@@ -17,7 +17,7 @@
     label: "{{ item.path }}"
   register: __central_written
 
-- name: Tell systemd  # noqa: no-handler
+- name: Reload systemd  # noqa: no-handler
   ansible.builtin.systemd_service:
     daemon_reload: true
   when: __central_written is changed

@@ -2,15 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Before certificates are rotated.
-- name: Look at the databases
+- name: Read the database state
   ansible.builtin.import_tasks: plan.yml
 
-- name: Refuse databases that are not as the playbook site leaves them
+- name: Require healthy databases that use TLS
   ansible.builtin.assert:
     that: __common_tls and __central_plan.serving and not (__central_plan.moves or __central_plan.failing or __central_plan.rejoins)
     fail_msg: >-
-      {{ 'ovn_tls is false, so there is nothing to rotate' if not __common_tls
-         else 'The cluster lacks ' ~ __central_plan.failing | join(', ') ~ '. Bring that back first' if __central_plan.failing
-         else 'The databases are not as the inventory says. Run the playbook site first' }}. Nothing was changed.
+      {{ 'TLS is not enabled (ovn_tls), so there is nothing to rotate' if not __common_tls
+         else 'These RAFT members are down: ' ~ __central_plan.failing | join(', ') ~ '. Start them first' if __central_plan.failing
+         else 'The databases do not match the inventory. Run the playbook site first' }}. Nothing was changed.
     quiet: true
   run_once: true

@@ -9,7 +9,7 @@
     common_packages: [openssl]
   when: inventory_hostname == __pki_plan.keeper
 
-- name: Make the authorities
+- name: Create the certificate authorities (CAs)
   overlay.ovn.pki_authority:
     name: "{{ item }}"
     folder: "{{ __common_authorities }}"
@@ -18,5 +18,5 @@
   run_once: true
   delegate_to: "{{ __pki_plan.keeper }}"
 
-- name: Look at them
+- name: Read the new CA certificates
   ansible.builtin.import_tasks: plan.yml

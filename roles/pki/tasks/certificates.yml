@@ -3,7 +3,7 @@
 ---
 # One round of pki_certificate. pki_trusted: the authorities. pki_looking: whether nothing is written. pki_renew: whether certificates are
 # replaced that would still do. pki_signed: those that were signed, by authority.
-- name: "Compare certificates and authorities: {{ pki_round }}"
+- name: "Manage host certificates: {{ pki_round }}"
   overlay.ovn.pki_certificate:
     folder: "{{ __common_pki }}/{{ item.name }}"
     common_name: "{{ item.common_name }}"

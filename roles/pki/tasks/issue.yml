@@ -1,22 +1,23 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Refuse to go on without a certificate
+- name: Require a reachable CA host
   ansible.builtin.assert:
     that: __pki_plan.keeper | length > 0 or __pki_looked.results | selectattr('reason') | length == 0
     fail_msg: >-
-      {{ inventory_hostname }} needs a certificate, and {{ __pki_plan.dead | join(' or ') }} has the authorities and does not answer.
-      Start it. If it is lost for good, take it out (central_remove, ovn_central, ovn_pki_host): the next run of site makes new
-      authorities. Nothing was changed.
+      {{ inventory_hostname }} needs a certificate, but the CA host ({{ __pki_plan.dead | join(' or ') }}) is unreachable. Start the CA
+      host. If it is permanently lost, run the playbook central_remove for it and delete it from ovn_central and ovn_pki_host; the next
+      run of site then creates new CAs. Nothing was changed.
     quiet: true
 
 # With the certificate of a name that the role chassis then refuses, ovn-controller could write nothing.
-- name: Refuse to make another chassis of this one
+- name: Reject an unconfirmed change of the chassis system ID
   ansible.builtin.assert:
     that: former | length == 0 or ovn_chassis_force | default(false) | bool
     fail_msg: >-
-      ovn_system_id: by its certificate this host is the chassis {{ former | join }} already. Go back to that name, remove it first
-      (decommission.yml), or replace it by {{ __common_system_id }} with -e ovn_chassis_force=true. Nothing was changed.
+      ovn_system_id: this host already has a certificate for the chassis {{ former | join }}. Revert to that system ID, remove the chassis
+      with the playbook decommission, or replace it with {{ __common_system_id }} by adding -e ovn_chassis_force=true. Nothing was
+      changed.
     quiet: true
   vars:
     former: >-
@@ -30,12 +31,12 @@
   vars:
     common_packages: [openssl]
 
-- name: Trust the authorities, and ask them
+- name: Install the CA certificates and create signing requests
   ansible.builtin.import_tasks: certificates.yml
   vars:
-    pki_round: trust, and ask
+    pki_round: install CA certificates and create signing requests
 
-- name: Sign what is asked for
+- name: Sign the certificate requests
   overlay.ovn.pki_authority:
     name: "{{ item }}"
     folder: "{{ __common_authorities }}"
@@ -47,9 +48,9 @@
   run_once: true
   delegate_to: "{{ __pki_plan.keeper or inventory_hostname }}"
 
-- name: Put the certificates in their places
+- name: Install the signed certificates
   ansible.builtin.include_tasks: certificates.yml
   when: __pki_looked.results | selectattr('reason') | length > 0
   vars:
-    pki_round: take what was signed
+    pki_round: install signed certificates
     pki_signed: "{{ __pki_signed.results | default([]) | items2dict('item', 'signed') }}"

@@ -1,28 +1,28 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Look for the authorities
+- name: Find the certificate authorities (CAs)
   ansible.builtin.import_tasks: plan.yml
 
-- name: Make those that are missing
+- name: Create missing CAs
   ansible.builtin.include_tasks: authorities.yml
   when: __pki_plan.missing
 
-- name: See whose certificates are missing, or end soon
+- name: Find missing or expiring host certificates
   ansible.builtin.import_tasks: certificates.yml
   vars:
-    pki_round: see what is missing
+    pki_round: find missing or expiring certificates
     pki_looking: true
 
-- name: Give them new ones
+- name: Issue host certificates
   ansible.builtin.include_tasks: issue.yml
   when: __pki_looked.results | selectattr('differs') | length > 0
 
-- name: Say that former authorities are still trusted
+- name: Report that previous CAs are still trusted
   ansible.builtin.debug:
     msg: >-
-      The authorities on {{ __pki_plan.keeper }} sign now, and what those before them have signed still opens the databases. To end that:
-      the playbook rotate with -e ovn_rotate=authorities.
+      The CAs on {{ __pki_plan.keeper }} now issue certificates, but the databases still accept certificates from the previous CAs. To
+      retire those CAs, run the playbook rotate with -e ovn_rotate=authorities.
   when:
     - __pki_plan.keeper | length > 0
     - __pki_plan.trusted != __pki_plan.signing

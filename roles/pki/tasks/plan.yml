@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Look who keeps the authorities, and whom the central hosts trust
+- name: Read the stored and trusted CA certificates
   overlay.ovn.pki_info:
     authorities_folder: "{{ __common_authorities }}"
   loop: "{{ __pki_keepers }}"
@@ -12,13 +12,13 @@
   ignore_errors: true  # noqa: ignore-errors
   register: __pki_seen
 
-- name: See who signs
+- name: Select the CA host
   ansible.builtin.set_fact:
     __pki_plan: >-
       {{ __pki_seen.results | overlay.ovn.pki_plan(__common_central_hosts, ovn_pki_host | default(''), __pki_missed, __pki_force) }}
   run_once: true
 
-- name: Refuse authorities that would lock hosts out, or let chassis in
+- name: Fail if the CAs are unavailable or unsafe to use
   ansible.builtin.fail:
     msg: "{{ __pki_plan.faults }}"
   when: __pki_plan.faults | length > 0

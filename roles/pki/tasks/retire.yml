@@ -2,18 +2,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Certificates of the user's own may still be of a former one.
-- name: See that no host needs them
+- name: Check that no host certificate depends on a previous CA
   ansible.builtin.import_tasks: certificates.yml
   vars:
-    pki_round: see that none is of a former authority
+    pki_round: verify them against the new CAs
     pki_looking: true
 
-- name: Trust them no longer
+- name: Remove the previous CAs from the trusted certificates
   ansible.builtin.import_tasks: certificates.yml
   vars:
-    pki_round: retire the former ones
+    pki_round: stop trusting the previous CAs
 
-- name: Delete them where they were kept before
+- name: Delete the CA files from previous CA hosts
   ansible.builtin.file:
     path: "{{ __common_authorities }}/{{ item.1 }}"
     state: absent

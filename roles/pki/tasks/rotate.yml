@@ -2,59 +2,60 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # To be run on all hosts with certificates. Each step is done on all before the next begins on any, so the run may end anywhere.
-- name: Refuse to lock out hosts that do not answer
+- name: Require all hosts to be reachable for a CA rotation
   ansible.builtin.assert:
     that: __pki_missed | length == 0 or __pki_force or ovn_rotate | default('') != 'authorities'
     fail_msg: >-
-      No answer from {{ __pki_missed | join(', ') }}, whose certificates would open nothing any more. Run this when all hosts answer. To
-      lock these out until a run of site reaches them: -e ovn_central_force=true. Nothing was changed.
+      Cannot reach {{ __pki_missed | join(', ') }}, whose certificates would become invalid. Run the playbook when all hosts are
+      reachable. To lock these hosts out until the playbook site reaches them, add -e ovn_central_force=true. Nothing was changed.
     quiet: true
   run_once: true
 
-- name: Look for the authorities
+- name: Find the certificate authorities (CAs)
   ansible.builtin.import_tasks: plan.yml
 
-- name: Refuse to go on without those who sign
+- name: Require a reachable CA host
   ansible.builtin.assert:
     that: __pki_plan.keeper | length > 0 and not __pki_plan.missing
-    fail_msg: No host that answers has the authorities. Run the playbook site first, which says more. Nothing was changed.
+    fail_msg: >-
+      No reachable host stores the CAs. Run the playbook site first, which creates them or reports the cause. Nothing was changed.
     quiet: true
   run_once: true
 
-- name: Refuse to leave an authority of the user's own as it is
+- name: Require a replacement for a user-provided CA
   ansible.builtin.assert:
     that: ovn_rotate | default('') != 'authorities' or not __pki_plan.given or __pki_plan.trusted != __pki_plan.signing
     fail_msg: >-
-      The authority {{ __pki_plan.given | join(' and ') }} is your own, so all that it has signed would go on opening the databases. Put
-      another into {{ __common_authorities }} on {{ __pki_plan.keeper }} first. Nothing was changed.
+      The {{ __pki_plan.given | join(' and ') }} CA is user-provided and cannot be replaced automatically, so its certificates would
+      remain valid. Put a new CA into {{ __common_authorities }} on {{ __pki_plan.keeper }} first. Nothing was changed.
     quiet: true
   run_once: true
 
-- name: See what the hosts have
+- name: Check the current host certificates
   ansible.builtin.import_tasks: certificates.yml
   vars:
-    pki_round: see what is there
+    pki_round: check the current certificates
     pki_looking: true
 
-- name: Make new authorities
+- name: Create new CAs
   ansible.builtin.include_tasks: authorities.yml
   when: ovn_rotate | default('') == 'authorities'
   vars:
     pki_renew: true
 
-- name: Give all hosts new keys and certificates
+- name: Issue new keys and certificates for all hosts
   ansible.builtin.include_tasks: issue.yml
   vars:
     pki_renew: true
 
-- name: Wait until the databases show the new ones
+- name: Wait until the databases present the new certificates
   overlay.ovn.pki_info:
     endpoints: ["ssl:{{ place }}:6641", "ssl:{{ place }}:6642"]
   when: inventory_hostname in __common_central_hosts
   vars:
     place: "{{ __common_central.places[inventory_hostname] }}"
 
-- name: Retire the former authorities
+- name: Retire the previous CAs
   ansible.builtin.include_tasks: retire.yml
   when:
     - ovn_rotate | default('') == 'authorities'
