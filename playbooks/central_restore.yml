@@ -38,9 +38,9 @@
   any_errors_fatal: true
   tasks:
     - name: Issue host certificates
-      ansible.builtin.include_role:
-        name: overlay.ovn.pki
-      when: ovn_tls | default(true) | bool
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: issue_certificates
 
 - name: Restore the databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

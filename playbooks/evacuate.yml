@@ -19,6 +19,8 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_needs_root: false
 
 - name: Validate the playbook variables
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

@@ -22,6 +22,11 @@
   gather_facts: true
   gather_subset: ["!all", min, network]
   tasks:
+    - name: Require root privileges on the chassis
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: require_root
+
     - name: Detect installed OVN packages
       ansible.builtin.import_role:
         name: overlay.ovn.common

@@ -39,6 +39,16 @@ DOCUMENTATION:
         - The inactivity probe of their listeners, in milliseconds.
       type: int
       default: 60000
+    rbac:
+      description:
+        - Whether the southbound TLS listener for chassis enforces role-based access control.
+      type: bool
+      default: true
+    keep_transport:
+      description:
+        - Whether it is an error if O(tls) differs from the configured transport of the central hosts.
+      type: bool
+      default: false
 
 EXAMPLES: |
   - name: Show it

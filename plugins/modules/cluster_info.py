@@ -21,6 +21,11 @@ extends_documentation_fragment:
   - overlay.ovn.attributes.central_group
   - overlay.ovn.central
 options:
+  configuration_only:
+    description:
+      - Return only RV(configuration). This does not contact the database servers and does not require root privileges.
+    type: bool
+    default: false
   rows:
     description:
       - Whether to look if databases that stand alone have rows, for which their whole files are read.
@@ -82,6 +87,23 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+configuration:
+  description: How the central host is configured. With O(configuration_only=true), no other value is returned.
+  returned: success
+  type: dict
+  contains:
+    transport:
+      description:
+        - V(tls) for TLS with certificates of the P(overlay.ovn.pki#role) role, V(tcp) for plain TCP, or V(custom) if C(ovn_central_options)
+          disables both default listeners. Null if the host is not configured.
+        - Read from O(options_file). If its default path does not exist, C(/etc/sysconfig/ovn-northd) is read instead.
+      type: str
+    interrupted_restore:
+      description: The name of the backup that an interrupted run of the C(central_restore) playbook was restoring, or null.
+      type: str
+    root:
+      description: Whether the module ran as root.
+      type: bool
 databases:
   description: The northbound and the southbound database.
   returned: success

@@ -37,6 +37,11 @@ options:
       - Whether a backup with another schema than the packages have is converted. What the new one has no place for is lost.
     type: bool
     default: false
+  preview:
+    description:
+      - Compare the backup with the running database and return RV(preview), without restoring it.
+    type: bool
+    default: false
   force:
     description:
       - Whether a server that runs is ended, and the file of a cluster's member is replaced.
@@ -60,6 +65,18 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+preview:
+  description:
+    - The rows that the restore would delete, recreate or revert, as one line per table and action, with up to ten row names each.
+    - In the southbound database, only the list of chassis is compared.
+  returned: when O(preview=true)
+  type: list
+  elements: str
+  sample: ["OVN_Northbound Logical_Switch: 1 to delete (web)"]
+tls:
+  description: Whether the backup contains a TLS listener.
+  returned: when O(preview=true)
+  type: bool
 backup:
   description: The file that was there before. Null where there was none.
   returned: success

@@ -18,6 +18,7 @@ from .exchange import aside, draft, exchange, flush, locked, result, tool
 from .files import CLUSTERED, STANDALONE, read_file, records
 from .places import ARGUMENTS as PLACES
 from .places import DATABASES, Places, places
+from .preview import differences
 from .schema import installed_version
 from .status import ask_status
 
@@ -34,6 +35,7 @@ RESTORE = {
     "name": {"type": "str", "choices": list(DATABASES), "required": True},
     "src": {"type": "path", "required": True},
     "convert": {"type": "bool", "default": False},
+    "preview": {"type": "bool", "default": False},
     "force": {"type": "bool", "default": False},
 }
 NAME = re.compile(r"\w[\w.-]*", re.ASCII)
@@ -123,7 +125,14 @@ def _fetch(place: Places, path: Path) -> None:
 
 
 def _verified(path: Path, database: str, left: str = UNTOUCHED) -> dict:
-    """Verify a backup and return its schema, or raise Refused. The OVSDB tools would treat a truncated file as an empty database."""
+    """Verify that a server can load the backup and return its schema, or raise Refused."""
+    schema = _read_backup(path, database, left)[0]
+    tool("query", path, json.dumps([database]), left=left)
+    return schema
+
+
+def _read_backup(path: Path, database: str, left: str = UNTOUCHED) -> list[dict]:
+    """Return the records of a complete backup, or raise Refused. The OVSDB tools would treat a truncated file as an empty database."""
     if read_file(path).model == CLUSTERED:
         raise Refused(f"{path} is a clustered database file, not a backup. Convert it with: ovsdb-tool cluster-to-standalone NEW {path}.", left)
     try:
@@ -134,14 +143,15 @@ def _verified(path: Path, database: str, left: str = UNTOUCHED) -> dict:
         raise Refused(f"{path} is not a usable backup: the file is truncated before its data.", left)
     if found[0].get("name") != database:
         raise Refused(f"{path} is a backup of {found[0].get('name')}, not of {database}.", left)
-    tool("query", path, json.dumps([database]), left=left)
-    return found[0]
+    return found
 
 
 def run_database_restore(params: dict, check_mode: bool) -> dict:
     """Run the database_restore module and return its result. Check mode also builds the new file, to validate the backup."""
     place, source = places(params, params["name"]), Path(params["src"])
     with locked(place.file.parent, "The database was not changed."):
+        if params["preview"]:
+            return _preview(place, source)
         _require_schema(place, source, params["convert"])
         with draft(place) as new:
             tool("convert", source, place.schema, new)
@@ -157,6 +167,17 @@ def run_database_restore(params: dict, check_mode: bool) -> dict:
                 place.stop()
                 exchange(place, new, backup)
     return result(f"Restore {place.database} from {source} as a standalone database.", backup)
+
+
+def _preview(place: Places, source: Path) -> dict:
+    """Describe what a restore would change. This also works on a host without OVN packages."""
+    schema, *transactions = _read_backup(source, place.database)
+    lines = differences(place, source, schema)
+    if lines is None:
+        lines = ["cannot be compared with the backup, because its server on this host is down or has no quorum"]
+    targets = [(row or {}).get("target", "") for each in transactions for row in each.get("Connection", {}).values()]
+    return {**result(), "preview": [f"{place.database} {line}" for line in lines or ["has no differences from the backup"]],
+            "tls": any(target.startswith("pssl:") for target in targets)}
 
 
 def _require_schema(place: Places, source: Path, convert: bool) -> None:

@@ -66,11 +66,12 @@ def flush(path: Path) -> None:
         os.fsync(file.fileno())
 
 
-def tool(*words: object, left: str = UNTOUCHED) -> None:
-    """Run ovsdb-tool(1). Raise Refused with its error message if it fails."""
+def tool(*words: object, left: str = UNTOUCHED) -> str:
+    """Run ovsdb-tool(1) and return its output. Raise Refused with its error message if it fails."""
     done = subprocess.run(["ovsdb-tool", "-vconsole:err", *map(str, words)], capture_output=True, text=True, check=False)
     if done.returncode:
         raise Refused(f"{done.stderr.strip()[-300:]}.", left)
+    return done.stdout
 
 
 def result(done: str = "", backup: Path | None = None) -> dict:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from ..errors import Fault
 from .files import ABSENT, DAMAGED
@@ -133,5 +133,5 @@ def _removal(servers: list[str]) -> str:
     return "the playbook central_remove with -e ovn_hosts=" + ",".join(place_of(each).strip("[]") for each in servers)
 
 
-def _and(names) -> str:
+def _and(names: Iterable[str]) -> str:
     return " and ".join(names)

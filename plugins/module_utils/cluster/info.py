@@ -15,25 +15,30 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
+from ..errors import Refused
 from ..model.marks import OWNER_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
+from .configuration import DEBIAN_OPTIONS, read_configuration
 from .control import ask
+from .exchange import BECOME
 from .files import CLUSTERED, DAMAGED, STANDALONE, File, has_rows, is_spoilt, log_end, read_file
 from .places import ARGUMENTS as PLACES
 from .places import DATABASES, Places, places
+from .rbac import rbac_findings
 from .schema import installed_version, served_version, version_findings
 from .site import is_working
 from .status import MEMBER, Status, ask_status, read_northd, read_sessions, read_storage
 
 ARGUMENTS = {
     **PLACES,
+    "configuration_only": {"type": "bool", "default": False},
     "rows": {"type": "bool", "default": False},
     "logs": {"type": "bool", "default": False},
     "peers": {"type": "list", "elements": "str", "default": []},
     "wait_for": {"type": "str", "choices": ["leader", "members", "all"], "default": "leader"},
     "wait_timeout": {"type": "int", "default": 0},
-    "options_file": {"type": "path", "default": "/etc/default/ovn-central"},
+    "options_file": {"type": "path", "default": DEBIAN_OPTIONS},
     "northd_options_file": {"type": "path", "default": "/etc/ovn/ovn-northd-db-params.conf"},
     "certificate_folder": {"type": "path", "default": "/etc/ovn/pki/central"},
 }
@@ -57,14 +62,27 @@ PAUSE = 0.1
 
 def run_cluster_info(params: dict, _check_mode: bool) -> dict:
     """The result of the module."""
+    try:
+        return {"changed": False, "configuration": read_configuration(params), **({} if params["configuration_only"] else _state(params))}
+    except PermissionError as exc:
+        raise Refused(f"Cannot access {exc.filename or params['run_folder']}: {exc.strerror}. {BECOME}") from exc
+
+
+def _state(params: dict) -> dict:
+    """Return the state of the databases and daemons."""
     deadline = time.monotonic() + params["wait_timeout"]
     found = [_database(places(params, name), params, deadline) for name in DATABASES]
     if params["wait_for"] == "all":
         _wait(lambda: _northd(params), deadline)
+    southbound = found[1]
+    # All members have the same rows, so only the leader reports on them.
+    if southbound["role"] in (None, "leader") and any(each["role"] == "ovn-controller" for each in southbound["connections"]):
+        with suppress(RpcError, *TIMEOUTS):
+            southbound["findings"] += rbac_findings(*(places(params, name) for name in DATABASES))
     northd, guarded = _northd(params), _is_guarded()
     ready = bool(northd) and all(each["schema_version"] and (each["model"] == STANDALONE or is_working(each)) for each in found)
     return {
-        "changed": False, "databases": found, "northd": northd, "ready": ready, "guarded": guarded, "behind": list(_behind(params)),
+        "databases": found, "northd": northd, "ready": ready, "guarded": guarded, "behind": list(_behind(params)),
         "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
         "admitted": re.findall(r"saddr (\S+) accept", FIREWALL.read_text(encoding="utf-8")) if guarded else [],
         "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + ([UNGUARDED] if guarded is False else []),

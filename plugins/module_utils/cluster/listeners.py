@@ -15,23 +15,24 @@ from .site import Site, place_of
 OWNER = "overlay.ovn.central"
 
 
-def wanted(database: str, places: Collection[str]) -> dict[str, str]:
+def wanted(database: str, places: Collection[str], rbac: bool = True) -> dict[str, str]:
     """Return the RBAC role of each listener target. A single central host needs no admin port, because it uses Unix sockets."""
     place = next(iter(places)) if len(places) == 1 else "[::]" if any(":" in each for each in places) else "0.0.0.0"
     roles = {PORTS[database]: ""}
     if database == "OVN_Southbound":
-        roles = {PORTS[database]: "ovn-controller", **({ADMIN_PORT: ""} if len(places) > 1 else {})}
+        roles = {PORTS[database]: "ovn-controller" if rbac else "", **({ADMIN_PORT: ""} if len(places) > 1 else {})}
     return {f"pssl:{port}:{place}": role for port, role in roles.items()}
 
 
-def changes(site: Site, tls: bool, probe: int) -> Iterator[dict]:
+def changes(site: Site, tls: bool, probe: int, rbac: bool = True) -> Iterator[dict]:
     """Yield options for nb_connection or sb_connection, with the C(host) to run on. Deletions come first, to free their ports."""
     host = site.teller or site.founder or min(site.members)
     there = {each["target"]: each for each in site.seen.get(host, {}).get("connections", ())}
-    targets = wanted(site.name, [place_of(each) for each in site.addresses.values()]) if tls else {}
+    targets = wanted(site.name, [place_of(each) for each in site.addresses.values()], rbac) if tls else {}
     step = {"name": site.name, "host": host, "owner": OWNER, "inactivity_probe": probe}
     for target, row in there.items():
-        if row["owner"] == OWNER and target not in targets:
+        # Recreating a listener closes its sessions, which would otherwise keep their previous RBAC role.
+        if row["owner"] == OWNER and targets.get(target) != row["role"]:
             yield {**step, "target": target, "role": row["role"], "state": "absent"}
     for target, role in targets.items():
         if target not in there or (there[target]["role"], there[target]["inactivity_probe"]) != (role, probe):

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from pathlib import PurePosixPath
 
 from ..errors import Fault, first_few
@@ -24,10 +24,20 @@ def unreached(looks: dict[str, dict | None]) -> Iterator[Fault]:
         ))
 
 
-def restoration(files: dict[str, list[dict]], asked: str) -> tuple[list[Fault], list[dict]]:
+def interrupted_restore(looks: dict[str, dict | None]) -> list[Fault]:
+    """Return an error if a restore stopped before all database files were replaced."""
+    for host, look in looks.items():
+        if name := (look or {}).get("configuration", {}).get("interrupted_restore"):
+            return [Fault("", f"A database restore was interrupted on {host}. Finish it by running the playbook central_restore again with "
+                              f"-e ovn_restore_backup={name} -e ovn_central_confirm=true.")]
+    return []
+
+
+def restoration(files: dict[str, list[dict]], asked: str, serving: Collection[str] = ()) -> tuple[list[Fault], list[dict]]:
     """Return errors, and the C(host) and C(src) of each database's backup. C(files) lists the backup files by host."""
     backups: dict[str, tuple[str, PurePosixPath]] = {}
-    for host, found in sorted(files.items()):
+    # Prefer a host with running databases, where the backup can be compared with the current data.
+    for host, found in sorted(files.items(), key=lambda item: (item[0] not in serving, item[0])):
         paths = {PurePosixPath(each["path"]) for each in found}
         for folder in {path.parent for path in paths if not path.parent.name.startswith(".")}:
             if all(folder / f"ovn{short}_db.db" in paths for short in DATABASES.values()):
@@ -36,7 +46,7 @@ def restoration(files: dict[str, list[dict]], asked: str) -> tuple[list[Fault], 
     if name not in backups:
         remedy = (f"Set it to {LAST} or to one of these names: {first_few(sorted(backups, reverse=True), 20)}" if backups
                   else "Copy a backup directory into ovn_central_backup_dir on any central host")
-        return [Fault("ovn_restore_backup", f"{f'no central host has a backup {asked!r}' if asked else 'no backup is named'}. {remedy}.")], []
+        return [Fault("ovn_restore_backup", f"{f'no central host has a backup {asked!r}' if asked else 'no backup was selected'}. {remedy}.")], []
     host, folder = backups[name]
     return [], [{"name": database, "host": host, "src": str(folder / f"ovn{short}_db.db"),
                  "text": f"{database} will be restored from the backup {name} on {host}. All later changes will be lost."}

@@ -49,10 +49,12 @@ def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost
     failed or became unreachable in this run.
     """
     known = {host: hostvars[host] for host in hosts}
-    answering = [host for host, variables in known.items()
-                 if host not in lost and {"default_ipv4", PACKAGES} & facts_of(variables).keys()]
+    # roles/common/tasks/detect_site.yml stores its result on the first central host.
+    configured = (next(iter(known.values()), {}).get("__common_detected") or {}).get("host")
+    answering = [host for host in sorted(known, key=lambda host: host != configured)
+                 if host not in lost and (host == configured or {"default_ipv4", PACKAGES} & facts_of(known[host]).keys())]
     ready = [host for host in answering if not _is_empty(known[host])]
-    found = bool(ready) and PACKAGES in facts_of(known[ready[0]])
+    found = bool(ready) and (ready[0] == configured or PACKAGES in facts_of(known[ready[0]]))
     return {"hosts": list(dict.fromkeys([*ready, *answering, *known])), "missing": bool(answering) and not ready, "found": found}
 
 

@@ -28,16 +28,27 @@ ARGUMENTS = {
     "requests": {"type": "list", "elements": "dict", "options": REQUEST, "default": []},
     "certificate_days": {"type": "int", "default": 730},
 }
-# Who checks strictly (Python 3.13) wants the identifiers of the keys, too.
+# Certificates are valid from this many seconds before signing, so that hosts with slow clocks accept them.
+BACKDATE = 86400
+REQUEST_SETTINGS = "[req]\ndistinguished_name = name\nprompt = no\n[name]\nCN = CA\n"
+SIGNING_SETTINGS = """\
+[ca]
+default_ca = signing
+[signing]
+database = index
+new_certs_dir = .
+rand_serial = yes
+default_md = sha256
+string_mask = utf8only
+policy = subject
+x509_extensions = extensions
+[subject]
+organizationalUnitName = optional
+commonName = supplied
+[extensions]
+"""
+# Strict verification (Python 3.13) requires the key identifiers.
 OF_AUTHORITY = """\
-[req]
-distinguished_name = name
-x509_extensions = authority
-prompt = no
-[name]
-OU = {serial}
-CN = {name}
-[authority]
 basicConstraints = critical, CA:TRUE, pathlen:0
 keyUsage = critical, keyCertSign, cRLSign
 subjectKeyIdentifier = hash
@@ -88,19 +99,28 @@ def _make(authority: Path, name: str, days: int) -> None:
     """Create a CA with a unique subject, because hosts trust both the old and the new CA during a rotation."""
     create_directory(authority, 0o700)
     with tempfile.TemporaryDirectory(dir=authority) as folder:
-        told, key = Path(folder, "settings"), Path(folder, KEY)
-        told.write_text(OF_AUTHORITY.format(name=name, serial=f"{time.strftime('%Y-%m-%d')} {secrets.token_hex(4)}"))
-        certificate = openssl("req", "-x509", "-config", str(told), "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-384", "-nodes",
-                              "-days", str(days), "-keyout", str(key))
+        settings, key = Path(folder, "settings"), Path(folder, KEY).absolute()
+        settings.write_text(REQUEST_SETTINGS)
+        request = openssl("req", "-new", "-config", str(settings), "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-384", "-nodes",
+                          "-keyout", str(key))
+        subject = f"/OU={time.strftime('%Y-%m-%d')} {secrets.token_hex(4)}/CN={name}"
+        certificate = _issue(request, subject, OF_AUTHORITY, days, ["-selfsign", "-keyfile", str(key)])
         put(authority, {KEY: key.read_text(), CERTIFICATE: certificate})
 
 
 def _sign(authority: Path, request: dict, days: int) -> str:
     """Return a certificate with the names given in the task. Names in the signing request are ignored."""
-    with tempfile.NamedTemporaryFile("w", encoding="utf-8") as told:
-        names = ",".join(map(alternative, request["names"]))
-        told.write(OF_CERTIFICATE + (f"subjectAltName = {names}\n" if names else ""))
-        told.flush()
-        return openssl("x509", "-req", "-CA", str(authority / CERTIFICATE), "-CAkey", str(authority / KEY), "-passin", "pass:", "-days", str(days),
-                       "-subj", f"/CN={request['common_name']}", "-set_serial", f"0x{secrets.token_hex(16)}", "-extfile", told.name,
-                       given=request["pem"])
+    names = ",".join(map(alternative, request["names"]))
+    extensions = OF_CERTIFICATE + (f"subjectAltName = {names}\n" if names else "")
+    signer = ["-cert", str(authority.absolute() / CERTIFICATE), "-keyfile", str(authority.absolute() / KEY)]
+    return _issue(request["pem"], f"/CN={request['common_name']}", extensions, days, signer)
+
+
+def _issue(request: str, subject: str, extensions: str, days: int, signer: list[str]) -> str:
+    """Sign a request with openssl-ca(1), which can set the start date and the subject in OpenSSL 1.1.1 and later."""
+    start = time.strftime("%Y%m%d%H%M%SZ", time.gmtime(time.time() - BACKDATE))
+    with tempfile.TemporaryDirectory() as folder:
+        for name, text in {"settings": SIGNING_SETTINGS + extensions, "index": "", "request": request}.items():
+            Path(folder, name).write_text(text, encoding="utf-8")
+        return openssl("ca", "-batch", "-notext", "-config", "settings", "-in", "request", *signer, "-passin", "pass:", "-subj", subject,
+                       "-startdate", start, "-days", str(days), cwd=folder)

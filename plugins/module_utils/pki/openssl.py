@@ -37,10 +37,10 @@ class Certificate:
     ends: float
 
 
-def openssl(*arguments: str, given: str = "") -> str:
+def openssl(*arguments: str, given: str = "", cwd: str | None = None) -> str:
     """Run openssl and return its output. Raise Refused with its error message if it fails."""
     try:
-        done = subprocess.run(["openssl", *arguments], input=given, capture_output=True, text=True, check=False, timeout=_timeout.get())
+        done = subprocess.run(["openssl", *arguments], input=given, capture_output=True, text=True, check=False, timeout=_timeout.get(), cwd=cwd)
     except FileNotFoundError:
         raise Refused("The openssl command was not found on this host. Install the openssl package.") from None
     except subprocess.TimeoutExpired as exc:

@@ -66,6 +66,15 @@ argument_specs:
         description:
           - Whether the databases and their clients speak TLS, with certificates of the role P(overlay.ovn.pki#role).
           - Without it, whoever reaches the ports of the databases owns the networks.
+          - The default applies to new sites. If this variable is not set, an existing site keeps its transport, with a warning for plain TCP.
+        type: bool
+        default: true
+      ovn_rbac:
+        description:
+          - Whether the southbound database uses role-based access control (RBAC) to limit each chassis to its own rows. Requires TLS.
+          - Set it to V(false) for BFD-monitored routes on OVN 24.03 and later, or for route learning before OVN 25.03.2 and 25.09.1.
+            TLS stays enabled, but any chassis certificate can then modify the whole southbound database.
+          - Changing it briefly disconnects ovn-controller from the database. Existing flows keep forwarding traffic.
         type: bool
         default: true
       ovn_distribution:
@@ -196,9 +205,13 @@ argument_specs:
       - overlay.ovn contributors
     options:
       ovn_central_backup_dir: *backup_dir
+      ovn_restore_backup:
+        description:
+          - The name of the backup to restore, or V(last) for the newest timestamped one. If it is not set, the available backups are listed.
+        type: raw
       ovn_restore:
         description:
-          - The name of a backup on any central host, or V(last). Without it they are listed.
+          - An older name for O(ovn_restore_backup), which takes precedence.
         type: raw
       ovn_restore_host:
         description:

@@ -10,11 +10,35 @@
 - name: Validate the listen address and ovn-ctl options
   ansible.builtin.import_tasks: check.yml
 
+- name: Compare the backup with the running databases
+  overlay.ovn.database_restore:
+    name: "{{ item.name }}"
+    src: "{{ item.src }}"
+    preview: true
+  loop: "{{ __central_rebuild.sources | selectattr('src') }}"
+  loop_control:
+    label: "{{ item.name }}"
+  delegate_to: "{{ item.host | default(inventory_hostname) }}"
+  run_once: true
+  register: __central_previewed
+
+- name: Require ovn_tls if the transport of the lost site is unknown
+  ansible.builtin.fail:
+    msg: >-
+      ovn_tls: no central host is configured, and the backup was created without TLS listeners. Set ovn_tls: false if the chassis still
+      use plain TCP, or ovn_tls: true to use TLS. Nothing was changed.
+  when:
+    - ovn_tls is not defined and __common_tls and not __common_site.host | default('')
+    - __central_previewed.results | default([]) | rejectattr('tls') | length > 0
+  run_once: true
+
 - name: Show the expected data loss and require confirmation
   ansible.builtin.assert:
     that: ansible_check_mode or ovn_central_confirm | default(false) | bool
-    success_msg: "{{ told }}"
-    fail_msg: "{{ told }} To do it: -e ovn_central_confirm=true. Nothing was changed."
+    success_msg: "{{ __central_losses }}"
+    fail_msg: "{{ __central_losses + ['To continue, add -e ovn_central_confirm=true. Nothing was changed.'] }}"
   run_once: true
   vars:
-    told: "{{ __central_rebuild.sources | map(attribute='text') | join(' ') }}"
+    __central_losses: >-
+      {{ __central_rebuild.sources | map(attribute='text') | list
+         + __central_previewed.results | default([]) | map(attribute='preview') | flatten }}

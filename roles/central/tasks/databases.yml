@@ -54,6 +54,13 @@
   vars:
     common_services: "{{ __central_services }}"
 
+- name: Restart ovn-northd under its changed systemd unit  # noqa: no-handler
+  ansible.builtin.systemd_service:
+    name: ovn-northd.service
+    state: restarted
+  throttle: 1
+  when: __central_written | default({}) is changed
+
 - name: Wait for the central services
   ansible.builtin.include_tasks: settle.yml
   when: not ansible_check_mode

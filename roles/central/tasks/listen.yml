@@ -35,3 +35,11 @@
       loop_control:
         label: "{{ item.target }}"
       delegate_to: "{{ item.host }}"
+
+- name: Record the new database transport for later plays
+  ansible.builtin.set_fact:
+    __common_detected: "{{ __common_site | combine({'tls': __common_tls}) }}"  # noqa: var-naming[no-role-prefix]
+  delegate_to: "{{ __common_central_hosts[0] }}"
+  delegate_facts: true
+  when: __common_site.tls != __common_tls
+  run_once: true

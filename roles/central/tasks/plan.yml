@@ -8,11 +8,15 @@
   ansible.builtin.set_fact:
     __central_plan: >-
       {{ __central_looked.results | overlay.ovn.cluster_plan(
-           __common_central.places, ansible_play_hosts, __common_tls, ovn_central_inactivity_probe | default(60000) | int) }}
+           __common_central.places, ansible_play_hosts, __common_tls, ovn_central_inactivity_probe | default(60000) | int,
+           rbac=ovn_rbac | default(true) | bool, keep_transport=ovn_tls is not defined) }}
   run_once: true
 
 - name: Fail if the databases cannot safely form one cluster
   ansible.builtin.fail:
-    msg: "{{ __central_plan.faults }}"
+    # central_wait_for is set when the plan is refreshed after services were started.
+    msg: >-
+      {{ __central_plan.faults | replace('Nothing was changed.', 'Changes made earlier in this run remain in place.')
+         if central_wait_for is defined else __central_plan.faults }}
   when: __central_plan.faults | length > 0
   run_once: true

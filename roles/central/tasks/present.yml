@@ -1,6 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Detect the configuration of an existing site
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+  vars:
+    common_configures_hosts: true
+
 - name: Validate the listen address and ovn-ctl options
   ansible.builtin.import_tasks: check.yml
 
@@ -15,13 +21,10 @@
   when: __common_central_hosts | length is even
   run_once: true
 
-- name: Require a certificate for TLS
-  ansible.builtin.assert:
-    that: __central_here.has_certificate or not __common_tls or __pki_looked is defined
-    fail_msg: >-
-      {{ inventory_hostname }} has no certificate. Run the role overlay.ovn.pki before this one, as the playbook site does, or set
-      ovn_tls: false. Nothing was changed on this host.
-    quiet: true
+- name: Issue host certificates unless the pki role already ran
+  ansible.builtin.include_role:
+    name: overlay.ovn.pki
+  when: __common_tls and __pki_looked is not defined
 
 - name: Install the OVN central packages
   ansible.builtin.include_role:

@@ -19,6 +19,14 @@
   ansible.builtin.include_tasks: units.yml
   when: __central_adds_units
 
+# Until all files are replaced, the role refuses to start a mixture of old and restored databases.
+- name: Record that a restore is in progress
+  ansible.builtin.copy:
+    content: "{{ __central_rebuild.sources[0].src | dirname | basename }}\n"
+    dest: "{{ __central_restore_marker }}"
+    mode: "0644"
+  when: __central_rebuild.sources[0].src is string and not ansible_check_mode
+
 - name: Stop ovn-northd and the databases
   ansible.builtin.systemd_service:
     name: "{{ __central_units[item] }}.service"
@@ -35,15 +43,23 @@
 
 # Should the run end here, and the host start anew: with them ovn-ctl would put the rows aside, and look for the old cluster.
 - name: Clear the ovn-ctl options on the source host
-  ansible.builtin.file:
-    path: "{{ __central_options_file }}"
-    state: absent
+  ansible.builtin.copy:
+    content: |
+      # The role overlay.ovn.central is rebuilding the databases, and reads the next line if it is interrupted.
+      # transport: {{ 'tls' if __common_tls else 'tcp' }}
+    dest: "{{ __central_options_file }}"
+    mode: "0644"
   when: inventory_hostname in __central_rebuild.sources | map(attribute='host')
 
 - name: Create standalone databases from the source data
   ansible.builtin.import_tasks: source.yml
   vars:
     central_trying: false
+
+- name: Record that the database files were replaced
+  ansible.builtin.file:
+    path: "{{ __central_restore_marker }}"
+    state: absent
 
 - name: Start the rebuilt databases
   ansible.builtin.include_tasks: present.yml

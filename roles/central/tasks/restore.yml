@@ -17,7 +17,8 @@
   ansible.builtin.set_fact:
     __central_rebuild: >-
       {{ __central_looked.results | overlay.ovn.cluster_rebuild(
-           hostvars | overlay.ovn.host_values(sources, '__central_found', 'files'), ovn_restore | default('') | string) }}
+           hostvars | overlay.ovn.host_values(sources, '__central_found', 'files'),
+           ovn_restore_backup | default(ovn_restore) | default('') | string) }}
   run_once: true
   vars:
     sources: "{{ ansible_play_hosts | intersect([ovn_restore_host]) if ovn_restore_host is defined else ansible_play_hosts }}"

@@ -28,7 +28,9 @@ __central_added_units:
 __central_options_file: "{{ ovn_central_options_file | default(__common_known.central_options_file) }}"
 __central_options_variable: "{{ ovn_central_options_variable | default(__common_known.central_options_variable) }}"
 __central_northd_file: /etc/ovn/ovn-northd-db-params.conf
+__central_restore_marker: /var/lib/ovn/.overlay-ovn-restore
 __central_files:
+  - "{{ __central_restore_marker }}"
   - /var/lib/ovn/ovnnb_db.db
   - /var/lib/ovn/ovnsb_db.db
   - "{{ __central_options_file }}"

@@ -60,13 +60,13 @@ def test_rows_come_back_with_their_uuids(host):
 def test_old_backups_go_for_good_ones_only(host, members):
     names = ["mine", *(f"2026010{day}T000000Z" for day in (1, 2, 3))]
     assert [back_up(host, name=name, keep=2)["removed"] for name in names] == [[], [], [], [names[1]]]
-    with pytest.raises(InvalidInput, match="is no name of a backup"):
+    with pytest.raises(InvalidInput, match="name: '../elsewhere'"):
         back_up(host, name="../elsewhere")
     for other in set(members) - {host}:
         other.stop()
     while host.look(wait_timeout=0)[0]["status"] == "cluster member":
         time.sleep(0.2)
-    with pytest.raises(Refused, match="its rows may be old"):
+    with pytest.raises(Refused, match="no RAFT leader"):
         back_up(host, keep=1)
     assert {each.name for each in (host.folder / "backups").iterdir()} == {"mine", *names[2:]}
 
@@ -75,9 +75,9 @@ def test_what_is_no_backup_of_this_database_is_refused_while_the_server_goes_on(
     folder, bad = Path(back_up(host)["path"]), tmp_path / "bad"
     good = (folder / host.file.name).read_bytes()
     for text, words in (
-        (good[:-10], "cut short"), (good.replace(b'"kept"', b'"kepd"'), "checksums"), (good[:good.rindex(b"OVSDB JSON")], "ends before its rows"),
-        (b"", "ends before its rows"), (b"words\n", "no database"), ((folder / "ovnsb_db.db").read_bytes(), "a backup of OVN_Southbound"),
-        (host.file.read_bytes(), "the file of a cluster's server"),
+        (good[:-10], "truncated"), (good.replace(b'"kept"', b'"kepd"'), "checksum"), (good[:good.rindex(b"OVSDB JSON")], "truncated"),
+        (b"", "truncated"), (b"words\n", "not an OVSDB"), ((folder / "ovnsb_db.db").read_bytes(), "a backup of OVN_Southbound"),
+        (host.file.read_bytes(), "cluster-to-standalone"),
     ):
         bad.write_bytes(text)
         with pytest.raises(Refused, match=words):
@@ -86,7 +86,7 @@ def test_what_is_no_backup_of_this_database_is_refused_while_the_server_goes_on(
         restore(host, tmp_path / "none", force=True)
     schema = json.loads((host.schemas / "ovn-nb.ovsschema").read_text())
     (tmp_path / "ovn-nb.ovsschema").write_text(json.dumps({**schema, "version": "99.0.0"}))
-    with pytest.raises(Refused, match="the packages of this host have 99.0.0"):
+    with pytest.raises(Refused, match="the packages on this host have 99.0.0"):
         restore(host, folder / host.file.name, force=True, schema_folder=tmp_path)
     assert host.process.poll() is None
     assert restore(host, folder / host.file.name, force=True, schema_folder=tmp_path, convert=True)["changed"]

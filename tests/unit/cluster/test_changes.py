@@ -50,8 +50,8 @@ def test_a_host_whose_lost_server_is_forgotten_already_joins_in_a_run_for_itself
 
 @pytest.mark.parametrize(("scheme", "tls", "third", "running", "said"), [
     ("tcp", True, None, HOSTS[:2], "this run does not reach host3"),
-    ("ssl", True, NOTHING, HOSTS[2:], "the firewalls of host1 and host2 have to let it in"),
-    ("ssl", False, NOTHING, HOSTS, "host3 cannot join in plain TCP"),
+    ("ssl", True, NOTHING, HOSTS[2:], "the firewalls of host1 and host2"),
+    ("ssl", False, NOTHING, HOSTS, "host3 cannot join over plain TCP"),
 ])
 def test_what_would_part_the_members_is_refused(scheme, tls, third, running, said):
     two = counted("host1", "host2")
@@ -62,16 +62,17 @@ def test_listeners_of_others_stay_and_a_role_that_was_taken_away_comes_back():
     rows = [{"target": target, "owner": owner, "role": "", "inactivity_probe": 60000}
             for target, owner in (("pssl:6642:0.0.0.0", OWNER), ("pssl:6642:198.18.0.11", OWNER), ("ptcp:7000", None))]
     plan = cluster_plan(results(member("host1", connections=rows), member("host2"), member("host3")), ADDRESSES, HOSTS, True)
-    assert "ptcp:7000, would let everybody in" in plan["faults"]
+    assert "ptcp:7000 allows access" in plan["faults"]
     assert [(each["state"], each["target"], each["role"]) for each in plan["listeners"] if each["name"] == "OVN_Southbound"] == [
-        ("absent", "pssl:6642:198.18.0.11", ""), ("present", "pssl:6642:0.0.0.0", "ovn-controller"), ("present", "pssl:16642:0.0.0.0", "")]
+        ("absent", "pssl:6642:0.0.0.0", ""), ("absent", "pssl:6642:198.18.0.11", ""),
+        ("present", "pssl:6642:0.0.0.0", "ovn-controller"), ("present", "pssl:16642:0.0.0.0", "")]
 
 
 def test_a_later_term_beats_a_longer_log():
     """What a leader has written while it was cut off, nobody was told to be there."""
     cut_off, later = stopped("host1", log_end={"term": 3, "index": 90}), stopped("host2", log_end={"term": 4, "index": 80})
     assert [each["host"] for each in cluster_rebuild(results(cut_off, later))["sources"]] == ["host2", "host2"]
-    assert "not all of one cluster" in cluster_rebuild(results(cut_off, {**later, "cluster_id": OTHER}))["faults"]
+    assert "same cluster" in cluster_rebuild(results(cut_off, {**later, "cluster_id": OTHER}))["faults"]
     assert "no answer from host3" in cluster_rebuild(results(cut_off, later, None))["faults"]
     assert "nothing to recover" in cluster_rebuild(results(*map(member, HOSTS)))["faults"]
 
@@ -83,4 +84,4 @@ def test_the_last_backup_is_the_newest_whole_one_of_any_host():
     backups = {"host1": files("20260101T000000Z", "mine", ".new", "20260103T000000Z")[:-1], "host2": files("20260102T000000Z")}
     source = cluster_rebuild(results(NOTHING, NOTHING), backups, "last")["sources"][0]
     assert (source["host"], source["src"]) == ("host2", "/b/20260102T000000Z/ovnnb_db.db")
-    assert "There are: mine, 20260102T000000Z, 20260101T000000Z." in cluster_rebuild(results(NOTHING), backups, "")["faults"]
+    assert "mine, 20260102T000000Z, 20260101T000000Z." in cluster_rebuild(results(NOTHING), backups, "")["faults"]

@@ -33,7 +33,7 @@ def test_a_database_with_rows_becomes_a_cluster_that_survives_a_lost_disk(hosts,
     first.run(["ovn-nbctl", "ls-add", "kept"])
     row = first.run(ROW)
     assert first.look(rows=True)[0]["has_rows"] and first.look()[1] == []
-    with pytest.raises(Refused, match="has rows, which are in no cluster"):
+    with pytest.raises(Refused, match="standalone database with data"):
         first.member(address=first.address, remotes=[second.address])
 
     assert first.member(check=True, address=first.address)["changed"] and first.run(ROW) == row, "a check run writes nothing"
@@ -224,7 +224,7 @@ def test_the_server_that_the_quorum_rests_on_is_not_let_go(members):
     dead.stop()
     while all(each["connected"] for each in leader.look()[0]["servers"]):
         time.sleep(0.1)
-    with pytest.raises(Refused, match="1 of 2 servers of OVN_Northbound would work"):
+    with pytest.raises(Refused, match="1 of 2 members"):
         leader.member(state="absent", server_id=name)
     with pytest.raises(InvalidInput, match="is no id of a server"):
         leader.member(state="absent", server_id=living.address)
@@ -236,8 +236,8 @@ def test_a_server_that_hangs_is_told_by_its_host_and_by_its_leader(members):
     paused.process.send_signal(signal.SIGSTOP)
     leader.run(["ovn-nbctl", "--no-leader-only", "ls-add", "missed"])
     begun = time.monotonic()
-    assert "runs, and does not answer" in paused.look(timeout=2)[1][0]
-    with pytest.raises(Refused, match=r"ovnnb_db.ctl hangs, or needs more than the timeout of 2 s"):
+    assert "does not respond" in paused.look(timeout=2)[1][0]
+    with pytest.raises(Refused, match=r"ovnnb_db.ctl .* timeout of 2 s"):
         paused.member(state="left", timeout=2)
     assert time.monotonic() - begun < 10, "the default would be waited for twice"
     found, findings = max((host.look() for host in members[:2]), key=lambda look: look[0]["role"] == "leader")
@@ -270,7 +270,7 @@ def test_a_cluster_that_waits_for_the_schema_of_new_packages_says_how_it_gets_it
     newer, older = packages(tmp_path / "newer", first.schemas, "99.0.0"), packages(tmp_path / "older", first.schemas, "1.10.0")
     found, findings = second.look(schema_folder=newer)
     assert (found["schema_version"], found["installed_schema_version"]) == (old, "99.0.0")
-    assert f"the cluster has the schema {old}, and the packages of this host have 99.0.0" in findings[0]
+    assert f"the cluster has the schema {old}, but the packages on this host have 99.0.0" in findings[0]
     subprocess.run(re.search(r"\((ovsdb-client convert .*)\)", findings[0])[1].split(), check=True, timeout=30)
     assert first.look(schema_folder=newer)[1] == second.look(schema_folder=newer)[1] == []
     assert "Install the packages here that the other central hosts have" in first.look(schema_folder=older)[1][0]
@@ -279,7 +279,7 @@ def test_a_cluster_that_waits_for_the_schema_of_new_packages_says_how_it_gets_it
 def test_what_is_no_database_is_told(hosts):
     hosts[0].file.write_text("nothing that a server wrote\n")
     found, findings = hosts[0].look()
-    assert found["model"] == "damaged" and any("no database that can be read" in finding for finding in findings)
+    assert found["model"] == "damaged" and any("corrupt" in finding for finding in findings)
     assert hosts[1].look()[0]["model"] == "absent"
 
 

@@ -104,7 +104,7 @@ def test_a_file_that_is_spoilt_is_discarded_only_while_others_lead():
 
 def test_where_most_files_are_spoilt_nobody_waits_for_a_leader():
     faults, _steps = plan(stopped("host1"), stopped("host2", spoilt=True), stopped("host3", spoilt=True))
-    assert "the files on host2 and host3" in faults and "central_recover" in faults
+    assert "host2 and host3" in faults and "central_recover" in faults
 
 
 def test_who_was_never_let_in_is_no_member():
@@ -116,25 +116,25 @@ def test_who_was_never_let_in_is_no_member():
 
 def test_a_limit_changes_nobody_else_and_begins_no_second_cluster():
     assert actions(member("host1", counted("host1")), FRESH, FRESH, running=("host2",)) == ["", "join", ""]
-    assert "begins on host1, which this run leaves out" in plan(FRESH, FRESH, FRESH, running=("host2",))[0]
+    assert "bootstrapped on host1" in plan(FRESH, FRESH, FRESH, running=("host2",))[0]
 
 
 def test_a_host_that_is_down_keeps_no_cluster_from_working_but_none_from_being_made():
     faults, steps = plan(member("host1"), member("host2"), None)
     assert not faults and [(steps[host]["action"], steps[host]["ghosts"]) for host in HOSTS] == [("", [])] * 3, "nobody forgets its server"
-    assert "host3 cannot be reached, and may have the databases" in plan(FRESH, FRESH, None)[0]
+    assert "host3 cannot be reached" in plan(FRESH, FRESH, None)[0]
 
 
 @pytest.mark.parametrize(("looks", "said"), [
     ((member("host1"), member("host2", cluster_id=OTHER), NOTHING), f"there are 2 clusters: {ONE} on host1; {OTHER} on host2"),
     ((member("host1", counted("host1")), member("host2", counted("host2"), cluster_id=OTHER, leader="aaa2"), NOTHING), "there are 2"),
-    (tuple(member(host, model="absent") for host in HOSTS), "the servers that still run there have the only rows"),
-    ((ROWS, ROWS, NOTHING), "host1 and host2 each have rows of their own"),
-    ((member("host1"), member("host2"), ROWS), "host3 has rows of its own beside the cluster of host1 and host2"),
+    (tuple(member(host, model="absent") for host in HOSTS), "central_restore"),
+    ((ROWS, ROWS, NOTHING), "host1 and host2 each have"),
+    ((member("host1"), member("host2"), ROWS), "host3 has a standalone database"),
     ((member("host1", [], leader="", role="candidate"), member("host2", [], leader="", role="follower"), FRESH), "host3 cannot join"),
-    ((member("host1"), member("host2", server_id=server_id("host1")), NOTHING), "have the file of one server"),
+    ((member("host1"), member("host2", server_id=server_id("host1")), NOTHING), "same server ID"),
     ((member("host1"), member("host2", address="tcp:198.18.0.99:6643"), NOTHING), "is known as tcp:198.18.0.99:6643"),
-    ((member("host1"), {**NOTHING, "model": "damaged"}, NOTHING), "the file on host2 is no database"),
+    ((member("host1"), {**NOTHING, "model": "damaged"}, NOTHING), "host2 is corrupt"),
     ((member("host1", [*counted(*HOSTS), STRANGER]), member("host2"), member("host3")),
      "the playbook central_remove with -e ovn_hosts=198.18.0.14"),
 ])

@@ -64,15 +64,15 @@ def own(**more) -> dict:
 
 
 @pytest.mark.parametrize(("looks", "asked", "said"), [
-    ((look("host1"), look("host2"), own()), ("host3",), "host3 has rows of its own, which are not in the cluster"),
+    ((look("host1"), look("host2"), own()), ("host3",), "host3 has data"),
     ((look("host1"), look("host2"), own(model="clustered", cluster_id="2222")), ("host3",), "would be deleted"),
-    ((look("host1"), look("host2"), own(model="clustered", cluster_id="1111")), ("host1",), "of the 2 servers that would stay only 1 work"),
-    (tuple(map(look, HOSTS)), (), "no host is named"),
-    (tuple(map(look, HOSTS)), ("host9",), "host9 is no central host, and no server of the databases is there"),
-    (tuple(map(look, HOSTS)), HOSTS, "no central host would stay, and all rows would be lost"),
-    ((look("host1", ("host2", "host3"), leader=""), None, None), ("host3",), "more than half of its servers must run"),
+    ((look("host1"), look("host2"), own(model="clustered", cluster_id="1111")), ("host1",), "1 of the 2"),
+    (tuple(map(look, HOSTS)), (), "ovn_hosts=HOST"),
+    (tuple(map(look, HOSTS)), ("host9",), "host9"),
+    (tuple(map(look, HOSTS)), HOSTS, "ovn_teardown_central"),
+    ((look("host1", ("host2", "host3"), leader=""), None, None), ("host3",), "central_recover"),
     ((look("host1", ("host4", "host5"), more=("host4", "host5")), look("host2"), look("host3")), ("host2", "host3"),
-     "of the 3 servers that would stay only 1 work"),
+     "1 of the 3"),
 ])
 def test_what_would_cost_rows_or_the_leader_is_refused(looks, asked, said):
     assert said in removed(looks, *asked)[0]
@@ -81,5 +81,5 @@ def test_what_would_cost_rows_or_the_leader_is_refused(looks, asked, said):
 def test_a_dead_host_without_an_address_is_asked_for_by_that():
     """Its servers would go on being counted, and nobody would say so."""
     faults, _hosts, _steps = cluster_removal(dict(zip(HOSTS, (look("host1"), look("host2"), None))), {**ADDRESSES, "host3": ""}, ["host3"])
-    assert "host3 does not answer, and the inventory has no address for it" in faults[0].message
+    assert "host3 is unreachable" in faults[0].message
     assert "198.18.0.13" in faults[0].message

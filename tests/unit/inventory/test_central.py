@@ -72,8 +72,8 @@ def test_with_tls_nothing_listens_without_and_no_chassis_is_let_into_the_northbo
 
 
 def test_no_option_begins_a_second_cluster_or_opens_a_port_beside_tls():
-    assert "second cluster" in central_faults(["--db-nb-cluster-remote-addr="], "a")[0]
-    assert "to everybody" in central_faults(["--db-nb-create-insecure-remote"], "a", True)[0]
+    assert "ovn_central" in central_faults(["--db-nb-cluster-remote-addr="], "a")[0]
+    assert "ovn_tls" in central_faults(["--db-nb-create-insecure-remote"], "a", True)[0]
     assert not central_faults(["--db-nb-create-insecure-remote=yes"], "a", False)
 
 

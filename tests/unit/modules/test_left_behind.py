@@ -39,7 +39,7 @@ def test_tls_is_refused_where_chassis_would_not_hear_of_it(cloud):
     run = cloud.play("site.yml", *TLS, "--limit", "central,h0")
     assert run.status != 0 and not run.on("pki_certificate"), run.text
     said = " ".join(run.text.split())
-    assert "chassis: h1 (excluded from this run)." in said and "listen on ptcp:6642:198.18.0.1 no longer" in said
+    assert "chassis: h1 (excluded from this run)." in said and "listening on ptcp:6642:198.18.0.1" in said
 
 
 @pytest.mark.parametrize("tags", ["central,chassis", pytest.param("all,central", marks=pytest.mark.long)])
@@ -61,8 +61,8 @@ def test_a_run_that_reaches_no_chassis_is_refused_only_where_a_port_goes(cloud):
     role = {"name": "overlay.ovn.central", "tasks_from": "preflight"}
     plays = [{"hosts": "central", "tasks": [{"ansible.builtin.include_role": role, "vars": its}]} for its in cases]
     run = cloud.play(plays, "--limit", "central")
-    assert run.status != 0 and len(run.on("cluster_info")) == len(cases), run.text
-    assert "listen on pssl:6642:198.18.0.1 no longer" in " ".join(run.text.split())
+    assert run.status != 0 and len(run.on("cluster_info")) == 1 + len(cases), run.text
+    assert "listening on pssl:6642:198.18.0.1" in " ".join(run.text.split())
 
 
 def test_a_host_that_comes_back_gets_its_certificate_and_a_check_run_does_without(cloud):

@@ -32,10 +32,15 @@ def imported(path: Path, task: dict) -> Path | None:
     return PLACE / "roles" / role["name"].split(".")[-1] / "tasks" / f"{role.get('tasks_from', 'main')}.yml"
 
 
+def ends_own_loop(task: dict) -> bool:
+    """Return whether the condition only skips the remaining items of a loop, based on the result of the previous item."""
+    return "loop" in task and "register" in task and task["register"] in str(task["when"])
+
+
 def tasks(path: Path, trunk: list, conditions: tuple = ()) -> Iterator[tuple[str, dict, tuple]]:
     """Each task that is run from here, with all conditions under which it is skipped."""
     for task in trunk:
-        its = (*conditions, *([task["when"]] if "when" in task else []))
+        its = (*conditions, *([task["when"]] if "when" in task and not ends_own_loop(task) else []))
         for key in BLOCKS:
             yield from tasks(path, task.get(key, []), its)
         below = imported(path, task)

@@ -78,8 +78,8 @@ def test_a_host_without_facts_does_not_end_the_run_of_all_others(tmp_path):
 
 
 REFUSED = {
-    "--ovn-northd-log=-vconsole:emer -vsyslog:err": "has a blank", '--db-nb-schema="/x"': "quote", "-v": "does not begin with --",
-    "--db-nb-addr=198.18.0.12": "is not where the roles look for the database, 198.18.0.11", "--db-sb-port=16642": "6642",
+    "--ovn-northd-log=-vconsole:emer -vsyslog:err": "whitespace", '--db-nb-schema="/x"': "quote", "-v": "does not begin with --",
+    "--db-nb-addr=198.18.0.12": "198.18.0.11", "--db-sb-port=16642": "6642",
 }
 TAKEN = ["--db-nb-addr=[198.18.0.11]", "--db-sb-port=6642", "--ovn-northd-log=-vconsole:off"]
 

@@ -75,15 +75,15 @@ def test_others_can_check_it_strictly(pki):
 
 
 @pytest.mark.parametrize(("options", "reason"), [
-    ({"names": ["198.18.0.12"]}, "it names 198.18.0.11, host1"),
-    ({"common_name": "host2"}, "it is that of host1"),
-    ({"renew_days": 731}, "it ends on "),
+    ({"names": ["198.18.0.12"]}, "198.18.0.11, host1"),
+    ({"common_name": "host2"}, "common name host1"),
+    ({"renew_days": 731}, "expires"),
 ])
 def test_another_is_wanted_where_it_says_something_else(pki, options, reason):
     pki.served()
     before = (pki.current / "cert.pem").read_text()
     asked = pki.host(**options)
-    assert asked["changed"] and asked["reason"].startswith(reason) and (pki.current / "cert.pem").read_text() == before
+    assert asked["changed"] and reason in asked["reason"] and (pki.current / "cert.pem").read_text() == before
     if "renew_days" not in options:
         assert pki.served(**options)["changed"] and not pki.host(**options)["changed"]
 
@@ -99,13 +99,13 @@ def test_whom_it_trusts_changes_with_the_same_key(pki):
 
 
 def test_what_cannot_be_is_refused(pki):
-    with pytest.raises(InvalidInput, match="common_name: 'a host' cannot be in a certificate"):
+    with pytest.raises(InvalidInput, match="common_name: 'a host'"):
         pki.host(common_name="a host")
-    with pytest.raises(InvalidInput, match="names: 'x/y' is neither an address nor the name of a host"):
+    with pytest.raises(InvalidInput, match="names: 'x/y'"):
         pki.host(names=["x/y"])
     old = pki.host()["request"]
     pki.host()
-    with pytest.raises(Refused, match="it is not for the key that this host has made last"):
+    with pytest.raises(Refused, match="certificate: .*private key"):
         pki.host(certificate=pki.authority(requests=[old])["signed"]["host1"])
 
 
@@ -137,7 +137,7 @@ def test_an_authority_of_the_users_own_signs_and_is_never_replaced(pki):
     assert pki.authority(renew=True) == {"changed": False, "certificate": (own / "cert.pem").read_text(), "signed": {}}
     assert pki.served()["changed"] and not pki.host()["changed"]
     (own / "key.pem").unlink()
-    with pytest.raises(Refused, match="nothing can be signed for host1"):
+    with pytest.raises(Refused, match="key.pem.*host1"):
         pki.served(renew=True)
 
 
@@ -147,8 +147,8 @@ def test_files_of_the_users_own_are_checked_and_taken(pki):
     pki.served(renew=True)
     files = {"certificate_file": str(own / "cert.pem"), "private_key_file": str(own / "key.pem")}
     for options, words in (
-        ({"private_key_file": str(pki.current / "key.pem")}, "is not for the key"), ({"names": ["198.18.0.12"]}, "does not have 198.18.0.12"),
-        ({"names": [], "common_name": "host2"}, "CN has to be host2"), ({"authority": pki.authority("chassis")["certificate"]}, "has to be signed"),
+        ({"private_key_file": str(pki.current / "key.pem")}, "private key"), ({"names": ["198.18.0.12"]}, "does not have 198.18.0.12"),
+        ({"names": [], "common_name": "host2"}, "CN must be host2"), ({"authority": pki.authority("chassis")["certificate"]}, "must be signed"),
     ):
         with pytest.raises(Refused, match=words):
             pki.host(check=True, **{**files, **options})
@@ -170,5 +170,5 @@ def test_a_key_that_cannot_be_read_for_long_does_not_hold_the_play(pki):
     key = in_use(pki.folder / "authorities" / "central") / KEY
     key.unlink()
     os.mkfifo(key)
-    with pytest.raises(Refused, match="openssl x509 hangs, or needs more than the timeout of 2 s"):
+    with pytest.raises(Refused, match="openssl ca .* timeout of 2 s"):
         pki.authority(requests=[request], timeout=2)

@@ -38,13 +38,13 @@ def test_a_new_first_host_makes_no_second_authority():
 def test_while_the_keeper_is_down_all_stays_as_it_is():
     planned = plan(None, host(), missed=("a",))
     assert (planned["keeper"], planned["missing"], planned["faults"], planned["trusted"]["central"]) == ("", False, "", pem("central1"))
-    assert "No answer from a" in plan(None, host(trusts=()))["faults"]
+    assert "Cannot reach a" in plan(None, host(trusts=()))["faults"]
 
 
 def test_new_authorities_need_all_hosts_or_explicit_words():
     assert plan(host(), host())["missing"] and not plan(host(), host())["faults"]
     assert "does not reach x" in plan(host(), host(), missed=("x",))["faults"]
-    assert "does not reach b:" in plan(host(), host(), missed=("b", "x"), force=True)["faults"]
+    assert "does not reach b." in plan(host(), host(), missed=("b", "x"), force=True)["faults"]
 
 
 def test_authorities_move_to_another_host_whose_own_trust_is_not_asked():
@@ -56,7 +56,7 @@ def test_authorities_move_to_another_host_whose_own_trust_is_not_asked():
 def test_one_authority_for_both_would_let_chassis_change_the_networks():
     keeper = host(keeps=1)
     keeper["authorities"]["chassis"]["certificate"] += pem("central1")
-    assert "have the same root" in plan(keeper, host())["faults"]
+    assert "ovn_pki_folder:" in plan(keeper, host())["faults"]
 
 
 def test_a_host_that_has_been_away_brings_no_retired_authority_back():

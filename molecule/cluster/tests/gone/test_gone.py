@@ -20,7 +20,7 @@ def test_all_databases_are_taken_away() -> None:
 def test_three_hosts_become_a_cluster_from_nothing() -> None:
     """On one the packages have started databases of their own."""
     host("host2").check_output("systemctl start ovn-central")
-    Site(dead="host3").refuses("no other host knows the authorities", "site.yml", *CENTRAL)
+    Site(dead="host3").refuses("no reachable host has the CA certificates", "site.yml", *CENTRAL)
     THREE.converges(*CENTRAL)
 
 

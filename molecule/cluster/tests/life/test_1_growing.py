@@ -15,20 +15,20 @@ FIVE = Site([*CHASSIS, "host4", "host5"])
 
 def test_one_host_becomes_three() -> None:
     plain = Site(tls=False)
-    plain.refuses("It begins on host1, which this run leaves out", "site.yml", *CENTRAL, "--limit", "host2")
+    plain.refuses("bootstrapped on host1", "site.yml", *CENTRAL, "--limit", "host2")
     with unnoticed("one central host becomes three", plain, on="host1"):
         plain.converges(*CONTROL)
     assert all(host("host1").run(f"ls /var/lib/ovn/ovn{database}_db.db.backup-*").rc == 0 for database in DATABASES)
 
 
 def test_the_cluster_gets_tls() -> None:
-    THREE.refuses("and not tell these chassis", "site.yml", *CENTRAL)
+    THREE.refuses("would not reconfigure these chassis", "site.yml", *CENTRAL)
     with unnoticed("the cluster goes from TCP to TLS"):
         THREE.converges()
 
 
 def test_three_become_five_and_three_again() -> None:
-    assert "4 central hosts work while 3 of them do" in Site(FIVE.centrals[:4]).succeeds("site.yml", *CONTROL, "--check").text
+    assert "4 central hosts needs 3" in Site(FIVE.centrals[:4]).succeeds("site.yml", *CONTROL, "--check").text
     with unnoticed("three become five", FIVE):
         FIVE.converges(*CONTROL)
     THREE.refuses("the playbook central_remove with -e ovn_hosts=198.18.0.14", "site.yml", *CENTRAL)

@@ -100,7 +100,7 @@ def test_authorities_are_replaced_though_the_first_run_ends_half_way() -> None:
     """One host fails when the others have come to trust the new ones."""
     rotate, files = ("rotate.yml", "-e", "ovn_rotate=authorities"), stolen()
     host("host1").check_output(f"rm -rf /tmp/before && cp -rL {OWN} /tmp/before")
-    Site(dead="host3").refuses("The cluster lacks host3", *rotate)
+    Site(dead="host3").refuses("down: host3", *rotate)
     with unnoticed("authorities are replaced"):
         host("host3").check_output("touch /etc/ovn/pki/chassis/next")
         assert THREE.play(*rotate).rc != 0
@@ -120,6 +120,6 @@ def test_a_certificate_of_the_users_own_is_taken_and_its_end_is_told() -> None:
     shutil.copytree(f"/proc/{first_process('host1')}/root/etc/ovn/pki/chassis/current", f"/proc/{first_process('host5')}/root{OWN}")
     told = Site(clients=["host5"]).play("status.yml")
     host("host5").check_output("rm -r /etc/ovn/pki/central")
-    assert "host host5: the central certificate ends on" in told.text
-    assert told.rc != 0 and "host host1: the chassis certificate ends on" in told.text and "firewall.nft are not loaded" in told.text
+    assert "host host5: the central certificate expires on" in told.text
+    assert told.rc != 0 and "host host1: the chassis certificate expires on" in told.text and "firewall.nft are not loaded" in told.text
     assert changed(THREE.succeeds("site.yml", *CENTRAL)) == {"host1"}

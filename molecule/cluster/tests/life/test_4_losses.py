@@ -34,13 +34,13 @@ def test_a_member_is_down_and_comes_back_without_its_disk() -> None:
     row = """'["OVN_Northbound", {"op": "insert", "table": "Logical_Switch", "row": {}}]'"""
     with unnoticed("a member loses its disk"):
         host("host3").check_output(f"{STOP} && rm {FILES}")
-        THREE.refuses("central host host3: OVN_Northbound: its server does not run", "status.yml")
+        THREE.refuses("central host host3: OVN_Northbound: the server is not running", "status.yml")
         assert not changed(Site(dead="host3").succeeds("site.yml", *CENTRAL))
         for made, words in (
             (f"ovsdb-tool create-cluster {NORTHBOUND} {SCHEMA} ssl:198.18.0.13:6643", "there are 2 clusters"),
-            (f"ovsdb-tool create {NORTHBOUND} {SCHEMA} && ovsdb-tool transact {NORTHBOUND} {row}", "host3 has rows of its own"),
+            (f"ovsdb-tool create {NORTHBOUND} {SCHEMA} && ovsdb-tool transact {NORTHBOUND} {row}", "host3 has a standalone database"),
             (f"ovsdb-tool join-cluster {NORTHBOUND} OVN_Northbound ssl:198.18.0.99:6643 ssl:198.18.0.11:6643", "is known as ssl:198.18.0.99:6643"),
-            (f"echo nonsense > {NORTHBOUND}", "the file on host3 is no database"),
+            (f"echo nonsense > {NORTHBOUND}", "file on host3 is corrupt"),
         ):
             host("host3").check_output(made)
             THREE.refuses(words, "site.yml", *CENTRAL)
@@ -60,14 +60,14 @@ def test_files_of_the_northbound_database_are_spoilt_on_one_host_and_on_most() -
         assert comes_true(THREE.is_whole)
         for name in ("host2", "host3"):
             spoil(name)
-        THREE.refuses("no server starts with the files on host2 and host3", "site.yml", *CENTRAL)
+        THREE.refuses("logs on host2 and host3 are corrupt", "site.yml", *CENTRAL)
         THREE.succeeds("central_recover.yml", *CONFIRM)
     assert dump() == before
 
 
 def test_members_restart_only_while_all_are_there_and_leaders_last() -> None:
     host("host2").check_output("touch /etc/default/ovn-central")
-    Site(dead="host3").refuses("host2 would have to restart, and the cluster lacks host3", "site.yml", *CENTRAL)
+    Site(dead="host3").refuses("already down: host3", "site.yml", *CENTRAL)
     leaders = {THREE.leader("nb"), THREE.leader("sb")}
     for name in CHASSIS:
         host(name).check_output("touch /etc/default/ovn-central")
@@ -78,12 +78,12 @@ def test_members_restart_only_while_all_are_there_and_leaders_last() -> None:
 
 
 def test_the_cluster_goes_back_to_a_backup() -> None:
-    restore, before = ("central_restore.yml", "-e", "ovn_restore=last"), dump()
+    restore, before = ("central_restore.yml", "-e", "ovn_restore_backup=last"), dump()
     with unnoticed("backup, compaction and restore"):
         THREE.foresees("backup.yml", "-e", "ovn_central_compact=true")
         assert comes_true(THREE.is_whole)
         host("host2").check_output("ovn-nbctl --no-leader-only --wait=hv ls-add mistake -- clear Logical_Router overlay-net1-lr external_ids")
-        THREE.refuses("What was written since is lost. To do it: -e ovn_central_confirm=true", *restore)
+        THREE.refuses("Logical_Switch: 1 to delete (mistake)", *restore)
         assert changed(THREE.succeeds(*restore, "--check")) == set(CHASSIS) and dump() != before
         THREE.succeeds(*restore, *CONFIRM)
     assert dump() == before and not changed(THREE.succeeds("site.yml", *CENTRAL))
@@ -93,8 +93,8 @@ def test_the_host_with_the_authorities_is_replaced_under_another_address() -> No
     with unnoticed("a dead member is replaced by another host", LATER):
         host("host1").check_output(STOP)
         Site(dead="host1").succeeds("central_remove.yml", "-e", "ovn_hosts=host1")
-        LATER.refuses("all have to hear of the new ones", "site.yml", *CENTRAL, "--limit", "host4")
-        assert "what those before them have signed still opens" in LATER.converges(*CONTROL).text
+        LATER.refuses("must receive the new CA certificates", "site.yml", *CENTRAL, "--limit", "host4")
+        assert "certificates from the previous CAs" in LATER.converges(*CONTROL).text
 
 
 def test_the_quorum_is_lost() -> None:
@@ -106,7 +106,7 @@ def test_the_quorum_is_lost() -> None:
         assert comes_true(lambda: LATER.leader("nb"))
         host("host3").check_output("ovn-nbctl --no-leader-only create Address_Set name=last")
         host("host4").check_output(STOP)
-        left.refuses("OVN_Northbound begins anew with the rows of host3", "central_recover.yml")
+        left.refuses("OVN_Northbound will be rebuilt from the data on host3", "central_recover.yml")
         assert changed(left.succeeds("central_recover.yml", "--check")) == set(left.centrals)
         left.succeeds("central_recover.yml", *CONFIRM)
         assert left.reaches_chassis(), "though they have seen a longer log, and were told nothing"
@@ -115,7 +115,7 @@ def test_the_quorum_is_lost() -> None:
 
 def test_three_become_one_which_goes_back_to_a_backup() -> None:
     three = Site(["host2", "host3", "host5"])
-    three.refuses("no central host would stay", "central_remove.yml", "-e", "ovn_hosts=host2,host3,host5")
+    three.refuses("no central host would remain", "central_remove.yml", "-e", "ovn_hosts=host2,host3,host5")
     with unnoticed("three become one", ALONE):
         three.foresees("central_remove.yml", "-e", "ovn_hosts=host3,host5")
         ALONE.converges(*CONTROL)

@@ -44,8 +44,18 @@ __common_silent: >-
 __common_central_addresses: "{{ __common_central.addresses }}"
 __common_central: "{{ hostvars | overlay.ovn.central_databases(__common_central_hosts, __common_tls) }}"
 
+# The result of tasks/detect_site.yml; empty until it has run.
+__common_site: "{{ hostvars[__common_central_hosts[0]].__common_detected | default({}) if __common_central_hosts else {} }}"
+# Whether northbound tasks work without access to the central hosts.
+__common_external: "{{ ovn_northbound_host is defined and ovn_northbound_connection is defined }}"
+# A new site uses TLS, unless the inventory names TCP endpoints, or its own certificates for external databases.
+__common_new_site_tls: >-
+  {{ 'tcp:' not in [ovn_northbound_connection | default(''), ovn_southbound_connection | default('')] | string
+     and (__common_central_hosts | length > 0 or ovn_ovs_ssl is not defined) }}
+__common_become_hint: "Run the playbook with --become (-b), or set ansible_become: true in the inventory. Nothing was changed."
+
 # Whether the databases that this collection sets up speak TLS, and where the role "pki" keeps the files for that.
-__common_tls: "{{ ovn_tls | default(true) | bool }}"
+__common_tls: "{{ ovn_tls | bool if ovn_tls is defined else __common_site.tls | default(__common_new_site_tls) }}"
 __common_pki: /etc/ovn/pki
 # Whether chassis connect with its certificates, and may change what is their own only.
 __common_rbac: "{{ __common_tls and 'ssl:' in ovn_southbound_connection | default('ssl:') | string }}"

@@ -1,0 +1,8 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Every role depends on this one, so playbooks that only list roles detect the site too.
+- name: Detect the configuration of an existing site
+  ansible.builtin.include_tasks: detect_site.yml
+  when: not __common_site and __common_central_hosts | length > 0 and (common_configures_hosts | default(false) or not __common_external)
+  run_once: true

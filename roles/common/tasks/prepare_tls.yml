@@ -1,0 +1,12 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# For playbooks that list the chassis or dns_zone role without the pki role.
+- name: Detect the configuration of an existing site
+  ansible.builtin.import_tasks: main.yml
+  vars:
+    common_configures_hosts: true
+
+- name: Issue host certificates unless the pki role already ran
+  ansible.builtin.include_tasks: issue_certificates.yml
+  when: __pki_looked is not defined and __common_tls and __common_site.reachable | default(false)
