@@ -94,3 +94,16 @@ def test_what_is_no_backup_of_this_database_is_refused_while_the_server_goes_on(
 
 def test_a_cluster_in_which_nothing_happens_is_compacted_again(host):
     assert all(back_up(host, name=name, compact=True)["changed"] for name in ("first", "second", "third"))
+
+
+def test_the_preview_lists_changed_rows_without_restoring(host):
+    nbctl = ["ovn-nbctl", "--no-leader-only"]
+    host.run([*nbctl, "lr-add", "edge"])
+    source = Path(back_up(host)["path"], host.file.name)
+    host.run([*nbctl, *"ls-del kept -- ls-add later -- set Logical_Router edge enabled=false -- set NB_Global . nb_cfg=7".split()])
+    before, found = host.run(ROW), restore(host, source, preview=True, force=True)
+    assert found["preview"] == [
+        f"{NAME} Logical_Router: 1 to revert (edge)", f"{NAME} Logical_Switch: 1 to delete (later)", f"{NAME} Logical_Switch: 1 to recreate (kept)"]
+    assert not found["changed"] and not found["tls"] and host.run(ROW) == before
+    host.stop()
+    assert "cannot be compared" in restore(host, source, preview=True)["preview"][0]

@@ -85,3 +85,27 @@ def test_the_last_backup_is_the_newest_whole_one_of_any_host():
     source = cluster_rebuild(results(NOTHING, NOTHING), backups, "last")["sources"][0]
     assert (source["host"], source["src"]) == ("host2", "/b/20260102T000000Z/ovnnb_db.db")
     assert "mine, 20260102T000000Z, 20260101T000000Z." in cluster_rebuild(results(NOTHING), backups, "")["faults"]
+
+
+def test_disabling_rbac_recreates_only_the_chassis_listener():
+    rows = [{"target": f"pssl:{port}:0.0.0.0", "owner": OWNER, "role": role, "inactivity_probe": 60000}
+            for port, role in ((6642, "ovn-controller"), (16642, ""))]
+    seen = results(*(member(host, connections=rows) for host in HOSTS), scheme="ssl")
+    for rbac, expected in ((True, []), (False, [("absent", "ovn-controller"), ("present", "")])):
+        listeners = cluster_plan(seen, ADDRESSES, HOSTS, True, rbac=rbac)["listeners"]
+        assert [(each["state"], each["role"]) for each in listeners if each["name"] == "OVN_Southbound"] == expected
+
+
+def test_an_interrupted_restore_must_be_repeated():
+    seen = results(NOTHING, stopped("host2"), NOTHING)
+    seen[1]["configuration"] = {"interrupted_restore": "nightly"}
+    faults = cluster_plan(seen, ADDRESSES, HOSTS)["faults"]
+    assert "ovn_restore_backup=nightly" in faults and "central_recover" not in faults
+
+
+@pytest.mark.parametrize(("scheme", "transport"), [("ssl", "tls"), ("tcp", "tcp")])
+def test_the_transport_changes_only_if_ovn_tls_is_set(scheme, transport):
+    seen = [{**each, "configuration": {"transport": transport, "root": True}} for each in results(*map(member, HOSTS), scheme=scheme)]
+    assert cluster_plan(seen, ADDRESSES, HOSTS, transport != "tls", keep_transport=True)["faults"].startswith("ovn_tls:")
+    assert not cluster_plan(seen, ADDRESSES, HOSTS, transport == "tls", keep_transport=True)["faults"]
+    assert not cluster_plan(seen, ADDRESSES, HOSTS, transport != "tls")["faults"]

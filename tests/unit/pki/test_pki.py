@@ -9,6 +9,7 @@ import os
 import shutil
 import ssl
 import subprocess
+import time
 
 import pytest
 
@@ -172,3 +173,20 @@ def test_a_key_that_cannot_be_read_for_long_does_not_hold_the_play(pki):
     os.mkfifo(key)
     with pytest.raises(Refused, match="openssl ca .* timeout of 2 s"):
         pki.authority(requests=[request], timeout=2)
+
+
+@pytest.mark.parametrize("umask", [0o000, 0o027, 0o077])
+def test_file_modes_do_not_depend_on_the_umask(pki, umask):
+    folder, previous = pki.folder / "ovn/pki/chassis", os.umask(umask)
+    try:
+        pki.served(folder=str(folder))
+    finally:
+        os.umask(previous)
+    modes = {"../..": 0o755, "..": 0o755, ".": 0o755, "current": 0o755, "current/cert.pem": 0o644, "current/ca.pem": 0o644, "current/key.pem": 0o600}
+    assert {name: (folder / name).stat().st_mode & 0o777 for name in modes} == modes
+
+
+def test_a_host_with_a_slow_clock_accepts_new_certificates(pki):
+    pki.served()
+    earlier = str(int(time.time()) - 23 * 3600)
+    assert openssl("verify", "-attime", earlier, "-trusted", str(pki.current / "ca.pem"), str(pki.current / "cert.pem")).endswith("OK\n")
