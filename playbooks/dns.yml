@@ -12,6 +12,8 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_needs_root: false
 
 - name: Gather facts from central hosts and DNS servers
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_dns_group | default('ovn_dns') }}"
@@ -32,8 +34,8 @@
   gather_facts: false
   pre_tasks:
     - name: Issue client certificates for the northbound database
-      ansible.builtin.include_role:
-        name: overlay.ovn.pki
-      when: ovn_tls | default(true) | bool
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: issue_certificates
   roles:
     - role: overlay.ovn.dns_zone

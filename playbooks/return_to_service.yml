@@ -35,9 +35,9 @@
   gather_facts: false
   tasks:
     - name: Issue and install host certificates
-      ansible.builtin.include_role:
-        name: overlay.ovn.pki
-      when: ovn_tls | default(true) | bool
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: issue_certificates
 
 - name: Start chassis services and attach uplinks
   hosts: ovn_chosen

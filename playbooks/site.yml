@@ -35,6 +35,11 @@
   gather_facts: true
   gather_subset: ["!all", min, network]
   tasks:
+    - name: Require root privileges on the chassis
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: require_root
+
     - name: Validate references between uplinks, networks, instances and hosts
       ansible.builtin.import_role:
         name: overlay.ovn.preflight
@@ -68,11 +73,9 @@
   any_errors_fatal: true
   tasks:
     - name: Issue and install host certificates
-      ansible.builtin.include_role:
-        name: overlay.ovn.pki
-        apply:
-          tags: [central, chassis]
-      when: ovn_tls | default(true) | bool
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: issue_certificates
 
 - name: Configure the OVN databases and ovn-northd
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

@@ -4,6 +4,11 @@
 - name: Validate chassis system IDs and tunnel addresses
   ansible.builtin.import_tasks: preflight.yml
 
+- name: Prepare the TLS certificates
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: prepare_tls
+
 - name: Install Open vSwitch and OVN
   ansible.builtin.import_role:
     name: overlay.ovn.common

@@ -3,6 +3,9 @@
 ---
 # To be run once for all hosts. Sets __common_evacuated: those that playbooks/evacuate.yml took out of service.
 # After preflight.yml, it runs on every host and sets a boolean instead.
+- name: Detect the configuration of an existing site
+  ansible.builtin.import_tasks: main.yml
+
 - name: Read the gateway memberships
   ansible.builtin.include_tasks: membership.yml
   when: not __common_northbound_missing

@@ -17,6 +17,11 @@
     __dns_zone_errors: >-
       {{ {'ovn_dns_zones': ovn_dns_zones | default([]), 'ovn_dns_addresses': ovn_dns_addresses | default([])} | overlay.ovn._template_errors }}
 
+- name: Prepare the TLS certificates
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: prepare_tls
+
 - name: Install the NSD name server
   ansible.builtin.include_role:
     name: overlay.ovn.common

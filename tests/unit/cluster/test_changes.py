@@ -73,7 +73,7 @@ def test_a_later_term_beats_a_longer_log():
     cut_off, later = stopped("host1", log_end={"term": 3, "index": 90}), stopped("host2", log_end={"term": 4, "index": 80})
     assert [each["host"] for each in cluster_rebuild(results(cut_off, later))["sources"]] == ["host2", "host2"]
     assert "same cluster" in cluster_rebuild(results(cut_off, {**later, "cluster_id": OTHER}))["faults"]
-    assert "no answer from host3" in cluster_rebuild(results(cut_off, later, None))["faults"]
+    assert "cannot reach host3" in cluster_rebuild(results(cut_off, later, None))["faults"]
     assert "nothing to recover" in cluster_rebuild(results(*map(member, HOSTS)))["faults"]
 
 
