@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import os
 import sys
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from importlib.util import find_spec
 from pathlib import Path
 from zlib import crc32
@@ -40,6 +40,7 @@ if not _is_importable():
     _make_importable()
 
 from .support.cluster import Cluster  # noqa: E402
+from .support.fabric import Fabric  # noqa: E402
 from .support.servers import Server, schema_roots  # noqa: E402
 
 
@@ -92,6 +93,13 @@ def cluster(tmp_path_factory, schema_root):
     cluster = Cluster(tmp_path_factory.mktemp("c"), schema_root)
     yield cluster
     cluster.stop()
+
+
+@pytest.fixture
+def fabric(northbound, short_path, schema_root):
+    """ovn-northd and two chassis that forward packets for the northbound database."""
+    with ExitStack() as stack:
+        yield Fabric(northbound, short_path, schema_root, stack)
 
 
 @pytest.fixture

@@ -146,6 +146,13 @@ DEVIATIONS = [
         lambda row: "vips" not in row,
     ),
     Deviation(
+        "Load_Balancer",
+        "The NAT rule that Incus writes for a forward's default target applies only to packets from the uplink. The collection adds a load "
+        "balancer to the network's switch, so that the network's own instances reach the target too.",
+        lambda row: row["name"].endswith("-default"),
+        "incus",
+    ),
+    Deviation(
         "Copp",
         "The northbound database is the only place that remembers an uplink: each has a row for that, a protection without any meters, which "
         "nothing refers to and OVN makes nothing of. The daemons have a database of their own.",

@@ -35,6 +35,16 @@ HUSHED = ("ACL, Logical_Switch", "Where LXD's router answers on the uplink for a
           "questions from the router.")
 # What is chosen, allowed or refused: no row of a recording shows it, or all of them do.
 BESIDE = [
+    ("Port_Group, ACL", "Egress rules and rules that name an ACL are written per network, and match only the addresses of NICs in that network "
+     "and its peers (port groups GROUP__NETWORK). The priority 0 rule matches ports only. Incus matches the addresses of all NICs that have the "
+     "ACL, although the subnets of unrelated networks can overlap."),
+    ("ACL", "The reversed rules of flavor incus have priorities 499 (allow) and 301 (drop). Incus uses 500 and 300, where they tie with the "
+     "opposite action of other rules and the verdict is undefined."),
+    ("Logical_Router_Policy", "A network that uses ACLs drops packets from the uplink whose source address is in its own subnet, because rules "
+     "would mistake them for packets from a NIC."),
+    ("Logical_Switch", "A forward or load balancer is also attached to the switch of each peer network that cannot reach it through the uplink."),
+    ("Load_Balancer, NAT", "With flavor incus, the default target of a forward on an address of the network's own subnet is a load balancer, as "
+     "with flavor lxd. A NAT rule would never match."),
     ("Logical_Router_Port", "One peer entry makes both sides; the daemons want one on each network."),
     ("Load_Balancer_Health_Check", "A backend without a NIC is not probed: nobody could say which port its probes come from."),
     ("HA_Chassis", "The priorities of gateways follow from the names of the network and the chassis, where a daemon draws random numbers. So "

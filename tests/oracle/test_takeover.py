@@ -17,6 +17,7 @@ from .hushed import unhushed
 from .names import acl_groups, address_sets
 from .replay import Replay
 from .test_cases import parameters, replay_of, rows
+from .unscoped import unscoped
 
 # What takes part: networks, their NICs with fixed addresses, ACLs, address sets, forwards, peers.
 TAKEN = ("10-fixed", "10-fixed-nat", "11-ipv4only", "14-dhcp6stateful", "15-dnsdomain", "40-forward", "41-forward-ports",
@@ -71,8 +72,15 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
     planned, _compiled = run_change(TaskOptions.of(params, True), change, adopt=True)
     done, _compiled = run_change(TaskOptions.of(params, False), change, adopt=True)
     assert planned["diff"] == done["diff"]
-    assert "\n".join(_differences(before, unhushed(rows(northbound)))) == ""
+    assert "\n".join(_differences(before, _without_default_targets(unscoped(unhushed(rows(northbound)))))) == ""
     assert not run_change(TaskOptions.of(params, True), change, adopt=True)[0]["changed"]
+
+
+def _without_default_targets(tables: dict) -> dict:
+    """Remove the load balancers that accompany the NAT rules of Incus forwards (a deviation)."""
+    added = {row["_uuid"] for row in tables["Load_Balancer"] if row["name"].endswith("-default")}
+    return {**tables, "Load_Balancer": [row for row in tables["Load_Balancer"] if row["_uuid"] not in added],
+            "Logical_Switch": [{**row, "load_balancer": row["load_balancer"] - added} for row in tables["Logical_Switch"]]}
 
 
 def _differences(before: dict, after: dict) -> list[str]:

@@ -19,14 +19,14 @@ DEADLINE = 10
 class Vswitchd:
     """Open vSwitch's daemon, in user space, on a private database."""
 
-    def __init__(self, folder: Path, root: Path, server: Server):
+    def __init__(self, folder: Path, root: Path, server: Server, options: tuple[str, ...] = ()):
         binary = next(root.rglob("openvswitch-switch/ovs-vswitchd"))
         self.pidfile = folder / "vswitchd.pid"
         loader = next(root.rglob("ld-linux-*.so.*"), None)
         libraries = ":".join(str(path) for path in (*root.glob("usr/lib/*-linux-gnu"), *root.glob("lib/*-linux-gnu")))
         starter = [loader, "--library-path", libraries] if loader else []
         command = [*starter, binary, server.endpoint, "--disable-system", f"--pidfile={self.pidfile}", "--detach", "--no-chdir"]
-        command += [f"--log-file={folder / 'vswitchd.log'}", f"--unixctl={folder / 'vswitchd.ctl'}", "-vconsole:off"]
+        command += [f"--log-file={folder / 'vswitchd.log'}", f"--unixctl={folder / 'vswitchd.ctl'}", "-vconsole:off", *options]
         subprocess.run(command, check=True, env={**os.environ, "OVS_RUNDIR": str(folder)})
 
     def stop(self) -> None:

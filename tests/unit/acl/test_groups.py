@@ -42,15 +42,14 @@ def test_an_acl_without_rules_lets_nothing_through():
     world = make_world(acls=[{"name": "web"}])
     rows = acl_rows(world.acls["web"], world)
     assert list(groups(rows)) == ["overlay_acl_web"]
-    assert failsafes(rows) == [
-        "(inport == @overlay_acl_web || ip4.src == $overlay_acl_web_ip4 || ip6.src == $overlay_acl_web_ip6 || outport == @overlay_acl_web)"]
+    assert failsafes(rows) == ["(inport == @overlay_acl_web || outport == @overlay_acl_web)"]
 
 
 def test_incus_has_a_group_for_each_direction_and_default():
     world = make_world(acls=[{"name": "web", "flavor": "incus", "base_name": "incus_acl1"}])
     rows = acl_rows(world.acls["web"], world)
     assert list(groups(rows)) == [f"incus_acl1_{each}" for each in INCUS_GROUPS]
-    assert failsafes(rows)[0] == "((ip4.src == $incus_acl1_all_ip4 || ip6.src == $incus_acl1_all_ip6) || outport == @incus_acl1_all)"
+    assert failsafes(rows)[0] == "(inport == @incus_acl1_all || outport == @incus_acl1_all)"
     assert len(failsafes(rows)) == 5
 
 
@@ -71,7 +70,7 @@ def test_each_network_that_uses_an_acl_has_a_group_of_it():
     nic = make_nic("c1", ["web"], "net2")
     world = make_world(acls=[{"name": "web", "ingress": PLACES}], networks={"net1": ["web"], "net2": [], "net3": []}, nics=[nic])
     found = groups(acl_rows(world.acls["web"], world))
-    assert list(found) == ["overlay_acl_web", "overlay_acl_web_net1", "overlay_acl_web_net2"]
+    assert list(found) == ["overlay_acl_web", "overlay_acl_web_net1", "overlay_acl_web__overlay_net1", "overlay_acl_web_net2", "overlay_acl_web__overlay_net2"]
     pair = found["overlay_acl_web_net2"]
     assert [ref.key for ref in pair["ports"]] == [("overlay-net2-ls-int-lsp-router",)]
     assert pair["external_ids"].items == {"overlay_acl": "overlay_acl_web", "overlay_acl_network": "overlay-net2"}
@@ -85,7 +84,8 @@ def test_what_a_network_makes_of_its_acls_is_what_the_acls_make_of_it():
     network = world.networks["net1"]
     rows = network_acl_rows(network, world)
     both = combine([*rows, *acl_rows(world.acls["web"], world), *acl_rows(world.acls["db"], world)])
-    assert set(groups(rows)) == {"overlay_acl_web_net1", "overlay_acl_db_net1"}
+    members = {f"overlay_acl_{each}__overlay_net1" for each in ("web", "db_all", "db_egress", "db_egress_reversed")}
+    assert set(groups(rows)) == {"overlay_acl_web_net1", "overlay_acl_db_net1", *members}
     assert len([row for row in rows if row.ref.table.name == "ACL"]) == 3
     assert len(both) == len(combine([*acl_rows(world.acls["web"], world), *acl_rows(world.acls["db"], world)]))
     assert {scope.marks for scope in acl_network_scopes(network, world)} == {(("overlay_acl_network", "overlay-net1"),)}
@@ -100,7 +100,8 @@ def places(nic, world, acls=None) -> dict[str, str]:
     rows = nic_group_rows(nic, port_of(nic), world.acls_of(nic) if acls is None else acls, world)
     edits = {row.ref.key[0]: row.columns["ports"] for row in rows}
     assert all(isinstance(edit, Members) and len(edit.add | edit.remove) == 1 for edit in edits.values())
-    return {name: "in" if edit.add else "out" for name, edit in edits.items()}
+    assert all(edit == edits[name.removesuffix("__overlay_net1")] for name, edit in edits.items()), "member groups follow the ACL's groups"
+    return {name: "in" if edit.add else "out" for name, edit in edits.items() if "__" not in name}
 
 
 def test_a_nic_is_in_the_groups_of_its_acls_and_of_its_networks():

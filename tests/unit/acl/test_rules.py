@@ -18,7 +18,8 @@ ACLS = [{"name": "db", "flavor": "lxd"}, {"name": "cache", "flavor": "incus"}]
 def rows(direction: str, rule: dict, flavor: str = "lxd", name: str = "web") -> list[tuple]:
     """Group, priority, match, action and log name of the rows of one rule."""
     acl = {"name": name, "flavor": flavor, direction: [{"action": "allow", **rule}]}
-    world = make_world(acls=[acl, *ACLS], sets=["my-office"], networks={"net1": [name], "net2": []}, peers=[("net1", "net2")])
+    world = make_world(acls=[acl, *ACLS], sets=["my-office"], networks={"net1": [name, "db"], "net2": ["cache"], "net3": ["db"]},
+                       peers=[("net1", "net2")])
     return [
         (row.link.parent.key[0], row.ref.key[1], row.ref.key[2], row.columns["action"], row.columns["name"])
         for row in acl_rows(world.acls[name], world) if row.ref.table.name == "ACL" and row.ref.key[1]
@@ -31,10 +32,10 @@ SOURCES = {
     "10.0.0.1-10.0.0.9": "(ip4.src >= 10.0.0.1 && ip4.src <= 10.0.0.9)",
     "fd42::1-fd42::9": "(ip6.src >= fd42::1 && ip6.src <= fd42::9)",
     "10.0.0.1,fd42::1": "ip4.src == 10.0.0.1 || ip6.src == fd42::1",
-    "10.0.0.1,db": "ip4.src == 10.0.0.1 || (ip4.src == $overlay_acl_db_ip4 || ip6.src == $overlay_acl_db_ip6)",
-    "db": "(ip4.src == $overlay_acl_db_ip4 || ip6.src == $overlay_acl_db_ip6)",
-    "cache": "(ip4.src == $overlay_acl_cache_all_ip4 || ip6.src == $overlay_acl_cache_all_ip6)",
-    "web": "(ip4.src == $overlay_acl_web_ip4 || ip6.src == $overlay_acl_web_ip6)",
+    "10.0.0.1,db": "ip4.src == 10.0.0.1 || (ip4.src == $overlay_acl_db__overlay_net1_ip4 || ip6.src == $overlay_acl_db__overlay_net1_ip6)",
+    "db": "(ip4.src == $overlay_acl_db__overlay_net1_ip4 || ip6.src == $overlay_acl_db__overlay_net1_ip6)",
+    "cache": "(ip4.src == $overlay_acl_cache_all__overlay_net2_ip4 || ip6.src == $overlay_acl_cache_all__overlay_net2_ip6)",
+    "web": "(ip4.src == $overlay_acl_web__overlay_net1_ip4 || ip6.src == $overlay_acl_web__overlay_net1_ip6)",
     "$my-office": "ip6.src == $overlay_set_my.office_ip6 || ip4.src == $overlay_set_my.office_ip4",
     "@net1/net2": "ip6.src == $overlay_net2_routes_ip6 || ip4.src == $overlay_net2_routes_ip4",
     "@internal": "(ip4.src == $overlay_net1_routes_ip4 || ip6.src == $overlay_net1_routes_ip6)",
@@ -61,35 +62,35 @@ def home(subject: str, *, otherwise: str) -> str:
 
 @pytest.mark.parametrize("source", SOURCES)
 def test_where_packets_come_from(source):
-    group = home(source, otherwise="overlay_acl_web")
+    group = home(source, otherwise="overlay_acl_web__overlay_net1" if "$overlay_acl" in SOURCES[source] else "overlay_acl_web")
     match = f"(outport == @overlay_acl_web) && ({SOURCES[source]})"
     assert rows("ingress", {"source": [source]}) == [(group, 300, match, "allow-related", None)]
 
 
 @pytest.mark.parametrize("destination", DESTINATIONS)
 def test_where_packets_go(destination):
-    group = home(destination, otherwise="overlay_acl_web")
-    sender = "inport == @overlay_acl_web || ip4.src == $overlay_acl_web_ip4 || ip6.src == $overlay_acl_web_ip6"
+    group = home(destination, otherwise="overlay_acl_web__overlay_net1")
+    sender = "inport == @overlay_acl_web || ip4.src == $overlay_acl_web__overlay_net1_ip4 || ip6.src == $overlay_acl_web__overlay_net1_ip6"
     match = f"({sender}) && ({DESTINATIONS[destination]})"
     assert rows("egress", {"destination": [destination]}) == [(group, 300, match, "allow-related", None)]
 
 
 @pytest.mark.parametrize("source", INCUS_SOURCES)
 def test_incus_knows_senders_by_their_addresses(source):
-    group = home(source, otherwise="overlay_acl_web_all")
+    group = home(source, otherwise="overlay_acl_web_all__overlay_net1")
     assert rows("ingress", {"source": [source]}, "incus") == [
         (group, priority, f"(outport == @overlay_acl_web_{variant}) && ({INCUS_SOURCES[source]})", "allow-related", None)
-        for variant, priority in (("ingress", 300), ("ingress_reversed", 500))
+        for variant, priority in (("ingress", 300), ("ingress_reversed", 499))
     ]
 
 
 @pytest.mark.parametrize("destination", INCUS_DESTINATIONS)
 def test_incus_knows_its_own_senders_by_their_addresses(destination):
-    group = home(destination, otherwise="overlay_acl_web_all")
-    own = "(ip4.src == $overlay_acl_web_{0}_ip4 || ip6.src == $overlay_acl_web_{0}_ip6)"
+    group = home(destination, otherwise="overlay_acl_web_all__overlay_net1")
+    own = "(ip4.src == $overlay_acl_web_{0}__overlay_net1_ip4 || ip6.src == $overlay_acl_web_{0}__overlay_net1_ip6)"
     assert rows("egress", {"destination": [destination]}, "incus") == [
         (group, priority, f"({own.format(variant)}) && ({INCUS_DESTINATIONS[destination]})", "allow-related", None)
-        for variant, priority in (("egress", 300), ("egress_reversed", 500))
+        for variant, priority in (("egress", 300), ("egress_reversed", 499))
     ]
 
 
@@ -110,7 +111,7 @@ def test_protocols_and_ports(condition):
     assert [row[2] for row in rows("ingress", CONDITIONS[condition])] == [f"(outport == @overlay_acl_web) && {condition}"]
 
 
-PRECEDENCE = {"allow": (300, 500), "allow-stateless": (300, 500), "reject": (400, 400), "drop": (500, 300)}
+PRECEDENCE = {"allow": (300, 499), "allow-stateless": (300, 499), "reject": (400, 400), "drop": (500, 301)}
 
 
 @pytest.mark.parametrize("action", PRECEDENCE)

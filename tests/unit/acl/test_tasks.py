@@ -145,16 +145,18 @@ def test_an_acl_that_takes_another_form_takes_its_nics_along(site):
 def test_an_acl_that_takes_another_base_name_leaves_nothing_behind(site):
     in_use(site, network_nics=[nic("c1", 11)])
     four_steps(site.acl, ingress=[PLACES], base_name="lxd_acl1")
-    assert {name for name in site.groups() if "db" not in name} == {"lxd_acl1", "lxd_acl1_overlay_net1", "overlay_net1", "overlay_net2"}
+    assert {name for name in site.groups() if "db" not in name} == {
+        "lxd_acl1", "lxd_acl1_overlay_net1", "lxd_acl1__overlay_net1", "overlay_net1", "overlay_net2"}
     assert site.group("lxd_acl1")["ports"] == {"overlay-net1-instance-c1-eth0"}
 
 
 def test_who_names_an_acl_follows_when_its_form_changes(site):
     site.acl("db")
     site.acl("web", ingress=[{**ALLOW, "source": ["db"]}])
+    site.document(networks=[network(security_acls=["web", "db"])])
     four_steps(site.acl, name="db", flavor="incus")
-    source = "(ip4.src == $overlay_acl_db_all_ip4 || ip6.src == $overlay_acl_db_all_ip6)"
-    assert f"(outport == @overlay_acl_web) && ({source})" in site.group("overlay_acl_web")["rules"]
+    source = "(ip4.src == $overlay_acl_db_all__overlay_net1_ip4 || ip6.src == $overlay_acl_db_all__overlay_net1_ip6)"
+    assert f"(outport == @overlay_acl_web) && ({source})" in site.group("overlay_acl_web__overlay_net1")["rules"]
 
 
 def test_an_acl_in_use_stays(site):
@@ -177,7 +179,7 @@ def test_an_unknown_acl_is_refused_where_it_is_named(site):
     with pytest.raises(InvalidInput) as caught:
         site.document(networks=[network(security_acls=["wbe"])], network_nics=[nic("c1", 11, security_acls=["bd"])])
     assert [str(fault) for fault in caught.value.faults] == [
-        f"{path}.security_acls[0] ({about}): there is no ACL named '{name}'. Make it in this task or before, or correct the name."
+        f"{path}.security_acls[0] ({about}): there is no ACL named '{name}'. Create it in this task or an earlier one, or correct the name."
         for path, about, name in (("networks[0]", "network net1", "wbe"), ("network_nics[0]", "NIC net1 c1 eth0", "bd"))]
 
 

@@ -56,7 +56,7 @@ VALUES = [
     ("networks", {"ipv4_dhcp_expiry": "\u00b2"}, "ipv4_dhcp_expiry", "'\u00b2' is not a duration"),
     ("networks", {"chassis": ["c1", ""]}, "chassis[1]", "is empty"),
     ("network_address_sets", {"addresses": ["10.0.0.1/8"]}, "addresses[0]", "'10.0.0.1/8'"),
-    ("network_acls", {"ingress": [{**RULE, "destination_port": "80"}]}, "ingress[0].destination_port", "80 needs the protocol tcp or udp"),
+    ("network_acls", {"ingress": [{**RULE, "destination_port": "80"}]}, "ingress[0].destination_port", "80 requires protocol tcp or udp"),
     ("network_acls", {"ingress": [{**RULE, "protocol": "tcp", "destination_port": "\u0668\u0660"}]}, "ingress[0].destination_port",
      "'\u0668\u0660' is neither a port nor a range of ports"),
     ("network_peers", {"target_network": "net1"}, "target_network", "net1 cannot be peered"),

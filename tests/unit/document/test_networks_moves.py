@@ -190,8 +190,8 @@ def test_an_uplink_address_that_somebody_took_while_it_passed_on_is_not_given_tw
 SWITCH = {**network("net1", 1), **ALONE, "ipv4_address": "none", "ipv6_address": "none"}
 ACL = {"name": "web", "ingress": [{"action": "allow", "source": "@internal"}]}
 NIC = {"network": "net1", "instance": "c1", "hwaddr": "00:16:3e:00:00:01", "ipv4_address": "none", "ipv6_address": "none"}
-NEEDS = ("needs a router in network net1, which has neither a subnet nor an uplink. Give the network ipv4_address or ipv6_address, or "
-         "take security_acls out. Nothing was changed.")
+NEEDS = ("ACLs require a router, but network net1 has no subnet and no uplink. Set ipv4_address or ipv6_address on the network, or "
+         "remove security_acls. Nothing was changed.")
 
 
 @pytest.mark.parametrize(("entries", "path"), [

@@ -46,14 +46,14 @@ def _check_duplicates(rules: list[Rule], reading: Reading) -> None:
             continue
         other = seen.setdefault(rule.effect, rule)
         if other is not rule:
-            reading.fault(rule.where, f"matches what {other.where} matches, with the same precedence. Leave one of them out.")
+            reading.fault(rule.where, f"duplicates {other.where}: both rules have the same match and precedence. Remove one of them.")
 
 
 def check_acl(acl: Acl, document: Document, reading: Reading) -> None:
     """What its rules speak of exists, and means something in each network that it is in force on."""
     for other in document.acls.known():
         if other.name != acl.name and other.group == acl.group:
-            reading.fault("base_name", f"{acl.group} is that of ACL {other.name}. Choose another.")
+            reading.fault("base_name", f"{acl.group} is already used by ACL {other.name}. Choose a different base_name.")
     for where, subject in acl.subjects():
         if problem := _problem(subject, document):
             reading.fault(where, problem)
@@ -68,7 +68,9 @@ def concerns_networks(acl: Acl, document: Document) -> bool:
     former = document.former_acl(acl.identity)
     if former is None or acl.name not in document.acls or (former.flavor, former.group) != (acl.flavor, acl.group):
         return True
-    return any(subject.in_network or subject.kind == "peer" for each in (acl, former) for _where, subject in each.subjects())
+    if acl.name in document.outdated_acls or any(rule.is_per_network for each in (acl, former) for rule in each.enabled_rules):
+        return True
+    return any(subject.kind == "peer" for each in (acl, former) for _where, subject in each.subjects())
 
 
 def check_acls(names: Iterable[str], option: str, network: str, document: Document, reading: Reading) -> None:
@@ -95,11 +97,11 @@ def _problems(acl: Acl, network: str, document: Document) -> list[tuple[str, str
 def _unfit(acl: Acl, network: Network) -> list[tuple[str, str]]:
     """Why an ACL cannot be in force on a network, each with the option that is in the way."""
     names = acl.network_group(network.names)
-    problems = [("name", f"{names} would be its group on network {network.name} and is one of its own. "
-                         "Choose another name for one of them.")] if names in acl.groups else []
+    problems = [("name", f"the ACL's port group for network {network.name} would be named {names}, like another of its port groups. "
+                         "Rename the ACL or the network.")] if names in acl.groups else []
     return problems + [
-        (where, f"@{'/'.join(subject.words)} means a peer of network {subject.words[0]}, and nobody in network {network.name}. "
-                "Make an ACL of its own for this rule.")
+        (where, f"@{'/'.join(subject.words)} refers to a peer of network {subject.words[0]}, so it cannot be used in network {network.name}. "
+                "Move this rule to a separate ACL.")
         for where, subject in acl.subjects() if subject.kind == "peer" and subject.words[0] != network.name
     ]
 
@@ -116,7 +118,7 @@ def _problem(subject: Subject, document: Document) -> str | None:
 
 
 def _missing(what: str, name: str) -> str:
-    return Lack(f"there is no {what} named {name!r}. Make it in this task or before, or correct the name.")
+    return Lack(f"there is no {what} named {name!r}. Create it in this task or an earlier one, or correct the name.")
 
 
 def _is_peered(network: str, target: str, document: Document) -> bool:

@@ -38,7 +38,7 @@ def read_address_set(reading: Reading, _things: dict | None = None) -> AddressSe
     seen: dict[str, str] = {}
     for where, text in reading.items("addresses"):
         if text in seen:
-            reading.fault(where, f"{text} is {seen[text]} already. Leave one of them out.")
+            reading.fault(where, f"{text} duplicates {seen[text]}. Remove one of them.")
         seen.setdefault(text, where)
         networks += reading.checked(where, _members, text) or ()
     return AddressSet(name, base, tuple(dict.fromkeys(networks)), reading.options)
@@ -53,7 +53,7 @@ def _members(text: str) -> list[Prefix]:
     except ValueError as exc:
         if "host bits" in str(exc):
             raise
-        raise ValueError(f"{text!r} is no address, network or range of addresses. Write for example 10.0.0.1, 10.0.0.0/24 or "
+        raise ValueError(f"{text!r} is not an IP address, CIDR network or address range. Use a value such as 10.0.0.1, 10.0.0.0/24 or "
                          "10.0.0.10-10.0.0.19.") from None
 
 
@@ -61,14 +61,14 @@ def _expanded(text: str) -> list[Prefix]:
     found = parse_range(text)
     count = int(found.last) - int(found.first) + 1
     if count > RANGE_MAX:
-        raise ValueError(f"{text!r} has {count} addresses, more than the {RANGE_MAX} that a range may have. Write networks in CIDR form.")
+        raise ValueError(f"{text!r} has {count} addresses, but a range can have at most {RANGE_MAX}. Use networks in CIDR notation instead.")
     return [ipaddress.ip_network(found.first + offset) for offset in range(count)]
 
 
 def check_address_set(address_set: AddressSet, document: Document, reading: Reading) -> None:
     for other in document.address_sets.known():
         if other.name != address_set.name and other.base == address_set.base:
-            reading.fault("base_name", f"{address_set.base} is that of address set {other.name}. Choose another.")
+            reading.fault("base_name", f"{address_set.base} is already used by address set {other.name}. Choose a different base_name.")
 
 
 def address_set_home(options: dict) -> Ref:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Address sets and ACLs as kinds of entries: what they speak of, and who follows them."""
+"""The address set and ACL resource types: what they reference, and which resources are rewritten when they change."""
 
 from __future__ import annotations
 
@@ -18,8 +18,7 @@ from .rows import acl_absent, acl_home, acl_rows, acl_scopes
 
 
 def _of_acl(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """The networks that it is in force on, and the ACLs that speak of it. While its groups stay, its rules concern nobody else: those that
-    are others in each network it makes itself."""
+    """Return the networks and ACLs that use an ACL, if its port groups change. An ACL writes changed rules to all its networks itself."""
     if is_same("network_acls", identity, document, former, lambda acl: (acl.flavor, acl.group)):
         return []
     networks = [("networks", (network.name,)) for side in (document, former) for network in side.users_of(identity[0])]
@@ -27,7 +26,7 @@ def _of_acl(identity: tuple, document: Document, former: Document) -> list[Addre
 
 
 def _of_address_set(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """The ACLs that name it, by what it is called."""
+    """Return the ACLs that use an address set, if the names of its rows change."""
     if is_same("network_address_sets", identity, document, former, lambda each: each.base):
         return []
     return _acls_naming(("network_address_sets", identity), document)
@@ -38,7 +37,7 @@ def _acls_naming(address: Address, document: Document) -> list[Address]:
 
 
 def _subjects_of(kind: str) -> Callable[[Any], list[tuple]]:
-    """Whom rules name."""
+    """Return a function that lists the identities of an ACL's subjects of one kind."""
     return lambda acl: [tuple(sorted(subject.words)) for _where, subject in acl.subjects() if subject.kind == kind]
 
 

@@ -10,17 +10,18 @@ from functools import lru_cache
 
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
-from ...model.marks import ACL_MARK, ACL_NETWORK_MARK
+from ...model.marks import ACL_LAYOUT, ACL_MARK, ACL_NETWORK_MARK
 from ...model.rows import Link, Ref, Row, Scope, row
 from ..base.memory import remembered
-from ..base.names import Names
 from ..base.reading import Reading
 from ..base.refs import nic_marks, refs_of
-from ..state.acl import Acl
+from ..state.acl import Acl, member_group
 from ..state.document import Document, Network
 from ..state.nic import Nic
 from .acl import concerns_networks, read_acl
-from .rule_rows import acl_row, failsafe_row, rule_row
+from .members import joined_groups, member_group_rows, network_marks_of, networks_using, peer_networks
+from .rule_rows import acl_row, failsafe_row, rule_rows
+from .spoofing import spoofing_rows
 
 # What is done with packets of a NIC that no rule of its ACLs says anything about: direction, priority, the side it is on.
 # OVN puts what rejects 10 higher, and packets that leave one NIC for another must meet the sender's default first.
@@ -30,7 +31,7 @@ DEFAULTS = (("egress", 111, "inport"), ("ingress", 100, "outport"))
 def acl_rows(acl: Acl, document: Document) -> list[Row]:
     """Its groups with the rules that are the same everywhere, and those of each network that it is in force on."""
     marks = Merge({ACL_MARK: acl.group})
-    home = Merge({**marks.items, **remembered("network_acls", acl.options)})
+    home = Merge({**marks.items, **dict([ACL_LAYOUT]), **remembered("network_acls", acl.options)})
     groups = [row(nb.PORT_GROUP, (name,), {"external_ids": home if name == acl.everybody else marks}) for name in acl.groups]
     failsafes = [failsafe_row(name, acl.flavor, marks) for name in acl.groups]
     rules = _rule_rows(acl, document, marks, None)
@@ -60,7 +61,7 @@ def acl_scopes(acl: Acl, document: Document) -> list[Scope]:
     groups = dict.fromkeys([acl.group, *([former.group] if former else [])])
     if not concerns_networks(acl, document):
         return [Scope(nb.ACL, ((ACL_MARK, acl.group),), _rules_of(acl.groups))]
-    places = _rules_of([*acl.groups, *(acl.network_group(network.names) for network in document.users_of(acl.name))])
+    places = _rules_of([*acl.groups, *(group for network in document.users_of(acl.name) for group in acl.groups_in(network.names))])
     return [scope for group in groups for scope in _scopes((ACL_MARK, group), places)]
 
 
@@ -81,11 +82,19 @@ def acl_network_rows(acl: Acl, network: Network, document: Document) -> list[Row
     key = "rows of an ACL", acl.name, network.name  # both the ACL and the network make them
     if key not in document.cache:
         names = network.names
-        marks = Merge({ACL_MARK: acl.group, ACL_NETWORK_MARK: names.base})
+        marks = network_marks_of(acl, network)
         router = Ref(nb.LOGICAL_SWITCH_PORT, (names.internal_switch_port,))
         group = row(nb.PORT_GROUP, (acl.network_group(names),), {"ports": frozenset([router]), "external_ids": marks})
-        document.cache[key] = [group, *_rule_rows(acl, document, marks, names)]
+        members = [*member_group_rows(acl, network, document), *_missing_groups(acl, network, document)]
+        document.cache[key] = [group, *members, *_rule_rows(acl, document, marks, network)]
     return document.cache[key]
+
+
+def _missing_groups(acl: Acl, network: Network, document: Document) -> list[Row]:
+    """Return the member groups of outdated ACLs that the rules use. OVN ignores a rule that uses a missing address set."""
+    outdated = [document.acls[name] for name in sorted(acl.matched_acls & document.outdated_acls)]
+    return [each for other in outdated for nearby in networks_using(other, [network, *peer_networks(network, document)], document)
+            for each in member_group_rows(other, nearby, document)]
 
 
 def check_anchors(touched: Iterable[tuple[str, tuple]], readings: dict, document: Document) -> None:
@@ -93,8 +102,8 @@ def check_anchors(touched: Iterable[tuple[str, tuple]], readings: dict, document
     for kind, identity in touched:
         network = document.networks.get(identity[0]) if kind in ("networks", "network_nics") else None
         if network and not network.settings.has_router and document.entries[kind][identity].acls:
-            readings[kind, identity].fault("security_acls", f"needs a router in network {network.name}, which has neither a subnet nor an "
-                                           "uplink. Give the network ipv4_address or ipv6_address, or take security_acls out.")
+            readings[kind, identity].fault("security_acls", f"ACLs require a router, but network {network.name} has no subnet and no uplink. "
+                                           "Set ipv4_address or ipv6_address on the network, or remove security_acls.")
 
 
 def acls_in_force(network: Network, document: Document) -> list[str]:
@@ -112,31 +121,31 @@ def known_acls(network: Network, document: Document) -> list[str]:
 
 def network_acl_rows(network: Network, document: Document) -> list[Row]:
     """The rules of all ACLs that are in force on a network, as they are there."""
-    return [each for name in acls_in_force(network, document) for each in acl_network_rows(document.acls[name], network, document)]
+    rows = [each for name in acls_in_force(network, document) for each in acl_network_rows(document.acls[name], network, document)]
+    return [*rows, *spoofing_rows(network)] if rows else []
 
 
 def acl_network_scopes(network: Network, document: Document) -> list[Scope]:
-    groups = [document.acls[name].network_group(network.names) for name in known_acls(network, document)]
+    groups = [group for name in known_acls(network, document) for group in document.acls[name].groups_in(network.names)]
     return _scopes((ACL_NETWORK_MARK, network.names.base), _rules_of(groups))
 
 
-def _rule_rows(acl: Acl, document: Document, marks: Merge, network: Names | None) -> list[Row]:
+def _rule_rows(acl: Acl, document: Document, marks: Merge, network: Network | None) -> list[Row]:
     """The rules that mean the same everywhere, or those that do not as they are in one network."""
-    return [
-        rule_row(acl, rule, variant, document, marks, network)
-        for rule in acl.rules
-        if rule.state != "disabled" and rule.in_network == bool(network)
-        for variant in acl.flavor.variants(acl.group, rule.direction)
-    ]
+    return [each for rule in acl.enabled_rules if rule.is_per_network == bool(network) for each in rule_rows(acl, rule, document, marks, network)]
 
 
 def nic_group_rows(nic: Nic, port: Ref, wanted: list[Acl], document: Document) -> list[Row]:
     """A NIC's port in the groups of these ACLs, and in no other that it may have been in."""
     network, ports = document.networks[nic.network], frozenset([port])
-    defaults = {direction: nic_default(nic, network, direction, "action") for direction, *_rest in DEFAULTS}
-    joined = {group for acl in wanted for group in acl.flavor.joined(acl.group, defaults)}
-    known = dict.fromkeys(group for acl in [*wanted, *_former_acls(nic, document)] for group in acl.groups)
-    return [Row(_group(group), {"ports": Members(add=ports) if group in joined else Members(remove=ports)}) for group in known]
+    joins, leaves = Members(add=ports), Members(remove=ports)
+    edits: dict[str, Members] = {}
+    for acl in {each.name: each for each in [*wanted, *_former_acls(nic, document)]}.values():
+        joined = joined_groups(acl, nic, network) if acl in wanted else set()
+        edits |= {group: joins if group in joined else leaves for group in acl.groups}
+        if joined or document.is_in_force(acl.name, network.name):  # otherwise the network deletes the member groups
+            edits |= {member_group(group, network.names): edits[group] for group in acl.address_groups}
+    return [Row(_group(group), {"ports": edit}) for group, edit in edits.items()]
 
 
 @lru_cache(maxsize=1024)

@@ -56,19 +56,19 @@ def _ports(word: str) -> str:
     first, dash, last = word.partition("-")
     numbers = [int(each) for each in ((first, last) if dash else (first,)) if values.NUMBER.fullmatch(each) and int(each) <= PORT_MAX]
     if len(numbers) != 1 + len(dash):
-        raise ValueError(f"{word!r} is neither a port nor a range of ports. Write for example 80 or 8000-8010, up to {PORT_MAX}.")
+        raise ValueError(f"{word!r} is not a port or port range. Use a value such as 80 or 8000-8010, up to {PORT_MAX}.")
     if dash and numbers[0] >= numbers[1]:
-        raise ValueError(f"{word!r} is not a range of ports: it must go from a lower to a higher one.")
+        raise ValueError(f"{word!r} is not a valid port range. The first port must be lower than the last.")
     return "-".join(map(str, numbers))
 
 
 def _check_names(rule: Rule, reading: Reading) -> None:
     named = NAMED_SIDE[rule.direction]
     for option, subjects in (("source", rule.source), ("destination", rule.destination)):
-        words = [word for each in subjects if each.version is None for word in each.words or (f"@{each.kind}",)]
+        words = [word for each in subjects if each.version is None and each.kind != "set" for word in each.words or (f"@{each.kind}",)]
         if option != named and words:
-            reading.fault(option, f"{', '.join(words)}: names may stand only as the {named} of an {rule.direction} rule, for the "
-                                  f"{option} of one is the instance. Write addresses here, or nothing.")
+            reading.fault(option, f"{', '.join(words)} can only be the {named} of an {rule.direction} rule, because the {option} is the instance "
+                                  "itself. Use IP addresses or an address set, or omit this option.")
 
 
 def _check_families(rule: Rule, reading: Reading) -> None:
@@ -79,8 +79,8 @@ def _check_families(rule: Rule, reading: Reading) -> None:
         missing = _versions(mine) - _versions(theirs) - {None}
         if missing and None not in _versions(theirs):
             families = " and ".join(f"IPv{version}" for version in sorted(filter(None, missing)))
-            reading.fault(option, f"has {families} addresses, and the other side of the rule has none. Give addresses of the same "
-                                  "families, or make a rule for each family.")
+            reading.fault(option, f"has {families} addresses, but the other side of the rule has none. Use the same address families in "
+                                  "source and destination, or create one rule per family.")
             return
 
 
@@ -94,16 +94,16 @@ def _check_protocol(rule: Rule, reading: Reading) -> None:
     if rule.protocol in ICMP:
         for option, subjects in (("source", rule.source), ("destination", rule.destination)):
             if _versions(subjects) - {None, ICMP[rule.protocol]}:
-                reading.fault(option, f"has addresses that are not of IPv{ICMP[rule.protocol]}, the family of protocol "
-                                      f"{rule.protocol}. Leave them out, or make a rule for each family.")
+                reading.fault(option, f"must contain only IPv{ICMP[rule.protocol]} addresses when protocol is {rule.protocol}. "
+                                      "Remove the other addresses, or create one rule per address family.")
 
 
 def _check_ports(rule: Rule, reading: Reading) -> None:
     if rule.protocol not in PORT_PROTOCOLS:
         for option in ("source_port", "destination_port"):
             if reading.get(option):
-                reading.fault(option, f"{_text(reading.get(option))} needs the protocol tcp or udp, {_protocol(rule)}. Set it, or leave "
-                                      "the ports out.")
+                reading.fault(option, f"{_text(reading.get(option))} requires protocol tcp or udp, {_protocol(rule)}. Set protocol, or "
+                                      "remove the ports.")
 
 
 def _check_icmp(rule: Rule, reading: Reading) -> None:
@@ -111,9 +111,9 @@ def _check_icmp(rule: Rule, reading: Reading) -> None:
         if value is None:
             continue
         if rule.protocol not in ICMP:
-            reading.fault(option, f"{value} needs the protocol icmp4 or icmp6, {_protocol(rule)}. Set it, or leave this out.")
+            reading.fault(option, f"{value} requires protocol icmp4 or icmp6, {_protocol(rule)}. Set protocol, or remove this option.")
         elif not 0 <= value <= ICMP_MAX:
-            reading.fault(option, f"{value} is out of range, which is 0 to {ICMP_MAX}.")
+            reading.fault(option, f"{value} is out of range. Use a value from 0 to {ICMP_MAX}.")
 
 
 def _text(words: list) -> str:
@@ -121,4 +121,4 @@ def _text(words: list) -> str:
 
 
 def _protocol(rule: Rule) -> str:
-    return f"and the rule has {rule.protocol}" if rule.protocol else "and the rule has none"
+    return f"but the rule has {rule.protocol}" if rule.protocol else "but the rule has no protocol"

@@ -13,15 +13,15 @@ from ..base.addresses import parse_range
 from ..state.acl import Subject
 
 # Names of ACLs and address sets: what a host may be called, and no address.
-NAME = re.compile(r"[a-zA-Z]([a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?")
+NAME = re.compile(r"[a-zA-Z0-9]([a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?")
 PLACES = {"@internal": "internal", "#internal": "internal", "@external": "external", "#external": "external"}
 
 
 def read_name(text: str) -> str:
     """The name of an ACL or of an address set."""
     if not NAME.fullmatch(text):
-        raise ValueError(f"{text!r} is not a name that can be used in rules. Use 1 to 63 letters, digits and dashes, "
-                         "beginning with a letter and not ending with a dash.")
+        raise ValueError(f"{text!r} is not a valid ACL or address set name. Use 1 to 63 letters, digits and dashes, "
+                         "with no dash at the start or end.")
     return text
 
 
@@ -41,8 +41,8 @@ def read_subject(text: str) -> Subject:
 def _peer(text: str) -> tuple[str, str]:
     network, slash, target = text[1:].partition("/")
     if not (network and slash and target):
-        raise ValueError(f"{text!r} is neither @internal nor @external, nor a peer. Write @NETWORK/TARGET for the network TARGET "
-                         "that NETWORK has as a peer.")
+        raise ValueError(f"{text!r} is not @internal, @external or a peer network. To match the peer TARGET of network NETWORK, "
+                         "use @NETWORK/TARGET.")
     return network, target
 
 
@@ -55,7 +55,7 @@ def _addresses(text: str) -> Subject:
     except ValueError as exc:
         if "host bits" in str(exc):
             raise
-        raise ValueError(f"{text!r} is no address, network or range of addresses, and no name of an ACL. Write for example "
+        raise ValueError(f"{text!r} is not an IP address, CIDR network, address range or ACL name. Use a value such as "
                          "10.0.0.1, 10.0.0.0/24, 10.0.0.10-10.0.0.19, the name of an ACL, $SET, @internal, @external or "
                          "@NETWORK/TARGET.") from None
     return Subject("address", (address,), ipaddress.ip_interface(address).version)

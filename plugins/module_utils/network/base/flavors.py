@@ -4,7 +4,7 @@
 """The two ways to write an ACL: LXD's one group of ports, and Incus' five.
 
 OVN tests these rules on the chassis where a packet arrives, and of a group of ports each chassis only knows those that are
-there. So a sender is known by its addresses too, which OVN keeps in sets of the group's name that are the same everywhere.
+there. So a sender is also matched by its addresses, through the address sets of member groups (acl/members.py).
 A match that names a group of which a network has no ports is no match at all, so rules name the groups of others by
 addresses only.
 """
@@ -18,7 +18,8 @@ from .names import Names
 PORT = {"src": "inport", "dst": "outport"}
 PRIORITIES = {"allow": 300, "allow-stateless": 300, "reject": 400, "drop": 500}
 # Where all is allowed by default, what is allowed explicitly goes before what is refused.
-REVERSED = {"allow": 500, "allow-stateless": 500, "reject": 400, "drop": 300}
+# Incus uses 500 and 300, which tie with the opposite action in PRIORITIES; OVN's choice is then undefined. Here the drop rule wins.
+REVERSED = {"allow": 499, "allow-stateless": 499, "reject": 400, "drop": 301}
 
 
 @dataclass(frozen=True)
@@ -46,9 +47,9 @@ class Lxd:
     def variants(self, base: str, direction: str) -> list[Variant]:
         return [Variant(base, PRIORITIES)]
 
-    def sender(self, group: str) -> str:
-        """That a packet comes from a port of the group; also what is routed through one, where the port is known."""
-        return f"inport == @{group} || ip4.src == ${group}_ip4 || ip6.src == ${group}_ip6"
+    def sender(self, group: str, members: str) -> str:
+        """Match packets from the group's ports on this chassis, or from the addresses of its member group C(members)."""
+        return f"inport == @{group} || ip4.src == ${members}_ip4 || ip6.src == ${members}_ip6"
 
     def receiver(self, group: str) -> str:
         return f"outport == @{group}"
@@ -81,8 +82,8 @@ class Incus(Lxd):
     def variants(self, base: str, direction: str) -> list[Variant]:
         return [Variant(f"{base}_{direction}", PRIORITIES), Variant(f"{base}_{direction}_reversed", REVERSED)]
 
-    def sender(self, group: str) -> str:
-        return self.member(group, "src")
+    def sender(self, group: str, members: str) -> str:
+        return self.member(members, "src")
 
     def internal(self, names: Names, field: str) -> str:
         return _in_network(names, field)

@@ -69,8 +69,11 @@ def _check_external(listener: Listener, address: Address, network: Network, docu
                                         "address of that subnet.")
         return
     is_router = version in network.outer and network.outer[version].ip == address
-    given = _given_out(address, uplink.sides[version])
-    if given and not is_router:
+    given, gateway = _given_out(address, uplink.sides[version]), uplink.sides[version].gateway
+    # A stored listener keeps its address, or it would block every change to its network.
+    if gateway and address in gateway.network and not is_host(address, gateway.network) and not document.former_listener(listener):
+        reading.fault("listen_address", f"{address} is the network or broadcast address of uplink {uplink.name} ({gateway.network}). Use a host address.")
+    elif given and not is_router:
         reading.fault("listen_address", f"{address} lies in {given} of uplink {uplink.name}. Choose an address outside, or the "
                                         "network's own router's.")
     elif not is_router and not _may_be_had(address, network):

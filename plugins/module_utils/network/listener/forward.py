@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from ...errors import never
 from ...model import northbound as nb
-from ...model.edits import Merge
+from ...model.edits import Members, Merge
 from ...model.rows import Row, Scope, row
 from ..base import forms
 from ..base.addresses import Address
@@ -18,11 +18,12 @@ from ..base.reading import Reading
 from ..base.refs import Refs, refs_of
 from ..state.document import Document, Network
 from ..state.listener import Listener, identity
-from .addresses import listen_address, read_addresses
+from .addresses import is_internal, listen_address, read_addresses
 from .check import check_listener, check_targets
+from .peers import peer_switch_rows
 from .rows import marks, memory, responder, route_rows
 from .uplink_use import listeners
-from .vips import Balancers, Vip, balancers_absent
+from .vips import Balancers, Vip, balancer, balancers_absent
 
 KIND = "network_forwards"
 TABLES = (nb.LOAD_BALANCER, nb.NAT, nb.STATIC_ROUTE)
@@ -80,7 +81,7 @@ def check_forward(forward: Forward, document: Document, reading: Reading) -> Non
 def _check_replies(forward: Forward, network: Network, document: Document, reading: Reading) -> None:
     """A target for all ports takes the answers to what the network's instances ask under the same address."""
     address, side = listen_address(forward, document), network.settings.sides[forward.address.version]
-    if address is None or not side.nat or not forward.default or _by_translation(network):
+    if address is None or not side.nat or not forward.default or _by_translation(address, network):
         return
     hidden = side.nat_address or (network.outer[side.version].ip if side.version in network.outer else None)
     if address == hidden:
@@ -92,23 +93,28 @@ def forward_rows(forward: Forward, document: Document) -> list[Row]:
     """Its load balancers; where Incus is followed, its route, and a translation for the default target."""
     network = document.networks[forward.network]
     address = listen_address(forward, document) or never()
-    every = () if forward.default is None or _by_translation(network) else (Vip("tcp", None, ((forward.default, None),)),)
+    every = () if forward.default is None or _by_translation(address, network) else (Vip("tcp", None, ((forward.default, None),)),)
     who = marks(forward, network), memory(forward, address, network)
     balancers = Balancers(network.names, address, (*every, *forward.vips), *who, responder(address, network))
-    return [*balancers.rows(), *route_rows(forward, address, network), *_translation(forward, address, network)]
+    rows = [*balancers.rows(), *route_rows(forward, address, network), *_translation(forward, address, network)]
+    return [*rows, *peer_switch_rows(rows, address, network, document)]
 
 
-def _by_translation(network: Network) -> bool:
-    return network.settings.is_incus
+def _by_translation(address: Address, network: Network) -> bool:
+    return network.settings.is_incus and not is_internal(address, network)
 
 
 def _translation(forward: Forward, address: Address, network: Network) -> list[Row]:
-    if forward.default is None or not _by_translation(network):
+    """Return the NAT rule for a default target. It applies only to packets from the uplink, so the switch gets a load balancer as well."""
+    if forward.default is None or not _by_translation(address, network):
         return []
-    return [row(nb.NAT, ("dnat", str(address), str(forward.default)), {
-        "options": Merge({"stateless": "false"}),
-        "external_ids": Merge(dict([forward.mark(network.names)])),
-    }, parent=Refs(network.names).router)]
+    refs, mark = Refs(network.names), Merge(dict([forward.mark(network.names)]))
+    inside = balancer(network.names, address, "default")
+    return [
+        row(nb.NAT, ("dnat", str(address), str(forward.default)), {"options": Merge({"stateless": "false"}), "external_ids": mark}, parent=refs.router),
+        Row(inside, {"protocol": "tcp", "vips": {str(address): str(forward.default)}, "external_ids": mark}),
+        Row(refs.internal_switch, {"load_balancer": Members(add=frozenset([inside]))}),
+    ]
 
 
 def forward_scopes(forward: Forward, document: Document) -> list[Scope]:

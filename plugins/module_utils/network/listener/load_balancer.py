@@ -22,6 +22,7 @@ from .addresses import listen_address, read_addresses
 from .check import check_listener, check_targets
 from .forward import listener_absent, listener_scopes, refuse_twice
 from .health import Probe, probe_source, read_probe
+from .peers import peer_switch_rows
 from .rows import marks, memory, responder, route_rows
 from .vips import Balancers, Vip, written
 
@@ -228,7 +229,7 @@ def load_balancer_rows(balancer: LoadBalancer, document: Document) -> list[Row]:
     vips = tuple(vip for port in balancer.ports for vip in _vips(port, balancer, document) if vip.targets)
     who = marks(balancer, network), memory(balancer, address, network)
     rows = Balancers(network.names, address, vips, *who, responder(address, network), mappings).rows()
-    return [*rows, *route_rows(balancer, address, network)]
+    return [*rows, *route_rows(balancer, address, network), *peer_switch_rows(rows, address, network, document)]
 
 
 def _vips(port: Port, balancer: LoadBalancer, document: Document) -> list[Vip]:

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from ...errors import sure
-from ..base.addresses import Address, Prefix, last_usable
+from ..base.addresses import Address, Prefix, is_host, last_usable
 from ..base.memory import Remembered
 from ..base.uses import PUBLISHED, PUBLISHED_INSIDE, use_mark
 from ..state.document import FEW_PORTS, Document, Network
@@ -181,6 +181,9 @@ def _first_free(listener: Listener, uplink: Uplink, found: list[Use], document: 
 
 def _given_out(side: UplinkSide) -> Iterator[Prefix]:
     """What is given out on the uplink itself."""
+    if side.gateway:
+        subnet = side.gateway.network
+        yield from (alone(each) for each in (subnet.network_address, subnet.broadcast_address) if not is_host(each, subnet))
     for each in (*side.ranges, *side.leased):
         yield from ipaddress.summarize_address_range(each.first, each.last)
 

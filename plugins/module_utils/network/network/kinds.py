@@ -9,8 +9,10 @@ from collections.abc import Hashable, Mapping
 
 from ...model import northbound as nb
 from ...model.rows import Guard
+from ..acl.followers import network_followers, peering_followers
 from ..base.reading import Reading
 from ..base.uses import Address
+from ..listener.peers import listeners_in
 from ..state import peer
 from ..state.document import Document
 from ..state.kind import Kind, acls_of, by_name, is_same
@@ -50,7 +52,21 @@ def _only_tells(identity: tuple, document: Document, former: Document) -> bool:
 
 def _of_network(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Everything that is in a network follows from it."""
-    return [(plural, each) for plural in document.inside for side in (document, former) for each in side.using(plural, ("networks", identity))]
+    inside = [(plural, each) for plural in document.inside for side in (document, former) for each in side.using(plural, ("networks", identity))]
+    peers = [] if is_same("networks", identity, document, former, _path_to_peers) else [each.name for _peering, each in document.peers_of(identity[0])]
+    return [*inside, *network_followers(identity[0], document, former), *listeners_in(peers, document)]
+
+
+def _path_to_peers(settings: Settings) -> tuple:
+    """Return the settings that decide how a network reaches the listen addresses of its peers."""
+    return _uplink_of(settings), [(side.subnet, side.nat) for side in settings.sides.values()]
+
+
+def _of_peering(identity: tuple, document: Document, former: Document) -> list[Address]:
+    """Return the networks, forwards and load balancers whose rows change when a peering is created or deleted."""
+    if is_same("network_peers", identity, document, former, lambda peering: peering.identity):
+        return []
+    return [*peering_followers(identity, document), *listeners_in(identity, document)]
 
 
 def _uplink_of(settings: Settings) -> list[tuple]:
@@ -116,6 +132,7 @@ PEERS = Kind(
     rows=peer_rows,
     scopes=peer_scopes,
     absent=peer_absent,
+    followers=_of_peering,
     networks=lambda identity: identity,
     neighbours=("network_peers", "network_nics"),
     as_user="the peering of {} and {}".format,

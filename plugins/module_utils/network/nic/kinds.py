@@ -9,6 +9,7 @@ from collections.abc import Callable, Hashable, Mapping
 from typing import Any
 
 from ...model import northbound as nb
+from ..acl.followers import migration_followers, usage_followers
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.addresses import listen_address
@@ -37,9 +38,10 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
     network = identity[0]
     names = {acl for nic in nics if nic for acl in nic.acls}
-    found: list[Address] = []
-    if any(document.is_in_force(acl, network) != former.is_in_force(acl, network) for acl in names):
-        found.append(("networks", (network,)))
+    inherited = document.networks[network].settings.acls if network in document.networks else ()
+    found = migration_followers({*names, *inherited}, network, document)
+    if changed := {acl for acl in names if document.is_in_force(acl, network) != former.is_in_force(acl, network)}:
+        found += [("networks", (network,)), *usage_followers(changed, network, document)]
     uplinks = {nic.uplink for nic in nics if nic and nic.uplink and nic.published}
     if any(document.has_publishers(network) != (network in document.publishing.get(uplink, ())) for uplink in uplinks):
         found.append(("networks", (network,)))

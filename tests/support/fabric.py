@@ -1,0 +1,153 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Two private chassis that forward packets, without containers or root.
+
+Each runs ovn-controller and ovs-vswitchd on the dummy datapath, with connection tracking and a Geneve tunnel to the other one.
+Unlike ovn-trace, this shows what depends on the chassis of a sender, and what happens to replies.
+"""
+
+from __future__ import annotations
+
+import json
+import socket
+import struct
+import subprocess
+import time
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import ExitStack
+from itertools import count
+from pathlib import Path
+
+from .chassis import Controller, Vswitchd
+from .frames import Segment, parse
+from .northd import Northd
+from .servers import Server
+
+# The uplink and the host on it are attached to the first chassis.
+GATEWAY, UPLINK, OUTSIDE = "hv0", "UPLINK", "outside"
+TIMEOUT = 120
+PCAP_HEADER, PCAP_RECORD = 24, 16
+
+
+def wait_for_chassis(northbound: Server) -> None:
+    """Wait until every chassis has applied the current contents of the northbound database."""
+    subprocess.run(["ovn-nbctl", f"--db={northbound.endpoint}", f"--timeout={TIMEOUT}", "--wait=hv", "sync"], check=True)
+
+
+class DummyChassis:
+    """One chassis whose interfaces write the frames that they transmit to capture files."""
+
+    def __init__(self, number: int, folder: Path, root: Path, southbound: Server, stack: ExitStack):
+        self.name, self.address, self.mac = f"hv{number}", f"198.18.0.{number + 1}", f"02:00:00:00:ff:0{number}"
+        self.folder = folder / self.name
+        self.folder.mkdir()
+        self._offsets: dict[str, int] = {}
+        self.server = Server(self.folder, root, "Open_vSwitch")
+        stack.callback(self.server.stop)
+        self.vsctl(f"--no-wait init -- set Open_vSwitch . external_ids:system-id={self.name} external_ids:ovn-remote={southbound.endpoint}",
+                   f"set Open_vSwitch . external_ids:ovn-encap-type=geneve external_ids:ovn-encap-ip={self.address}")
+        stack.callback(Vswitchd(self.folder, root, self.server, ("--enable-dummy", "--disable-system-route")).stop)
+        self.vsctl("add-br br-int", "set Bridge br-int datapath_type=dummy fail_mode=secure")
+        self._control = stack.enter_context(socket.socket(socket.AF_UNIX))
+        self._control.settimeout(TIMEOUT)
+        self._control.connect(str(self.folder / "vswitchd.ctl"))
+        stack.callback(Controller(self.server.endpoint, self.folder).stop)
+
+    def vsctl(self, *commands: str) -> None:
+        """Run ovs-vsctl commands in one transaction."""
+        subprocess.run(["ovs-vsctl", f"--db={self.server.endpoint}", f"--timeout={TIMEOUT}", *" -- ".join(commands).split()], check=True)
+
+    def appctl(self, command: str, *arguments: str) -> str:
+        """Run an ovs-appctl command, without starting a process for each packet, and return its output."""
+        self._control.sendall(json.dumps({"id": 0, "method": command, "params": arguments}).encode())
+        data = b""
+        while not data.endswith(b"}"):
+            chunk = self._control.recv(1 << 20)
+            assert chunk, "ovs-vswitchd closed the connection"
+            data += chunk
+        reply = json.loads(data)
+        assert not reply.get("error"), reply
+        return reply["result"]
+
+    def plug(self, ports: dict[str, str], bridge: str = "br-int") -> None:
+        """Create the missing interfaces. `ports` maps each interface name to its logical port."""
+        missing = [name for name in ports if name not in self._offsets]
+        if missing:
+            self.vsctl(*(f"add-port {bridge} {name} -- set Interface {name} type=dummy external_ids:iface-id={ports[name]} "
+                         f"options:tx_pcap={self.folder}/{name}.pcap"
+                         for name in missing))
+        self._offsets |= dict.fromkeys(missing, PCAP_HEADER)
+
+    def wait_installed(self, interfaces: Iterable[str]) -> None:
+        """Wait until ovn-controller has installed the flows of these interfaces."""
+        self.vsctl("init", *(f"wait-until Interface {name} external_ids:ovn-installed=true" for name in interfaces))
+
+    def transmitted(self) -> Iterator[tuple[str, Segment]]:
+        """Yield the interface and the segment of each TCP packet that was delivered since the last call."""
+        for name, offset in self._offsets.items():
+            data = (self.folder / f"{name}.pcap").read_bytes()
+            while offset + PCAP_RECORD <= len(data) and (end := offset + PCAP_RECORD + struct.unpack_from("I", data, offset + 8)[0]) <= len(data):
+                if segment := parse(data[offset + PCAP_RECORD:end]):
+                    yield name, segment
+                self._offsets[name] = offset = end
+
+
+class Fabric:
+    """ovn-northd and two chassis for a northbound database. Closing `stack` stops them."""
+
+    def __init__(self, northbound: Server, folder: Path, root: Path, stack: ExitStack):
+        self.northbound = northbound
+        northd = Northd(northbound, folder, root)
+        stack.callback(northd.stop)
+        one, two = (DummyChassis(number, folder, root, northd.southbound, stack) for number in range(2))
+        self._cabling = (one, two), (two, one)
+        for chassis, stream in ((one, "pstream=punix"), (two, "stream=unix")):
+            chassis.vsctl("add-br br-phys", f"set Bridge br-phys datapath_type=dummy other_config:hwaddr={chassis.mac}", "add-port br-phys wire",
+                          f"set Interface wire type=dummy options:{stream}:{folder}/wire")
+            chassis.appctl("netdev-dummy/ip4addr", "br-phys", f"{chassis.address}/24")
+            chassis.appctl("ovs/route/add", "198.18.0.0/24", "br-phys")
+        one.vsctl("add-br br-ext", "set Bridge br-ext datapath_type=dummy", f"set Open_vSwitch . external_ids:ovn-bridge-mappings={UPLINK}:br-ext")
+        one.plug({OUTSIDE: OUTSIDE}, "br-ext")
+        self._hosts = {OUTSIDE: one}
+        self._numbers = count(1024)
+        self._seen: dict[int, list[tuple[str, Segment]]] = {}
+
+    def attach(self, nics: list[dict]) -> None:
+        """Plug each NIC into its requested chassis, and wait until both chassis have applied the northbound database."""
+        for chassis, other in self._cabling:
+            ports = {nic["instance"]: f"overlay-{nic['network']}-instance-{nic['instance']}-eth0" for nic in nics if nic["requested_chassis"] == chassis.name}
+            chassis.plug(ports)
+            chassis.wait_installed(ports)
+            chassis.vsctl(f"wait-until Interface ovn-{other.name}-0 ofport>0")
+            self._hosts |= dict.fromkeys(ports, chassis)
+        for dummy in range(2):  # the second round covers ports that the other chassis claimed during the first
+            wait_for_chassis(self.northbound)
+        for chassis, other in self._cabling:
+            chassis.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
+            chassis.appctl("revalidator/purge")
+
+    def connect(self, interface: str, syn: Segment) -> int:
+        """Send a SYN with an unused source port and sequence number, and return the number that identifies the connection."""
+        number = next(self._numbers)
+        self.send(interface, syn._replace(source_port=number, sequence=number))
+        return number
+
+    def send(self, interface: str, segment: Segment) -> None:
+        """Send a segment from the instance behind an interface."""
+        self._hosts[interface].appctl("netdev-dummy/receive", interface, segment.frame().hex())
+
+    def seen(self, connection: int, flags: int) -> list[tuple[str, Segment]]:
+        """Return where segments of a connection with exactly these flags were delivered, as of the last wait()."""
+        return [(interface, segment) for interface, segment in self._seen.get(connection, ()) if segment.flags == flags]
+
+    def wait(self, is_done: Callable[[], object], seconds: float = 10) -> bool:
+        """Collect delivered packets until the condition holds or the time is up, and return whether it holds."""
+        deadline = time.monotonic() + seconds
+        while True:
+            time.sleep(0.01)
+            for chassis, _other in self._cabling:
+                for interface, segment in chassis.transmitted():
+                    self._seen.setdefault(segment.acknowledged - 1 if segment.acknowledged else segment.sequence, []).append((interface, segment))
+            if is_done() or time.monotonic() > deadline:
+                return bool(is_done())
