@@ -13,6 +13,8 @@ from typing import Any
 import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.spelling import fold
+from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
 
 EXTRA_ORIGIN = "ovn_extra"
 # The keys that identify a resource, by the resource type of the networks module.
@@ -29,11 +31,13 @@ def with_extra_origin(resources: list[dict[str, Any]], kind: str, extra: str | M
     added = ((yaml.safe_load(str(extra)) if isinstance(extra, str) else extra) or {}).get(VARIABLES[kind])
     if not added:
         return resources
+    added = resource_list(added, VARIABLES[kind])[0]
     if kind == "network_nics":
         added = [{**nic, "instance": each["name"], "name": nic.get("name") or "eth0"} for each in added for nic in each.get("nics") or ()]
 
     def identity(resource: Mapping[str, Any]) -> tuple[str, ...]:
-        return tuple(str(resource.get(key)).strip().lower() for key in IDENTITY[kind])
+        values = {fold(key): value for key, value in resource.items()}
+        return tuple(str(values.get(key)).strip().lower() for key in IDENTITY[kind])
 
     identities = set(map(identity, added))
     return [{**each, "origin": EXTRA_ORIGIN} if identity(each) in identities else each for each in resources]

@@ -163,10 +163,10 @@ def _entries(params: dict) -> tuple[list[Entry], list[Entry]]:
     """
     faults: list[Fault] = []
     entries: dict[str, list[Entry]] = {"present": [], "absent": []}
-    for kind, options in ENTRIES.items():
+    for kind, spec in DOCUMENT.items():
         if not params[kind]:
             continue
-        checker = Checker(merge(options, STATE, {"origin": {"type": "str"}}))
+        checker = Checker(spec["options"])
         for index, entry in enumerate(params[kind]):
             path = f"{kind}[{index}]"
             given, wrong = checker.check(entry)

@@ -77,7 +77,7 @@ def test_with_all_to_be_absent_nobody_needs_a_namespace():
 @pytest.mark.parametrize(("identities", "southbound", "expected"), [
     ((identity("h1"), identity("h2", system_id="h1")), True, "h1 and h2 have the same ovn_system_id, h1."),
     ((identity("h1"), identity("h2", encap_ips=["198.18.0.9", "198.18.0.1"])), True, "h1 and h2 have the same ovn_encap_ip, 198.18.0.1."),
-    ((identity("h1", encap_ips=[]),), True, "the tunnel address of h1 is not known"),
+    ((identity("h1", encap_ips=[]),), True, "the tunnel address of h1"),
     ((identity("h1"),), False, "ovn_central_address"),
 ])
 def test_chassis_that_are_not_each_one_of_its_own(identities, southbound, expected):

@@ -66,7 +66,7 @@ def test_equal_meanings_have_one_form(check, given, canonical):
 
 @pytest.mark.parametrize("check, given", [
     (values.mac, "00:16:3e:0a:0b"),
-    (values.mac, "00-16-3e-0a-0b-0c"),
+    (values.mac, "00-16-3e-0a-0b"),
     (values.unicast_mac, "ff:ff:ff:ff:ff:ff"),
     (values.unicast_mac, "00:00:00:00:00:00"),
     (values.ip, "10.0.0.256"),

@@ -12,7 +12,12 @@ import pytest
 import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import corrected_settings, resource_list, similar_name, variable_warnings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import (
+    corrected_settings,
+    resource_list,
+    similar_name,
+    variable_warnings,
+)
 
 from ...support.cloud import PLACE, Cloud
 from .test_instances import ports

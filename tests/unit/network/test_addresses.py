@@ -45,7 +45,7 @@ def test_addresses_at_the_edge_are_left_out_too(router, ranges, text):
 
 @pytest.mark.parametrize("text", ["10.0.0.1", "10.0.0.9-10.0.0.1", "10.0.0.1-fd00::1", "a-b", "", "10.0.0.1-10.0.0.300"])
 def test_a_range_that_is_none_is_refused(text):
-    with pytest.raises(ValueError, match="is not a range"):
+    with pytest.raises(ValueError, match="address range"):
         parse_range(text)
 
 

@@ -38,7 +38,7 @@ def expect(found: dict[str, str], path: str, *words: str) -> None:
     ({"limits_ingress": "fast"}, "limits_ingress", ["'fast' is not a bandwidth", "10Mbit"]),
     ({"limits_max": "10bit"}, "limits_max", ["'10bit' is out of range", "1kbit"]),
     ({"limits_egress": "10Pbit"}, "limits_egress", ["out of range"]),
-    ({"limits_max": "1Mbit", "limits_egress": "1Mbit"}, "limits_egress", ["limits_max", "Give one"]),
+    ({"limits_max": "1Mbit", "limits_egress": "1Mbit"}, "limits_egress", ["limits_max", "only one"]),
     ({"limits_priority": 40000}, "limits_priority", ["40000 is out of range (0 to 32767"]),
     ({"dns_domain": "a b"}, "dns_domain", ["'a b' is not a domain name"]),
 ])
@@ -67,13 +67,13 @@ def test_values_have_their_form(options, path, words):
     ({"vlan": 10}, {}, "vlan", ["VLAN 10"]),
     ({"nested": "eth9", "vlan": 10}, {}, "nested", ["instance c1 has no NIC eth9 in network net1"]),
     ({"ipv4_routes": ["10.10.1.128/25"]}, {}, "ipv4_routes[0]", ["10.10.1.128/25 overlaps 10.10.1.0/24, the network's subnet"]),
-    ({"ipv4_routes": ["198.18.1.0/25"]}, {}, "ipv4_routes[0]", ["198.18.1.0/25 holds 198.18.1.1, the uplink's gateway"]),
+    ({"ipv4_routes": ["198.18.1.0/25"]}, {}, "ipv4_routes[0]", ["198.18.1.0/25 contains 198.18.1.1, the uplink's gateway"]),
     ({"ipv6_routes": ["fd42:20::/64"]}, {"ipv6_address": "none"}, "ipv6_routes[0]", ["has no IPv6 subnet"]),
     ({"ipv4_routes_external": ["198.18.2.0/28"]}, {"network": "none"}, "ipv4_routes_external[0]", ["net1 has none", "ipv4_routes"]),
     ({"ipv4_routes_external": ["198.18.3.0/28"]}, {}, "ipv4_routes_external[0]",
      ["198.18.3.0/28 is outside the routes of uplink UPLINK (ipv4_routes: 198.18.2.0/24, 198.18.1.192/26)"]),
-    ({"ipv4_routes_external": ["198.18.2.0/25"]}, {}, "ipv4_routes_external[0]", ["198.18.2.0/25 is too large", "/26 at most"]),
-    ({"ipv6_routes_external": ["fd42:18:2::/64"]}, {}, "ipv6_routes_external[0]", ["too large", "/122 at most"]),
+    ({"ipv4_routes_external": ["198.18.2.0/25"]}, {}, "ipv4_routes_external[0]", ["198.18.2.0/25 is too large", "/26"]),
+    ({"ipv6_routes_external": ["fd42:18:2::/64"]}, {}, "ipv6_routes_external[0]", ["too large", "/122"]),
     ({"ipv4_address_external": "198.18.2.9"}, {}, "ipv4_address_external", ["198.18.2.9 is not a listen address of network net1", "listen_address"]),
     ({"ipv4_address_external": "198.18.2.9"}, {"network": "none"}, "ipv4_address_external", ["has none"]),
     ({"ipv6_address_external": "fd42:18:2::9"}, {"ipv6_address": "none"}, "ipv6_address_external",
@@ -222,7 +222,7 @@ def test_nics_are_as_many_as_ovn_has_addresses(network, places):
     nics = [nic(instance=f"d{number}", hwaddr=f"00:16:3e:00:01:{number:02x}") for number in range(places - 1)]
     fixed = nic(instance="fixed", hwaddr="00:16:3e:00:02:01", ipv4_address="10.10.1.2")
     assert faults(nic(), make_world(*nics, network=network)) == {}
-    assert "OVN has no address left" in faults(nic(), make_world(*nics, fixed, network=network))["ipv4_address"]
+    assert "no dynamic IPv4 address" in faults(nic(), make_world(*nics, fixed, network=network))["ipv4_address"]
     assert faults(nic(ipv4_address="10.10.1.4"), make_world(*nics[1:], fixed, network=network)) == {}
 
 

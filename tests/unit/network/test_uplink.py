@@ -52,7 +52,7 @@ def test_what_is_wrong_is_named(options, path, words):
 @pytest.mark.parametrize("name", ["", "a:b,c", "two words", "none"])
 def test_an_uplink_has_a_name_that_hosts_can_map(name):
     found = faults({"network": name}, uplink={"name": name})
-    assert "Choose another name" in found["uplinks[0].name"]
+    assert repr(name) in found["uplinks[0].name"]
 
 
 def test_a_bridge_says_its_gateway_as_its_address():

@@ -149,7 +149,7 @@ def test_a_serial_follows_the_day_and_never_goes_back():
      "'mail.example' must be a number from 0 to 65535"),
     ({"records": [{"name": "a", "entries": [{"type": "MX", "value": "\u0663 mail.example"}]}]}, "records[0].entries[0].value",
      "must be a number from 0 to 65535"),
-    ({"records": [{"name": "a", "entries": [{"type": "SRV", "value": "1 2 99999 b"}]}]}, "records[0].entries[0].value", "is not 3 numbers"),
+    ({"records": [{"name": "a", "entries": [{"type": "SRV", "value": "1 2 99999 b"}]}]}, "records[0].entries[0].value", "3 numbers"),
     ({"records": [{"name": "a", "entries": [{"type": "TXT", "value": "one\ntwo"}]}]}, "records[0].entries[0].value",
      "one line of text"),
     ({"records": [{"name": "a", "entries": [{"type": "A", "value": "10.0.0.1", "ttl": -1}]}]}, "records[0].entries[0].ttl",

@@ -11,6 +11,8 @@ from .reading import Reading
 
 PORTS = re.compile(r"(?P<first>[0-9]{1,5})(-(?P<last>[0-9]{1,5}))?")
 HIGHEST = 65535
+# More listen ports than this in one entry produce a warning.
+MANY_PORTS = 1024
 
 
 def read_ports(reading: Reading, option: str) -> tuple[int, ...]:
@@ -28,7 +30,15 @@ def read_listen(reading: Reading) -> tuple[int, ...]:
     """The ports of an entry that are listened on; one at least."""
     if not reading.get("listen_port"):
         reading.fault("listen_port", "must contain at least one port.")
-    return read_ports(reading, "listen_port")
+    ports = read_ports(reading, "listen_port")
+    reading.warn_unless("listen_port", _require_few, len(ports))
+    return ports
+
+
+def _require_few(count: int) -> None:
+    if count > MANY_PORTS:
+        raise ValueError(f"contains {count} ports. OVN needs a separate load balancer VIP for each port, which is slow for more than "
+                         f"{MANY_PORTS}. To forward all ports to one instance, use a forward with target_address and no ports.")
 
 
 def parse_ports(text: str) -> range:

@@ -19,4 +19,6 @@ ENTRIES = {
     "network_nics": nic.OPTIONS,
 }
 # The argument specification of a whole network configuration.
-DOCUMENT: dict[str, dict] = {kind: {"type": "list", "elements": "dict", "options": merge(options, STATE)} for kind, options in ENTRIES.items()}
+DOCUMENT: dict[str, dict] = {
+    kind: {"type": "list", "elements": "dict", "options": merge(options, STATE, {"origin": {"type": "str"}})} for kind, options in ENTRIES.items()
+}
