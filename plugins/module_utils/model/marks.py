@@ -65,6 +65,8 @@ EVACUATED_MARK = "overlay_evacuated_"
 LEFT_MARK = "overlay_left"
 # Before the name of a link: what it was like before it became an uplink.
 BEFORE_MARK = "overlay_before:"
+# The first release stored the same settings on the interface's port.
+PORT_BEFORE_MARK = "overlay_before"
 # The uplinks that were mapped to bridges of others, as mappings are written.
 MAPPED_MARK = "overlay_uplinks"
 # On the port of an interface that is closed: the type that it shall have again.

@@ -61,6 +61,8 @@ def nic_alias(owner: str, iface_id: str) -> str:
 def read_nic_alias(alias: str | None) -> tuple[str, str] | None:
     """The owner and the NIC, both as they stand in an alias; None where it is none of a NIC's."""
     words = (alias or "").split(" ", 3)
+    if len(words) == 2 and words[0] == MARK:
+        return "", short(words[1])  # the first release did not record the owner
     return (words[2], words[3]) if len(words) == 4 and words[:2] == [MARK, "nic"] else None
 
 

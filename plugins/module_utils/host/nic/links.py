@@ -48,7 +48,8 @@ class NicContext:
     def mark(self) -> str:
         """The alias of the host's end: the one that it has, where that is this NIC's, whoever made it."""
         now = self.state.host.alias if self.state.host else None
-        return now if now and (read_nic_alias(now) or ("", ""))[1] == self.nic.word else self.nic.alias
+        owner, word = read_nic_alias(now) or ("", "")
+        return now if now and owner and word == self.nic.word else self.nic.alias
 
     @property
     def queue_length(self) -> int | None:

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 
 from ...model import open_vswitch as model
 from ...model.edits import Merge
-from ...model.marks import BEFORE_MARK
+from ...model.marks import BEFORE_MARK, PORT_BEFORE_MARK, UPLINK_MARK
 from ...model.rows import Row
 from ..links.actions import Step
 from ..links.links import Link, Links, read_sysctl
@@ -47,6 +47,16 @@ def read_records(external_ids: dict) -> list[Record]:
             known = [parts.pop(each, "") for each in ("uplink", "index", "address")]
             found.append(Record(known[0], key[len(BEFORE_MARK):], known[1], known[2], tuple(parts.items())))
     return found
+
+
+def with_port_records(records: list[Record], ports: dict[str, dict]) -> list[Record]:
+    """Add the records that the first release stored in the external_ids of C(ports). Their settings are older, so they take precedence."""
+    found = {record.name: record for record in records}
+    for name, marks in ports.items():
+        if marks.get(PORT_BEFORE_MARK) and UPLINK_MARK in marks:
+            [old] = read_records({BEFORE_MARK + name: f"uplink={marks[UPLINK_MARK]} {marks[PORT_BEFORE_MARK]}"})
+            found[name] = replace(found.get(name, old), settings=old.settings)
+    return list(found.values())
 
 
 def record_of(links: Links, records: Iterable[Record], uplink: str, link: Link) -> Record:

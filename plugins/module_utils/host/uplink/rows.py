@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from ...errors import Fault, InvalidInput, sure
 from ...model import open_vswitch as model
@@ -19,7 +19,7 @@ from ..links.boot import Unit
 from ..links.names import uplink_bridge
 from ..ovs.bridges import MAPPINGS, bridges, external_ids, ports_of, split_mappings, taken, unchanged_ports
 from ..ovs.reopen import opened
-from .record import Record, read_records
+from .record import Record, read_records, with_port_records
 from .spec import Uplink
 
 
@@ -83,13 +83,14 @@ def read_wiring(database: Session, uplink: Uplink) -> CurrentWiring:
     default = uplink_bridge(uplink.name)
     marked = tuple(sorted(name for name, marks in known.items() if marks.get(UPLINK_MARK, uplink.name if name == default else None) == uplink.name))
     places = dict.fromkeys([*marked, uplink.own_bridge, *filter(None, [mapped])])
+    ports = {name: ports_of(database, name) for name in places if name in known}
     return CurrentWiring(
         bridges=marked,
-        ports={name: ports_of(database, name) for name in places if name in known},
+        ports=ports,
         mapped=mapped,
         noted=split_mappings(notes.get(MAPPED_MARK, "")).get(uplink.name),
         mapped_too=frozenset(maps.values()),
-        records=tuple(read_records(notes)),
+        records=tuple(with_port_records(read_records(notes), {name: marks for each in ports.values() for name, marks in each.items()})),
     )
 
 
@@ -126,7 +127,8 @@ def leaving_records(uplink: Uplink, wiring: CurrentWiring, wire: WiringPlan | No
 
 def _forgotten(restored: tuple[Record, ...], wiring: CurrentWiring) -> dict[str, str | None]:
     """Not what another task has noted meanwhile: of that nobody has put the link back."""
-    return {record.key: None for record in restored if record in wiring.records}
+    current = {replace(record, settings=()) for record in wiring.records}  # the settings may have come from a port that is deleted by now
+    return {record.key: None for record in restored if replace(record, settings=()) in current}
 
 
 def _is_own(database: Session, wire: WiringPlan, wiring: CurrentWiring) -> bool:
