@@ -24,7 +24,7 @@ def check_network(settings: Settings, document: Document, reading: Reading) -> N
     check_capacity_of(settings, document, reading)
     check_kept(settings, document, reading)
     reading.warn_unless("ipv6_dhcp", require_own_addresses, settings)
-    reading.judged("bridge_mtu" if reading.get("bridge_mtu") else "encap_mtu", require_ipv6_mtu, settings)
+    reading.warn_unless("bridge_mtu" if reading.get("bridge_mtu") else "encap_mtu", require_ipv6_mtu, settings)
     _check_names(settings, document, reading)
     check_acls(settings.acls, "security_acls", settings.name, document, reading)
     _check_external_ports(settings, document, reading)
