@@ -8,11 +8,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: chassis
-short_description: The chassis of OVN's southbound database as hosts
+short_description: Build an inventory from the chassis in an OVN southbound database
 version_added: 0.1.0
 description:
-  - Makes a host of each chassis that is registered, with the variables that the playbooks of this collection know it by.
-  - Its file ends in C(ovn.yml) or C(ovn.yaml).
+  - Adds one host for each registered chassis, named after its system ID.
+  - Sets the host variables C(ovn_system_id), C(ovn_hostname), C(ovn_encap_ip) (the list of tunnel addresses), C(ovn_bridge_mappings)
+    (the bridge of each physical network) and C(ansible_host) (the first tunnel address).
+  - The name of the inventory file must end in C(ovn.yml) or C(ovn.yaml).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -21,14 +23,15 @@ extends_documentation_fragment:
 options:
   plugin:
     description:
-      - Says that the file is for this plugin.
+      - Name of this plugin. It identifies the file as an OVN chassis inventory source.
     type: str
     required: true
     choices:
       - overlay.ovn.chassis
   sb_connection:
     description:
-      - Where the southbound database listens. Each item is an endpoint, V(tcp:HOST:6642), V(ssl:HOST:6642) or V(unix:PATH).
+      - Endpoints of the southbound database, each V(tcp:HOST:6642), V(ssl:HOST:6642) or V(unix:PATH).
+      - For a RAFT cluster, list all members. An additional item V(cid:UUID) restricts connections to the cluster with that ID.
     type: list
     elements: str
     required: true
@@ -36,50 +39,50 @@ options:
       - name: OVN_SB_DB
   ca_cert:
     description:
-      - For V(ssl:) the certificate of the authority to trust.
+      - Path on the controller to the PEM CA certificate used to verify V(ssl:) endpoints.
     type: path
     env:
       - name: OVN_CA_CERT
   certificate:
     description:
-      - For V(ssl:) the certificate to show.
+      - Path on the controller to the PEM client certificate for V(ssl:) endpoints.
     type: path
     env:
       - name: OVN_CERTIFICATE
   private_key:
     description:
-      - The key of O(certificate).
+      - Path on the controller to the unencrypted private key of the client certificate.
     type: path
     env:
       - name: OVN_PRIVATE_KEY
   verify_host:
     description:
-      - Whether the database's certificate must name its host.
+      - Whether to verify that the server certificate matches the host name or IP address of the endpoint.
     type: bool
     default: true
     env:
       - name: OVN_VERIFY_HOST
   timeout:
     description:
-      - How many seconds to wait for an answer at most.
+      - Timeout in seconds for each database request, including the time to connect.
     type: int
     default: 30
   group:
     description:
-      - The group that all of them are in.
+      - Inventory group to which every chassis is added.
     type: str
     default: ovn_chassis
 notes:
-  - Chassis of other availability zones, which OVN's interconnection makes, are left out.
+  - Remote chassis, which OVN interconnection creates for other availability zones, are omitted.
 """
 
 EXAMPLES = r"""
-# site.ovn.yml: each chassis by its system-id, reached at the address of its tunnels
+# site.ovn.yml: list all chassis and connect to their tunnel addresses
 plugin: overlay.ovn.chassis
 sb_connection: [tcp:198.18.0.11:6642]
 
 ---
-# Groups by the physical networks that they are wired to
+# Group the chassis by bridge mapping and connect to them by host name
 plugin: overlay.ovn.chassis
 sb_connection: [tcp:198.18.0.11:6642]
 keyed_groups:
@@ -90,6 +93,8 @@ compose:
 """
 
 from ansible.errors import AnsibleParserError
+from ansible.inventory.data import InventoryData
+from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructable
 
 from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
@@ -106,8 +111,8 @@ except ImportError:
     _knows_whom_to_trust = None
 else:
 
-    def untrusted(value):
-        """As it is: templates are what is marked as such."""
+    def untrusted(value: object) -> object:
+        """Return the value unchanged: since ansible-core 2.19, strings are templated only if marked as trusted."""
         return value
 
 
@@ -120,7 +125,7 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
     def verify_file(self, path: str) -> bool:
         return super().verify_file(path) and path.endswith(("ovn.yml", "ovn.yaml"))
 
-    def parse(self, inventory, loader, path: str, cache: bool = True) -> None:
+    def parse(self, inventory: InventoryData, loader: DataLoader, path: str, cache: bool = True) -> None:
         super().parse(inventory, loader, path, cache)
         self._read_config_data(path)
         found = self._cached(path, cache and self.get_option("cache"))

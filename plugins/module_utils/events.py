@@ -1,43 +1,45 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What happens to a running OVN, as its southbound database tells it: chassis, gateways and ports that come, go and move."""
+"""Turn southbound database updates into chassis, gateway, port and certificate events."""
 
 from __future__ import annotations
 
 import ssl
 import time
 from collections.abc import Iterator
+from typing import Any
 
-from .ovsdb import operations as op
 from .ovsdb.endpoint import Endpoint, Tls
-from .ovsdb.transport import Transport
+from .ovsdb.server_state import require_connected
+from .ovsdb.transport import TIMEOUTS, Transport
 
 DATABASE = "OVN_Southbound"
 COLUMNS = {"Chassis": ["name"], "Port_Binding": ["logical_port", "type", "chassis", "up"]}
 GATEWAY, NIC = "chassisredirect", ""
 CONNECT = 10
-# How long before its end a certificate is told, be it so from the start: seconds.
+# Report a certificate when it expires within this many seconds.
 NEAR = 30 * 86400
-# Each thing by its kind and name, with what is so of it.
+# The state of each object, by type and name.
 Facts = dict[tuple[str, str], str]
 
 
-def require_current(endpoint: Endpoint, tls: Tls) -> None:
-    """Raises OSError where a server hangs, or is cut off from its cluster: it keeps its connections, and has no news for ever."""
+def require_current(endpoint: Endpoint, tls: Tls, database: str) -> None:
+    """Raise OSError if a server hangs or has lost its cluster or relay source. Its monitors would stay open but silent."""
     deadline = time.monotonic() + CONNECT
     transport = Transport(endpoint, tls, deadline)
     try:
-        rows = transport.call("transact", ["_Server", op.select("Database", [], ["connected"])], deadline)[0]["rows"]
+        require_connected(transport, endpoint, database, deadline)
     finally:
         transport.close()
-    if not all(row["connected"] for row in rows):
-        raise OSError("it is cut off from its cluster")
 
 
 class Watch:
-    """One connection to a southbound database (RFC 7047, section 4.1.5). C(known) is what an earlier one has seen last: what changed since
-    is told at once. Raises OSError when the server is lost."""
+    """A monitor on a southbound database (RFC 7047, section 4.1.5).
+
+    C(known) is the last state that an earlier monitor saw; C(missed) lists the events since then. Methods raise OSError when the
+    connection is lost.
+    """
 
     def __init__(self, endpoint: Endpoint, tls: Tls, known: Facts | None = None):
         self._transport = Transport(endpoint, tls, time.monotonic() + CONNECT)
@@ -49,21 +51,21 @@ class Watch:
         asked = {table: {"columns": columns} for table, columns in COLUMNS.items()}
         self._take(self._transport.call("monitor", [DATABASE, "events", asked], time.monotonic() + CONNECT))
         self.missed = [] if known is None else list(changes(known, self.facts))
-        # Whose end was told, by any endpoint.
+        # Keep the expiry dates that were already reported, for all endpoints.
         self.facts.update({thing: ends for thing, ends in (known or {}).items() if thing[0] == "certificate"})
 
     def events(self, seconds: float) -> list[dict]:
-        """What happens next; nothing when that takes longer than so many seconds."""
+        """Return the next events, or an empty list after C(seconds) without an update."""
         if ending := self._ending():
             return [ending]
         try:
             _name, updates = self._transport.await_notice("update", time.monotonic() + seconds)
-        except TimeoutError:
+        except TIMEOUTS:
             return []
         return self._take(updates)
 
     def _ending(self) -> dict | None:
-        """What to say of the server's certificate: once for each. It may have a new one since this connection was made."""
+        """Return one expiry event per server certificate. Reconnect first, because the certificate may have been renewed."""
         if not self._is_near():
             return None
         again = Transport(*self._opened, time.monotonic() + CONNECT)
@@ -75,7 +77,7 @@ class Watch:
         return {"event": "certificate_ends", "endpoint": self._certificate[1], "ends": self._ends}
 
     def _is_near(self) -> bool:
-        """Whether the end is near, and nobody was told of it."""
+        """Return whether the certificate expires soon and has not been reported."""
         untold = self._ends and self._ends != self.facts.get(self._certificate)
         return bool(untold) and ssl.cert_time_to_seconds(self._ends) <= time.time() + NEAR
 
@@ -83,7 +85,7 @@ class Watch:
         self._transport.close()
 
     def _take(self, updates: dict) -> list[dict]:
-        """Note what changed, the names of chassis before who is on them, and say what happened by that."""
+        """Apply a monitor update and return its events. Chassis come first, because port bindings reference them."""
         before: Facts = {}
         after: Facts = {}
         for table in COLUMNS:
@@ -106,7 +108,7 @@ class Watch:
 
 
 def _thing(table: str, row: dict) -> tuple[str, str]:
-    """What a row is about. Ports that are no NICs and no gateways have no news."""
+    """Return the type and name of a row's object. The type is empty for ports that are neither NICs nor gateways."""
     if table == "Chassis":
         return "chassis", row["name"]
     kind = {GATEWAY: "gateway", NIC: "port"}.get(row["type"], "")
@@ -114,7 +116,7 @@ def _thing(table: str, row: dict) -> tuple[str, str]:
 
 
 def changes(before: Facts, after: Facts) -> Iterator[dict]:
-    """An event for each thing of which something else is so. Ports that are new, or gone for good, are no news."""
+    """Yield an event for each object whose state changed. Creating or deleting a port is not an event."""
     for kind, name in sorted(before.keys() | after.keys()):
         was, now = before.get((kind, name), ""), after.get((kind, name), "")
         if was == now or not kind or (kind != "chassis" and not ((kind, name) in before and (kind, name) in after)):
@@ -127,8 +129,8 @@ def changes(before: Facts, after: Facts) -> Iterator[dict]:
             yield {"event": f"port_{now}", "port": name}
 
 
-def _one(value):
-    """The value of a column that may hold none: ["set", []], a plain value, or ["uuid", UUID]."""
+def _one(value: Any) -> Any:
+    """Decode an optional column: ["set", []], a plain value, or ["uuid", UUID]."""
     if isinstance(value, list):
         return None if value == ["set", []] else value[1]
     return value

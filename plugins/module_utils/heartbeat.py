@@ -1,8 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Chassis that have died. Their rows stay, so they are asked: each one that lives copies the number nb_cfg when that is raised (ovn-nb(5),
-NB_Global; ovn-sb(5), Chassis_Private)."""
+"""Detect dead chassis, whose rows stay in the southbound database.
+
+Every live chassis copies NB_Global:nb_cfg to its Chassis_Private row when the counter is incremented (ovn-nb(5), ovn-sb(5)).
+"""
 
 from __future__ import annotations
 
@@ -10,13 +12,14 @@ import time
 
 from .ovsdb import operations as op
 from .ovsdb.endpoint import Endpoint, Tls
+from .ovsdb.server_state import require_connected
 from .ovsdb.transport import Transport
 
 CONNECT = 10
 
 
 class Periodic:
-    """Is followed as events.Watch is, and speaks to its database once in C(period) seconds. Raises OSError when the server is lost."""
+    """An event source like events.Watch that polls every C(period) seconds. Raises OSError when the server is unreachable."""
 
     def __init__(self, period: float, endpoint: Endpoint, tls: Tls, known: dict | None = None):
         self._period, self._opened, self._due = period, (endpoint, tls), 0.0
@@ -41,16 +44,18 @@ class Periodic:
         deadline = time.monotonic() + CONNECT
         transport = Transport(*self._opened, deadline)
         try:
+            # On a server with old data, live chassis would appear not to have answered.
+            require_connected(transport, self._opened[0], database, deadline)
             results = transport.call("transact", [database, *operations], deadline)
         finally:
             transport.close()
         if errors := [each["error"] for each in results if each and "error" in each]:
-            raise OSError(f"it refuses the heartbeat: {errors[0]}")
+            raise OSError(f"the server rejected the heartbeat: {errors[0]}")
         return results
 
 
 class Questions(Periodic):
-    """Raises the number, in a northbound database."""
+    """Increments nb_cfg in the northbound database."""
 
     def _beat(self) -> list[dict]:
         self._transact("OVN_Northbound", op.mutate("NB_Global", [], [["nb_cfg", "+=", 1]]))
@@ -58,7 +63,7 @@ class Questions(Periodic):
 
 
 class Answers(Periodic):
-    """Looks in a southbound database who has copied the number that stood there a period ago."""
+    """Reports the chassis that have not copied the previous period's nb_cfg, and those that have recovered."""
 
     _asked: int | None = None
 

@@ -1,19 +1,20 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Take a host that has died out of service, so that no gateway goes back to it before somebody has looked, and run the playbook restore:
+# Evacuate a chassis that stops answering heartbeats, so that no gateway fails back to it until you run return_to_service.
 #   ansible-rulebook --rulebook overlay.ovn.evacuate --inventory inventory.yml --env-vars OVN_NB_DB
-# OVN_NB_DB and OVN_SB_DB say where the databases listen; status.yml says which files they ask for. The chassis have to be called as their
-# hosts, as they are without ovn_system_id. One that was shut down in good order is left alone, and so is a network's last gateway.
-- name: OVN's chassis
+# Set OVN_NB_DB and OVN_SB_DB to the database endpoints. For TLS, also set OVN_CA_CERT, OVN_CERTIFICATE and OVN_PRIVATE_KEY.
+# Chassis names must equal inventory host names, as they do unless ovn_system_id is set. A chassis that shut down cleanly is not
+# evacuated, nor is the last gateway of a network.
+- name: Monitor OVN chassis heartbeats
   hosts: all
   sources:
     - overlay.ovn.ovn:
         nb_connection: "{{ OVN_NB_DB }}"
         heartbeat: "{{ OVN_HEARTBEAT | default(60) }}"
   rules:
-    - name: Evacuate it
-      # Chassis name themselves, and Ansible would take a template for one.
+    - name: Evacuate the failed chassis
+      # A chassis chooses its own name, so reject names that Ansible could evaluate as a template.
       condition: event.event == "chassis_lost" and event.heartbeat == true and event.chassis is not regex("[^A-Za-z0-9._-]")
       action:
         run_playbook:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the engine and the tasks ask of a database, however it is reached."""
+"""The database interface that the engine and the tasks depend on."""
 
 from __future__ import annotations
 
@@ -12,23 +12,23 @@ from .schema import Schema
 
 
 class Database(Protocol):
-    """Session is the one that there is, and says what each of these does."""
+    """Implemented by Session, which documents each method in full."""
 
     @property
     def schema(self) -> Schema:
-        """That of the server in use."""
+        """Return the schema of the connected server."""
 
     def read(self, operations: list[dict]) -> list[list[dict]]:
-        """The rows of each select, as of one moment."""
+        """Return the rows of each select, all from one transaction."""
 
     def read_in_pieces(self, operations: list[dict], most: int | None = None) -> list[list[dict]]:
-        """The same in several requests."""
+        """Return the rows of each select, splitting a long list into several transactions."""
 
     def read_each(self, requests: Iterable[list[dict]]) -> Iterator[list[list[dict]]]:
-        """The same for requests that are sent ahead."""
+        """Pipeline several read transactions and yield the result of each."""
 
     def count(self, change: dict) -> int | None:
-        """How many rows a change meets that changes nothing."""
+        """Return the number of rows that a no-op update matches, or None if the server is read-only."""
 
     def commit(self, operations: Iterable[dict], meanwhile: Callable[[], object] | None = None) -> list[dict | None]:
-        """One transaction."""
+        """Run one write transaction and return the result of each operation."""

@@ -6,12 +6,15 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ..errors import Fault, InvalidInput
 
 PORT = re.compile(r"[0-9]{1,5}")
 BLANK = re.compile(r"\s")
+CLUSTER_ID = re.compile(r"cid:[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
+# As in OVS, a comma belongs to a socket path unless another item follows it.
+ITEM = re.compile(r"\s*unix:[^,]*(?:,[^,:\s][^,:]*(?=,|$))*|[^,]+")
 
 
 @dataclass(frozen=True)
@@ -21,6 +24,8 @@ class Endpoint:
     scheme: str
     host: str
     port: int = 0
+    # The RAFT cluster that the server must belong to, if the endpoint list has a cid: item.
+    cluster_id: str = ""
 
     def __str__(self) -> str:
         if self.scheme == "unix":
@@ -51,7 +56,7 @@ def parse_endpoint(text: str, path: str) -> Endpoint:
     host = host.removeprefix("[").removesuffix("]")
     if scheme in ("tcp", "ssl") and _is_host(host) and PORT.fullmatch(port) and 0 < int(port) < 65536:
         return Endpoint(scheme, host, int(port))
-    raise InvalidInput([Fault(path, f"{text!r} is not an endpoint. Write unix:PATH, tcp:HOST:PORT or ssl:HOST:PORT.")])
+    raise InvalidInput([Fault(path, f"{text!r} is not an endpoint. Use unix:PATH, tcp:HOST:PORT or ssl:HOST:PORT.")])
 
 
 def _is_host(text: str) -> bool:
@@ -64,7 +69,12 @@ def _is_host(text: str) -> bool:
 
 def parse_endpoints(texts: list[str], path: str) -> list[Endpoint]:
     """Read a list of endpoints; each item may itself be a comma-separated list, as OVN_NB_DB holds one."""
-    parts = [part for text in texts for part in text.split(",") if part.strip()]
-    if not parts:
-        raise InvalidInput([Fault(path, "no endpoint given. Name at least one, for example tcp:HOST:6641.")])
-    return [parse_endpoint(part, path) for part in parts]
+    items = [item.strip() for text in texts for item in ITEM.findall(text) if item.strip()]
+    clusters = sorted({item.lower() for item in items if item.startswith("cid:")})
+    if len(clusters) > 1 or not all(map(CLUSTER_ID.fullmatch, clusters)):
+        raise InvalidInput([Fault(path, f"{','.join(clusters)!r} is not a valid cluster ID. Use one cid:UUID item with the full UUID.")])
+    cluster_id = clusters[0].removeprefix("cid:") if clusters else ""
+    endpoints = [replace(parse_endpoint(item, path), cluster_id=cluster_id) for item in items if not item.startswith("cid:")]
+    if not endpoints:
+        raise InvalidInput([Fault(path, "no endpoint given. Set at least one, for example tcp:HOST:6641.")])
+    return endpoints

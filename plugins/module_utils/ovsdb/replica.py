@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A copy of a few columns that follows the database: ovsdbapp's IDL."""
+"""A live replica of selected database columns, based on ovsdbapp's IDL."""
 
 from __future__ import annotations
 
@@ -26,18 +26,16 @@ except ImportError as exc:
 else:
     IMPORT_ERROR = None
 
-MAX_BACKOFF = 1000
-
 
 class Replica(OvsdbIdl):
-    """Without ovsdbapp's pause after each row, which only serves its threads."""
+    """An IDL without ovsdbapp's pause after each row, which only threaded programs need."""
 
-    def cooperative_yield(self):
+    def cooperative_yield(self) -> None:
         pass
 
 
 def await_change(idl: Replica, deadline: float) -> bool:
-    """Whether anything changed before the deadline. ovsdbapp's own wait_for_change ends otherwise in each release."""
+    """Return whether the replica changed before the deadline. ovsdbapp's wait_for_change differs between releases."""
     seqno = idl.change_seqno
     while not idl.run() and idl.change_seqno == seqno:
         left = deadline - time.monotonic()
@@ -51,7 +49,7 @@ def await_change(idl: Replica, deadline: float) -> bool:
 
 
 def replica(session: Session, columns: dict[str, list[str]]) -> Replica:
-    """One of what the server of a session has; tables and columns that it lacks are left out."""
+    """Return a replica connected to the session's server, omitting tables and columns that its schema lacks."""
     schema = session.schema
     helper = SchemaHelper(None, session.raw_schema)
     for table, names in columns.items():
@@ -61,25 +59,24 @@ def replica(session: Session, columns: dict[str, list[str]]) -> Replica:
     tls = session.tls
     if session.endpoint and session.endpoint.scheme == "ssl":
         if not (tls.certificate and tls.private_key):
-            raise NotReached("waiting over ssl: needs certificate and private_key; the library asks for them. The rows are written.")
+            raise NotReached("Waiting over ssl: needs certificate and private_key. The change was committed.")
         Stream.register_method("ssl", _stream(session, session.endpoint.host))
-    idl = Replica(_peer(session), helper, leader_only=False)
-    idl._session.reconnect.set_backoff(MAX_BACKOFF, MAX_BACKOFF)
-    return idl
+    return Replica(_peer(session), helper, leader_only=False)
 
 
 def _stream(session: Session, host: str) -> type:
-    """Streams of the library that are opened as the session itself is, and trust whom it trusts: its own check no host."""
+    """Return a python-ovs stream class that verifies servers as the session does. The built-in class checks no host name."""
 
     class Trusted(SSLStream):
+        # The abstract method that every class given to Stream.register_method() has to implement.
         @staticmethod
         def _open(suffix: str, _dscp: int) -> tuple[int, socket.socket | None]:
             endpoint = parse_endpoint(f"ssl:{suffix}", session.database)
             try:
                 opened = open_socket(endpoint, session.tls, time.monotonic() + session.timeout, host)
             except ssl.SSLCertVerificationError as exc:
-                raise NotReached(f"{session.database}: {endpoint} answers the wait with a certificate that is not to be trusted "
-                                 f"({exc.verify_message}). What was written stays written.") from exc
+                raise NotReached(f"{session.database}: {endpoint} presented an untrusted certificate while the task was waiting "
+                                 f"({exc.verify_message}). Committed changes remain in place.") from exc
             except OSError as exc:
                 return exc.errno or errno.EPROTO, None
             opened.setblocking(False)
@@ -92,4 +89,4 @@ def _peer(session: Session) -> str:
     try:
         return session.peer
     except (OvnError, OSError) as exc:
-        raise NotReached(f"{session.database} was lost before the wait for it was over. What was written stays written.") from exc
+        raise NotReached(f"The connection to {session.database} was lost while waiting. Committed changes remain in place.") from exc

@@ -88,7 +88,7 @@ class Atom:
     def _check_range(self, value) -> None:
         least, most = LIMITS[self.type]
         if not least <= value <= most or self.minimum is not None and value < self.minimum or self.maximum is not None and value > self.maximum:
-            raise ValueError(f"{value!r} is out of range, which is {self._range()}.")
+            raise ValueError(f"{value!r} is out of range ({self._range()}).")
 
     def _right_type(self, value) -> bool:
         if self.type == "boolean":
@@ -200,7 +200,7 @@ class Column:
 
     def _coerce_map(self, value):
         if not isinstance(value, dict):
-            raise ValueError(f"{value!r} is not a map of keys and values.")
+            raise ValueError(f"{value!r} is not a dictionary.")
         return dict(self.coerce_item(key, item) for key, item in value.items())
 
     def coerce_item(self, key, item) -> tuple:
@@ -328,8 +328,8 @@ class TableSchema:
                 raise ValueError(MARKS)
             return columns
         except (TypeError, ValueError, KeyError, IndexError, AttributeError) as exc:
-            raise Unreachable(f"the schema that the database server sent cannot be read: table {self.name} ({exc!r:.80}). Check that it is "
-                              "OVN's database.") from exc
+            raise Unreachable(f"Cannot parse the database schema: table {self.name} ({exc!r:.80}). Check that the endpoint serves "
+                              "an OVN database.") from exc
 
     @cached_property
     def is_root(self) -> bool:

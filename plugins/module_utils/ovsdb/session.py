@@ -10,18 +10,17 @@ database is kept, nothing but the standard library is needed, and every wait has
 from __future__ import annotations
 
 import os
-import ssl
 import time
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
 from itertools import chain, islice, tee
 
-from ..errors import BrokenRule, Conflict, OutcomeUnknown, Refused, Unreachable
-from . import operations as op
-from .answers import MALFORMED, database_rows, results_of, rows_of
+from ..errors import BrokenRule, Conflict, OutcomeUnknown, Refused, Unreachable, sure
+from .answers import MALFORMED, results_of, rows_of
 from .endpoint import Endpoint, Tls
+from .failures import Failure, reason, remedy
 from .schema import Schema
+from .server_state import NotLeader, NotServed, Role, server_role
 from .transport import TIMEOUTS, Garbled, NotSent, RpcError, Transport
 
 NO_FILES = Tls()
@@ -43,47 +42,20 @@ TAKEN = 'Transaction causes multiple rows in "'
 # has seen the transaction. Whatever else it says of itself, others may have written it already. The rest of an error may quote values.
 LEADERLESS = ("cluster error", "inconsistent data", "not leader")
 NOT_BEGUN = "not leader"
-# What OpenSSL says of a certificate for another name or address (X509_V_ERR_HOSTNAME_MISMATCH, X509_V_ERR_IP_ADDRESS_MISMATCH).
-OTHER_HOST = (62, 64)
+# The reply of a relay that lost its source, or of a server that is converting or removing the database. A write may have committed.
+CANCELED = "canceled"
 # What a standby says to all that would write, and a server whose remote is for reading only.
 READ_ONLY = ("not allowed", "in read only mode")
-
-
-class NotReady(Exception):
-    """This server cannot do what is asked of it now; another may, or it may itself soon."""
-
-
-class Follows(NotReady):
-    """Another server leads."""
-
-    def __init__(self) -> None:
-        super().__init__("follows, and no leader was found among the endpoints")
-
-
-class NotServed(NotReady):
-    """The server has just started, or serves other databases."""
-
-    def __init__(self, database: str):
-        super().__init__(f"serves no database {database}")
-
-
-@dataclass(frozen=True)
-class Failure:
-    """Why an endpoint will not do, and what to do about it where its own words do not say so."""
-
-    endpoint: Endpoint | None
-    error: Exception
-    remedy: str = ""
-
-    def __str__(self) -> str:
-        return f"{self.endpoint}: {_reason(self.error)}{self.remedy and f' ({self.remedy})'}"
+# An open connection to a server that is used only if no leader answers.
+Fallback = tuple[Role, Transport, Endpoint]
 
 
 class Session:
     """A database reached through the first of its endpoints that leads (or stands alone).
 
     C(timeout) is in seconds and bounds each request, connecting and finding the leader included. What only reads C(may_follow):
-    where no server leads, one that follows will do, which says so in C(warnings).
+    where no server leads, one that follows will do, which says so in C(warnings). A relay is used if no leader answers, and only while
+    it reaches its source.
     """
 
     def __init__(self, database: str, endpoints: list[Endpoint], *, option: str, tls: Tls = NO_FILES, timeout: float = 30,
@@ -94,6 +66,7 @@ class Session:
         self.tls = tls
         self.may_follow = may_follow
         self.warnings: list[str] = []
+        self.is_relay = False
         self._option = option
         # Endpoints that refused to write for what they are.
         self._read_only: set[Endpoint | None] = set()
@@ -106,6 +79,11 @@ class Session:
     def endpoint(self) -> Endpoint | None:
         """The endpoint in use, once connected."""
         return self._endpoint
+
+    def current_endpoint(self) -> Endpoint:
+        """Connect if necessary and return the selected endpoint, for programs that make their own connection."""
+        self._connected(time.monotonic() + self.timeout)
+        return sure(self._endpoint)
 
     @property
     def peer(self) -> str:
@@ -209,12 +187,15 @@ class Session:
             reply = results_of(transport.receive(serial, time.monotonic() + self.timeout))
         except NotSent as exc:
             self._drop()
-            raise Conflict(f"{self._option}: {self._endpoint} was lost before it was written to ({_reason(exc)})") from exc
+            raise Conflict(f"{self._option}: the connection to {self._endpoint} was lost before the transaction was sent ({reason(exc)})") from exc
         except OSError as exc:
             self._drop()
-            raise OutcomeUnknown(f"{self._option}: {self._endpoint} was lost while it wrote ({_reason(exc)})") from exc
+            raise OutcomeUnknown(f"{self._option}: the connection to {self._endpoint} was lost during the transaction ({reason(exc)})") from exc
         except RpcError as exc:
-            raise Refused(f"{self._endpoint} refused the transaction: {exc}.") from exc
+            if str(exc) == CANCELED:
+                self._drop()
+                raise OutcomeUnknown(f"{self._option}: {self._endpoint} canceled the transaction before confirming it") from exc
+            raise Refused(f"{self._endpoint} rejected the transaction: {exc}.") from exc
         self._raise_for(reply, wrote=True)
         return reply
 
@@ -232,11 +213,13 @@ class Session:
         if self._transport is None:
             return False
         try:
-            self._require_leader(self._transport, time.monotonic() + self.timeout / (len(self.endpoints) + 1))
-        except (OSError, NotReady, RpcError):
-            self._drop()
-            return False
-        return True
+            deadline = time.monotonic() + self.timeout / (len(self.endpoints) + 1)
+            if server_role(self._transport, sure(self._endpoint), self.database, deadline) <= Role.RELAY:
+                return True
+        except (OSError, RpcError):
+            pass
+        self._drop()
+        return False
 
     def _drop(self) -> None:
         if self._transport:
@@ -252,15 +235,18 @@ class Session:
                 return transport.call(method, params, deadline)
             except Garbled as exc:
                 raise self._garbled(exc) from exc
-            except OSError as exc:
+            except (OSError, RpcError) as exc:
+                if isinstance(exc, RpcError) and str(exc) != CANCELED:
+                    raise Refused(f"{self._endpoint} rejected the {method} request for {self.database}: {exc}.") from exc
                 self._drop()
                 if time.monotonic() + RETRY_PAUSE >= deadline:
                     raise self._unreachable([Failure(self._endpoint, exc)]) from exc
                 time.sleep(RETRY_PAUSE)
-            except RpcError as exc:
-                raise Refused(f"{self._endpoint} refused {method} of {self.database}: {exc}.") from exc
 
     def _connected(self, deadline: float) -> Transport:
+        # A relay that has lost its source keeps its connections and answers reads from old data.
+        if self.is_relay and self._transport and self.is_usable():
+            return self._transport
         started, share = time.monotonic(), FIRST_WORD
         while self._transport is None:
             hurried = len(self.endpoints) > 1 and 2 * share * len(self.endpoints) < deadline - time.monotonic()
@@ -284,72 +270,62 @@ class Session:
     def _try_each(self, deadline: float, share: float | None) -> list[Failure]:
         """Connect to the first endpoint that will do, each in so many seconds, else in its share of those left. Returns why others did not."""
         failures: list[Failure] = []
-        followers: list[tuple[Transport, Endpoint]] = []
+        fallbacks: list[Fallback] = []
         endpoints = [each for each in self.endpoints if each not in self._read_only]
         for index, endpoint in enumerate(endpoints):
             now = time.monotonic()
             # Who follows may lead by the next round: a server that hangs must leave time for that.
             parts = len(endpoints) - index + _any_follows(failures)
-            failure = self._try(endpoint, now + (share or (deadline - now) / parts), followers)
+            failure = self._try(endpoint, now + (share or (deadline - now) / parts), fallbacks)
             if failure is None:
                 break
             failures.append(failure)
-        self._follow(followers, heard_out=not (share and _any_silent(failures)))
+        self._fall_back(fallbacks, heard_out=not (share and _any_silent(failures)))
         return failures
 
-    def _follow(self, followers: list[tuple[Transport, Endpoint]], heard_out: bool) -> None:
-        """Take the first server that follows, where that is enough and none leads; the others are not needed."""
-        if self._transport is None and followers and heard_out:
-            transport, endpoint = followers.pop(0)
-            self._use(transport, endpoint)
-            self.warnings.append(f"{self._option}: no endpoint leads its cluster. {endpoint} was read, which follows: what it holds may be "
-                                 "older than what the leader has.")
-        for transport, _endpoint in followers:
-            transport.close()
+    def _fall_back(self, fallbacks: list[Fallback], heard_out: bool) -> None:
+        """Without a leader, use the best other server: a relay at once, a follower once slow servers have had their time."""
+        if self._transport is None and fallbacks:
+            role, transport, endpoint = min(fallbacks, key=lambda each: each[0])
+            if role is Role.RELAY:
+                self._use(role, transport, endpoint)
+            elif heard_out:
+                self._use(role, transport, endpoint)
+                self.warnings.append(f"{self._option}: no endpoint is the RAFT leader. Data was read from the follower {endpoint} and may "
+                                     "be out of date.")
+        for _role, transport, _endpoint in fallbacks:
+            if transport is not self._transport:
+                transport.close()
 
-    def _use(self, transport: Transport, endpoint: Endpoint) -> None:
-        self._transport, self._endpoint = transport, endpoint
+    def _use(self, role: Role, transport: Transport, endpoint: Endpoint) -> None:
+        self._transport, self._endpoint, self.is_relay = transport, endpoint, role is Role.RELAY
         self._schema = self.raw_schema = None  # the server may be a newer one than before
 
-    def _try(self, endpoint: Endpoint, deadline: float, followers: list[tuple[Transport, Endpoint]]) -> Failure | None:
-        """Connect to one endpoint. Returns why that failed; a server that follows is noted where it may do."""
+    def _try(self, endpoint: Endpoint, deadline: float, fallbacks: list[Fallback]) -> Failure | None:
+        """Use an endpoint if it is the leader, or return why not. Add other acceptable servers to C(fallbacks)."""
         transport = None
         try:
             transport = Transport(endpoint, self.tls, deadline)
-            self._require_leader(transport, deadline)
-        except (OSError, NotReady, RpcError) as exc:
-            if transport and isinstance(exc, Follows) and self.may_follow:
-                followers.append((transport, endpoint))
-            elif transport:
+            role = server_role(transport, endpoint, self.database, deadline)
+        except (OSError, RpcError) as exc:
+            if transport:
                 transport.close()
-            return Failure(endpoint, exc, self._remedy(endpoint, transport, exc))
-        self._use(transport, endpoint)
-        return None
-
-    def _remedy(self, endpoint: Endpoint, transport: Transport | None, exc: Exception) -> str:
-        """What to do about a failure whose own words do not say it."""
-        if isinstance(exc, PermissionError):
-            return "run the task with become: true, or as a user that may open the socket"
-        if isinstance(exc, ssl.SSLCertVerificationError) and exc.verify_code in OTHER_HOST:
-            return (f"the server's certificate does not name {endpoint.host}. Name the server as its certificate does, have it sign one with "
-                    "that subjectAltName, or set verify_host: false (OVN_VERIFY_HOST) to check the authority alone, as OVN's own tools do")
-        if endpoint.scheme == "ssl" and transport and not self.tls.certificate and isinstance(exc, OSError):
-            return "does it ask for a certificate? Then set certificate and private_key"
-        return ""
-
-    def _require_leader(self, transport: Transport, deadline: float) -> None:
-        query = op.select("Database", [["name", "==", self.database]], ["model", "leader", "connected"])
-        rows = database_rows(transport.call("transact", ["_Server", query], deadline))
-        if not rows:
-            raise NotServed(self.database)
-        if rows[0]["model"] == "clustered" and not rows[0]["leader"]:
-            raise Follows
+            return Failure(endpoint, exc, remedy(endpoint, self.tls, exc, connected=transport is not None))
+        if role is Role.LEADER:
+            self._use(role, transport, endpoint)
+            return None
+        if role is Role.RELAY or self.may_follow:
+            fallbacks.append((role, transport, endpoint))
+        else:
+            transport.close()
+        error = NotLeader("the server is not the RAFT leader")
+        return Failure(endpoint, error, remedy(endpoint, self.tls, error, connected=True))
 
     def _unreachable(self, failures: list[Failure]) -> Unreachable:
-        advice = "" if all(each.remedy for each in failures) else f" Check that the server listens there, or set {self._option}."
+        advice = "" if all(each.remedy for each in failures) else f" Check that the server is running, or correct {self._option}."
         # Open vSwitch's database is that of the task's own host.
         if self.database != "Open_vSwitch" and failures and all(isinstance(each.error, FileNotFoundError) for each in failures):
-            advice += (f" This task runs on {os.uname().nodename}. If the database is elsewhere, delegate it to that host, or run it with "
+            advice += (f" This task runs on {os.uname().nodename}. If the database is elsewhere, delegate the task to that host, or run it with "
                        "connection: local and endpoints that the controller reaches.")
         return Unreachable(
             f"{self._option}: cannot reach the {self.database} database: {'; '.join(map(str, failures))}.{advice}"
@@ -364,37 +340,29 @@ class Session:
             text = f"{error}: {details}" if details else error
             if error.startswith(LEADERLESS):
                 self._drop()
-                raise Conflict(text) if NOT_BEGUN in (error, details) else OutcomeUnknown(f"{self._option}: {self._endpoint} says {text}")
+                raise Conflict(text) if NOT_BEGUN in (error, details) else OutcomeUnknown(f"{self._option}: {self._endpoint} reported {text}")
             if wrote and error == READ_ONLY[0] and details.endswith(READ_ONLY[1]):
                 self._pass_on()
             if error in RULES or details.startswith(TAKEN):
                 raise BrokenRule(text)
             if error in CONFLICTS:
                 raise Conflict(text)
-            raise Refused(f"{self._endpoint} refused the transaction: {text.rstrip('.')}.")
+            raise Refused(f"{self._endpoint} rejected the transaction: {text.rstrip('.')}.")
 
     def _pass_on(self) -> None:
         """The server in use is only for reading: the next attempt goes to another. Raises Conflict, or Refused when there is none."""
         self._read_only.add(self._endpoint)
         self._drop()
-        text = f"{self._option}: {self._endpoint} only lets itself be read: it is another server's standby, or that remote is for reading only"
+        text = f"{self._option}: {self._endpoint} is read-only (a standby server or a read-only listener)"
         if self._read_only.issuperset(self.endpoints):
             self._read_only.clear()
-            raise Refused(f"{text}. Name the server that is active.")
+            raise Refused(f"{text}. Use a writable endpoint of the active server.")
         raise Conflict(text)
 
 
 def _any_follows(failures: list[Failure]) -> bool:
-    return any(isinstance(each.error, Follows) for each in failures)
+    return any(isinstance(each.error, NotLeader) for each in failures)
 
 
 def _any_silent(failures: list[Failure]) -> bool:
     return any(isinstance(each.error, TIMEOUTS) for each in failures)
-
-
-def _reason(exc: BaseException) -> str:
-    if isinstance(exc, NotSent) and exc.__cause__:
-        exc = exc.__cause__
-    if isinstance(exc, TIMEOUTS):
-        return "no answer in time"
-    return (getattr(exc, "strerror", None) or "").lower() or str(exc) or type(exc).__name__

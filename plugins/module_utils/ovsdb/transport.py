@@ -26,6 +26,8 @@ GRACE = 0.02
 LONGEST = 1 << 29
 # How much an error shows of what was received: characters.
 EXCERPT = 60
+# The first bytes of a TLS alert record.
+TLS_ALERT = b"\x15\x03"
 # They are one since Python 3.10.
 TIMEOUTS = (TimeoutError, socket.timeout)
 
@@ -43,7 +45,15 @@ class Garbled(OSError):
 
     def __init__(self, what):
         text = what if isinstance(what, str) else reprlib.repr(what)
-        super().__init__(f"answers, but not as an OVSDB server does: {text[:EXCERPT]}{'...' if len(text) > EXCERPT else ''}")
+        super().__init__(f"invalid OVSDB response: {text[:EXCERPT]}{'...' if len(text) > EXCERPT else ''}")
+
+
+class TlsRecord(Garbled):
+    """A plain connection received a TLS alert."""
+
+
+class TlsFileError(OSError):
+    """A certificate or key file is not set or cannot be loaded."""
 
 
 class Transport:
@@ -133,7 +143,7 @@ class Transport:
             raise ConnectionResetError("the server closed the connection")
         self._buffer += chunk if self._buffer else chunk.lstrip()
         if self._buffer and not self._buffer.startswith(b"{") or len(self._buffer) > LONGEST:
-            raise Garbled(repr(bytes(self._buffer[:EXCERPT])))
+            raise (TlsRecord if self._buffer.startswith(TLS_ALERT) else Garbled)(repr(bytes(self._buffer[:EXCERPT])))
 
     def _send(self, text: bytes, deadline: float) -> None:
         self._socket.settimeout(_left(deadline))
@@ -188,7 +198,7 @@ _text = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
 def _left(deadline: float) -> float:
     left = deadline - time.monotonic()
     if left <= 0:
-        raise TimeoutError("no answer in time")
+        raise TimeoutError("timed out")
     return left
 
 
@@ -223,7 +233,7 @@ def open_socket(endpoint: Endpoint, tls: Tls, deadline: float, name: str | None 
 
 def _context(tls: Tls) -> ssl.SSLContext:
     if not tls.ca_cert:
-        raise OSError("an ssl: endpoint needs ca_cert (OVN_CA_CERT), the file of the authority to trust")
+        raise TlsFileError("an ssl: endpoint needs ca_cert (OVN_CA_CERT), the path of the CA certificate")
     with _naming("ca_cert", tls.ca_cert):
         context = ssl.create_default_context(cafile=tls.ca_cert)
     # Python 3.13 began to refuse authorities that do not say what they are for; those that ovs-pki makes do not.
@@ -238,7 +248,7 @@ def _context(tls: Tls) -> ssl.SSLContext:
 
 
 def _no_pass_phrase() -> str:
-    raise OSError("it is encrypted, and nobody is there to type the pass phrase. Store the key without one (openssl pkey -in KEY -out NEW)")
+    raise OSError("encrypted keys are not supported. Remove the passphrase (openssl pkey -in KEY -out NEW)")
 
 
 @contextmanager
@@ -247,4 +257,4 @@ def _naming(option: str, path: str) -> Iterator[None]:
     try:
         yield
     except OSError as exc:
-        raise OSError(f"{option}: cannot use {path}: {exc.strerror or exc}") from exc
+        raise TlsFileError(f"{option}: cannot use {path}: {exc.strerror or exc}") from exc

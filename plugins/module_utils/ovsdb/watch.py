@@ -57,7 +57,7 @@ def _watch(session: Session, columns: dict[str, list[str]], ready: Callable[[dic
             if await_change(idl, min(deadline, time.monotonic() + LULL)):
                 if found := ready({name: list(table.rows.values()) for name, table in idl.tables.items()}):
                     return found
-            elif len(session.endpoints) > 1 and not session.is_usable():
+            elif (session.is_relay or len(session.endpoints) > 1) and not session.is_usable():
                 break
         return None
     finally:
@@ -70,7 +70,7 @@ def wait_for_northbound(nb: Session, sb: Session | None, stage: str, count: int,
     Raises NotReached, naming the chassis that lag when the southbound database can be asked.
     """
     column = f"{stage}_cfg"
-    PROGRESS.begin(f"waiting for {'ovn-northd' if stage == 'sb' else 'all chassis'} to follow the rows, {timeout} s at most")
+    PROGRESS.begin(f"waiting for {'ovn-northd' if stage == 'sb' else 'all chassis'} to apply the change (timeout {timeout} s)")
     done = watch_until(nb, {"NB_Global": [column]}, lambda rows: any(
         getattr(row, column) >= count for row in rows["NB_Global"]
     ), timeout)
@@ -78,23 +78,23 @@ def wait_for_northbound(nb: Session, sb: Session | None, stage: str, count: int,
         return
     if stage == "sb":
         raise NotReached(
-            f"after {timeout} s the southbound database does not show the change yet: ovn-northd is not running, "
-            "or is busy. The northbound rows are written; check ovn-northd, then run the task again."
+            f"Timed out after {timeout} s waiting for the change to reach the southbound database: ovn-northd is not running, "
+            "or is busy. The change was committed. Check ovn-northd, then run the task again."
         )
     raise NotReached(
-        f"after {timeout} s not every chassis has the change yet{_laggards(sb, count)}. "
-        "The northbound rows are written; check ovn-controller there, then run the task again."
+        f"Timed out after {timeout} s waiting for chassis to apply the change{_laggards(sb, count)}. "
+        "The change was committed. Check ovn-controller on those chassis, then run the task again."
     )
 
 
 def _laggards(sb: Session | None, count: int) -> str:
     if sb is None:
-        return " (set sb_connection, and this message names them)"
+        return " (set sb_connection to list the chassis here)"
     try:
         table = "Chassis_Private" if "Chassis_Private" in sb.schema.tables else "Chassis"
         rows = sb.read([op.select(table, [], ["name", "nb_cfg"])])[0]
     except OvnError:
-        return " (which ones cannot be told: sb_connection leads to no southbound database that answers)"
+        return " (cannot list the chassis: sb_connection is unreachable)"
     finally:
         sb.close()
     names = sorted(row["name"] for row in rows if row["nb_cfg"] < count)
@@ -107,6 +107,6 @@ def wait_for_vswitchd(ovs: Session, count: int, timeout: float) -> None:
         row.cur_cfg >= count for row in rows["Open_vSwitch"]
     ), timeout):
         raise NotReached(
-            f"after {timeout} s ovs-vswitchd has not done what the database says: it is not running, or is busy. "
-            "The rows are written; check ovs-vswitchd on this host (systemctl status ovs-vswitchd), then run the task again."
+            f"Timed out after {timeout} s waiting for ovs-vswitchd to apply the change: it is not running, or is busy. "
+            "The change was committed. Check ovs-vswitchd on this host (systemctl status ovs-vswitchd), then run the task again."
         )
