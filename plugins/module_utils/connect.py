@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 
-from .ovsdb.endpoint import Tls, parse_endpoints
+from .ovsdb.endpoint import Endpoint, Tls, parse_endpoints
 from .ovsdb.pool import open_session
 from .ovsdb.session import Session
 
@@ -48,6 +48,12 @@ class Connection:
         if self.reader:
             self.reader(session)
         return session
+
+
+def current_endpoints(session: Session) -> list[Endpoint]:
+    """Return the one endpoint to pass to ovn-trace or ovsdb-client, which would accept a relay with old data. Close the session."""
+    with session:
+        return [session.current_endpoint()]
 
 
 def read_only(work: Callable[[dict, Connection], dict]) -> Callable[[dict, bool], dict]:

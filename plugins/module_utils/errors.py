@@ -21,7 +21,7 @@ from typing import Any, TypeVar
 MOST_ALIKE = 3
 MOST_LINES = 30
 UNTOUCHED = "Nothing was changed."
-REST = "Correct the cause and run the task again: it does the rest."
+REST = "Fix the cause and run the task again to complete the change."
 Value = TypeVar("Value")
 # A quoted value or a single word that is too long to repeat in a message.
 LONG_VALUE = re.compile(r"""(?<![^\s(\[])(?:'[^'\n]{300,}'|"[^"\n]{300,}")|\S{300,}""")
@@ -84,8 +84,8 @@ class MissingLibrary(OvnError):
     @classmethod
     def of(cls, library: str, purpose: str, cause: object) -> MissingLibrary:
         """C(library) is its name for pip, and for distributions after python3-."""
-        return cls(f"{purpose} needs the Python library {library}, which {sys.executable} on {os.uname().nodename} lacks ({cause}). "
-                   f"Install python3-{library}, or {library} with the pip of that Python.")
+        return cls(f"{purpose} needs the Python library {library}, which {sys.executable} on {os.uname().nodename} cannot import ({cause}). "
+                   f"Install python3-{library}, or install {library} with that interpreter's pip.")
 
 
 class Unforeseen(OvnError):
@@ -122,7 +122,7 @@ class InvalidInput(OvnError):
 
     def __init__(self, faults: list[Fault]):
         self.faults = faults
-        text = str(faults[0]) if len(faults) == 1 else f"{len(faults)} faults:\n" + "\n".join(f"- {line}" for line in told(faults))
+        text = str(faults[0]) if len(faults) == 1 else f"{len(faults)} validation errors:\n" + "\n".join(f"- {line}" for line in told(faults))
         super().__init__(text, UNTOUCHED)
 
     def __reduce__(self) -> tuple:
@@ -131,7 +131,7 @@ class InvalidInput(OvnError):
 
 def never() -> Any:
     """Where a check that came before lets nobody come. If somebody does, that is a fault of this collection, and reported as one."""
-    raise TypeError("None where a value was sure to be")
+    raise TypeError("unexpected None value")
 
 
 def sure(value: Value | None) -> Value:
@@ -179,7 +179,7 @@ def told(faults: list[Fault]) -> list[str]:
     many = {message: group for message, group in alike.items() if len(group) > MOST_ALIKE}
     groups = [many.get(fault.message, [fault]) for fault in faults if fault.message not in many or many[fault.message][0] is fault]
     left = sum(map(len, groups[MOST_LINES:]))
-    return [_line(group) for group in groups[:MOST_LINES]] + ([f"and {left} more. Correct these first."] if left else [])
+    return [_line(group) for group in groups[:MOST_LINES]] + ([f"and {left} more. Fix the errors above first."] if left else [])
 
 
 def _line(group: list[Fault]) -> str:

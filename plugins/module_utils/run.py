@@ -27,6 +27,7 @@ VERSION = "0.1.0"
 ISSUES = "https://github.com/overlay-ovn/overlay.ovn/issues"
 # An environment variable with which an exception that was not foreseen goes on as it is: for tests.
 RAISE = "OVN_TEST_RAISE"
+BECOME = "This task requires root privileges: use --become (-b), become: true or ansible_become: true."
 OURS = "/module_utils/"
 # How many faults a result lists; its message says how many there are.
 MOST_FAULTS = 100
@@ -81,8 +82,13 @@ def perform(task: Task, params: dict, check_mode: bool, diff_mode: bool = False)
         refuse_unsendable(params)
         most = limit(params.get("report_rows"))
         return report(task.work({**params, "report_rows": most}, check_mode), params.get("report_rows"), diff_mode)
-    except OvnError:
+    except OvnError as exc:
+        if isinstance(exc.__cause__, PermissionError) and os.geteuid() and "become" not in exc.reason:
+            exc.reason += f" {BECOME}"
         raise
+    except PermissionError as exc:
+        remedy = BECOME if os.geteuid() else "The task runs as root, so check the SELinux or AppArmor policy and container capabilities."
+        raise OvnError(f"Permission denied{f' for {exc.filename}' if exc.filename else ''} on {platform.node()}. {remedy}") from exc
     except Exception as exc:
         if os.environ.get(RAISE):
             raise
@@ -95,16 +101,16 @@ def _report(exc: Exception) -> str:
     where = f" in {frames[-1].filename.rpartition(OURS)[2]}:{frames[-1].lineno} ({frames[-1].name})" if frames else ""
     what = " ".join(f"{type(exc).__name__}: {exc}".split())
     return (
-        f"overlay.ovn has met what it did not foresee: {what[:EXCERPT]}{where}. This is a fault of the collection. Please report it at "
-        f"{ISSUES} with this line and the task: overlay.ovn {VERSION}, ansible-core {CORE_VERSION}, Python {platform.python_version()}. "
-        "Whether anything was changed is not known: run the task in check mode to see what is left to do."
+        f"Internal error in overlay.ovn: {what[:EXCERPT]}{where}. This is a bug in the collection. Please report it at "
+        f"{ISSUES} with this message and the task: overlay.ovn {VERSION}, ansible-core {CORE_VERSION}, Python {platform.python_version()}. "
+        "The task may have made partial changes. Run it in check mode to see what remains."
     )
 
 
 def failure(exc: OvnError) -> dict:
     """What a task says that failed."""
     faults = [{"path": shorten(fault.path), "message": shorten(str(fault.message))} for fault in getattr(exc, "faults", ())][:MOST_FAULTS]
-    trace = "".join(traceback.format_exception(exc)) if isinstance(exc, Unforeseen) else ""
+    trace = "".join(traceback.format_exception(type(exc), exc, exc.__traceback__)) if isinstance(exc, Unforeseen) else ""
     return {"msg": str(exc), **({"faults": faults} if faults else {}), **({"exception": trace} if trace else {})}
 
 

@@ -17,7 +17,7 @@ def refuse_unsendable(params: dict) -> None:
     """Whatever option a text is of. Raises InvalidInput with the paths of all that hold one."""
     text = repr(params)
     if "\\x00" in text or "\\ud" in text:
-        faults = [Fault(where, "holds a NUL or half a character, which no OVN database takes. Write it without.")
+        faults = [Fault(where, "contains a NUL character or an unpaired Unicode surrogate, which OVSDB cannot store. Remove it.")
                   for where in unsendable(params, "")]
         if faults:
             raise InvalidInput(faults)

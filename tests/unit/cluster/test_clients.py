@@ -60,10 +60,10 @@ def test_a_wait_outlives_its_server(members):
 
 def test_events_are_not_awaited_of_a_member_that_is_cut_off(members):
     endpoint = Endpoint("unix", str(members[2].socket))
-    require_current(endpoint, Tls())
+    require_current(endpoint, Tls(), NAME)
     for host in members[:2]:
         host.stop()
     with pytest.raises(OSError, match="cut off"):
         for _attempt in range(100):
-            require_current(endpoint, Tls())
+            require_current(endpoint, Tls(), NAME)
             time.sleep(0.2)

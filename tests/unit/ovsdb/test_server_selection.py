@@ -36,8 +36,11 @@ def ours(session) -> set[str]:
 
 def nbctl(remote: str, *options: str) -> set[str] | None:
     """Return the switches that ovn-nbctl lists, or None if it accepts no server."""
+    if "cid:" in remote:  # OVS fails an assertion unless such a list is sorted
+        remote = ",".join(sorted(item.strip() for item in remote.split(",")))
     command = ["ovn-nbctl", f"--db={remote}", "--no-shuffle-remotes", *options, "--bare", "--columns=name", "list", "Logical_Switch"]
     done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=60)
+    assert done.returncode in (0, 1), done.stderr
     return None if done.returncode else set(done.stdout.split())
 
 

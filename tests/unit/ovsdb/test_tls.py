@@ -5,19 +5,22 @@
 
 from __future__ import annotations
 
+import os
 import socket
 import subprocess
 from pathlib import Path
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster import control
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Conflict, NotReached, OvnError, Unreachable
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Tls
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.watch import watch_until
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, perform
 
 from ...support.ports import free_port
-from ...support.servers import SCHEMAS
+from ...support.servers import SCHEMAS, Server
 from ...support.tasks import as_action
 from .conftest import until_it_hung_up
 
@@ -215,3 +218,36 @@ def test_a_key_of_another_certificate_is_named(port, authority, client, connect)
     other = authority.sign("stranger", "DNS:stranger")[1]
     message = refused(connect, f"ssl:localhost:{port}", Tls(str(authority.cert), str(client[0]), str(other)))
     assert f"private_key: cannot use {other}" in message
+
+
+def test_tcp_to_a_tls_server_suggests_enabling_tls(port, connect):
+    assert "ovn_tls: true" in refused(connect, f"tcp:127.0.0.1:{port}", Tls())
+
+
+def test_tls_to_a_tcp_server_suggests_disabling_tls(short_path, schema_root, authority, client, connect):
+    number = free_port()
+    server = Server(short_path, schema_root, "OVN_Northbound", options=(f"--remote=ptcp:{number}:127.0.0.1",))
+    try:
+        for files in (Tls(str(authority.cert), *map(str, client)), Tls("/nonexistent/authority.pem")):
+            assert "ovn_tls: false" in refused(connect, f"ssl:127.0.0.1:{number}", files)
+    finally:
+        server.stop()
+
+
+def test_a_rejected_client_certificate_is_not_reported_as_a_tls_mismatch(port, authority, connect, tmp_path):
+    untrusted = Authority(tmp_path, "other").sign("client", "DNS:client")
+    message = refused(connect, f"ssl:localhost:{port}", Tls(str(authority.cert), *map(str, untrusted)))
+    assert "client certificate" in message and "ovn_tls" not in message
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="switches to an unprivileged user")
+def test_denied_files_and_sockets_suggest_become(port, folder, authority, connect):
+    session = connect(f"ssl:127.0.0.1:{port}", tls=Tls(str(authority.cert)))
+    for work in (lambda *_: session.read(SWITCHES), lambda *_: control.ask(folder / "ctl", 10, "version")):
+        os.seteuid(65534)
+        try:
+            with pytest.raises(OvnError) as caught:
+                perform(Task({}, work), {}, False)
+        finally:
+            os.seteuid(0)
+        assert "become: true" in str(caught.value)
