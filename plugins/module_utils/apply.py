@@ -31,7 +31,7 @@ from .run import Task, uncollected
 from .table_arguments import parent_rules, table_arguments
 
 NB_CFG = Counter("NB_Global", "nb_cfg")
-WRITTEN = "The rows are written."
+WRITTEN = "The database change was committed."
 
 
 @dataclass(frozen=True)

@@ -27,6 +27,6 @@ def test_a_server_that_dies_afterwards_has_the_rows(database, monkeypatch, work,
         return reply
 
     monkeypatch.setattr(Session, "commit", last)
-    with pytest.raises(OvnError, match="cannot reach .* The rows are written") as raised:
+    with pytest.raises(OvnError, match="cannot reach .* committed") as raised:
         work(database.params(arguments, options), False)
     assert "Nothing was changed" not in str(raised.value)

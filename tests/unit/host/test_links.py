@@ -105,6 +105,6 @@ def test_an_interface_that_open_vswitch_cannot_use_is_an_error_each_time(host):
 def test_a_daemon_that_does_not_run(host):
     host.daemon.stop()
     for _again in range(2):
-        with pytest.raises(NotReached, match="ovs-vswitchd has not done what the database says"):
+        with pytest.raises(NotReached, match="waiting for ovs-vswitchd"):
             host.run("bridge", name="br-int", datapath_type="netdev", timeout=2)
     assert not host.run("bridge", True, name="br-int", datapath_type="netdev")["changed"]

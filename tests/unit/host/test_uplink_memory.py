@@ -39,7 +39,7 @@ def is_as_before() -> bool:
 def test_ovs_vswitchd_is_dead_when_it_leaves(wired, leaving):
     wired.run("uplink", **PHYSICAL, mtu=1450)
     wired.daemon.stop()
-    with pytest.raises(NotReached, match="The rows are written"):
+    with pytest.raises(NotReached, match="committed"):
         wired.run("uplink", **leaving, timeout=1)
     assert is_as_before()
 

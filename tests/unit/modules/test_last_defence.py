@@ -39,7 +39,7 @@ def test_what_was_not_foreseen_is_a_message_with_what_to_report(ways, monkeypatc
         result = way()
         assert result["failed"] and "\n" not in result["msg"] and len(result["msg"]) < 700
         for part in ("TypeError: 'int' object is not iterable in ovsdb/endpoint.py:", "(parse_endpoints)", f"overlay.ovn {VERSION}",
-                     "ansible-core 2.", "Python 3.", "/issues", "Whether anything was changed is not known"):
+                     "ansible-core 2.", "Python 3.", "/issues", "partial changes"):
             assert part in result["msg"]
     assert "Traceback" in result["exception"]  # Ansible shows it of modules where it is told to
 
@@ -79,7 +79,7 @@ def test_a_text_that_no_server_reads_is_refused_wherever_it_stands(capsys, name,
         with pytest.raises(runner.OvnError) as caught:
             runner.perform(task, {**params, **given}, False)
         result = {"msg": str(caught.value)}
-    assert result["msg"].startswith(f"{path}: holds a NUL or half a character"), result["msg"]
+    assert result["msg"].startswith(f"{path}: contains a NUL"), result["msg"]
     assert result["msg"].endswith("Nothing was changed.")
 
 

@@ -47,7 +47,7 @@ def test_faults_come_as_data_too(database, run):
     result = run("logical_router_port", name="p", router="r0", mac="x", networks=["y"], nb_connection=[database.server.endpoint])
     assert result["failed"]
     assert [fault["path"] for fault in result["faults"]] == ["mac", "networks", "router"]
-    assert result["msg"].startswith("3 faults:\n- mac: 'x' is not a MAC address")
+    assert result["msg"].startswith("3 validation errors:\n- mac: 'x' is not a MAC address")
 
 
 @pytest.mark.parametrize("name, options, message", [

@@ -159,4 +159,4 @@ def test_a_long_task_says_how_far_it_is(play, northbound):
     task = {"nb_connection": [northbound.endpoint], "name": "sw0"}
     tasks = [{"overlay.ovn.logical_switch": each, "ignore_errors": True} for each in (task, {**task, "name": "sw1", "wait": "sb", "wait_timeout": 7})]
     said = play({"here": {"ansible_connection": "local"}}, tasks)
-    assert re.findall(r"logical_switch after \d+ s: (.*)", said) == ["waiting for ovn-northd to follow the rows, 7 s at most"], said
+    assert re.findall(r"logical_switch after \d+ s: (.*)", said) == ["waiting for ovn-northd to apply the change (timeout 7 s)"], said

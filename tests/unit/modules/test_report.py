@@ -106,7 +106,7 @@ def test_fifty_faults_that_say_the_same_are_one():
     alike = [Fault(f"networks[{index}].mtu", "must be a number.", f"network net{index}") for index in range(50)]
     text = str(InvalidInput([Fault("owner", "is empty."), *alike]))
     assert text.split("\n") == [
-        "51 faults:", "- owner: is empty.",
+        "51 validation errors:", "- owner: is empty.",
         "- networks[0].mtu (network net0), networks[1].mtu (network net1), networks[2].mtu (network net2) and 47 more: must be a number.",
         "Nothing was changed.",
     ]
@@ -114,4 +114,4 @@ def test_fifty_faults_that_say_the_same_are_one():
 
 def test_many_faults_of_many_kinds_end_with_how_many_more():
     lines = str(InvalidInput([Fault(f"x[{index}]", f"{index} is bad.") for index in range(500)])).split("\n")
-    assert len(lines) == 33 and lines[0] == "500 faults:" and lines[-2] == "- and 470 more. Correct these first."
+    assert len(lines) == 33 and lines[0] == "500 validation errors:" and lines[-2] == "- and 470 more. Fix the errors above first."

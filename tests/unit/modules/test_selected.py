@@ -41,16 +41,16 @@ def refused(cloud: Cloud, playbook: str, *arguments: str) -> str:
 
 @pytest.mark.parametrize("playbook", PLAYBOOKS)
 def test_tags_that_select_nothing(cloud, playbook):
-    assert "There is no tag nonsense." in refused(cloud, playbook, "--tags", "nonsense", "--limit", "h1")
+    assert "Unknown tag nonsense." in refused(cloud, playbook, "--tags", "nonsense", "--limit", "h1")
 
 
 @pytest.mark.parametrize(("playbook", "tag"), [("evacuate.yml", "tagged"), (PARTIAL, "always")])
 def test_tags_that_select_nothing_but_this_check(cloud, playbook, tag):
-    assert f"There is no tag {tag}." in refused(cloud, playbook, "--tags", tag)
+    assert f"Unknown tag {tag}." in refused(cloud, playbook, "--tags", tag)
 
 
 def test_tags_and_a_limit_that_have_nothing_in_common(cloud):
-    assert "leaves is a chassis, which these tags are for" in refused(cloud, PARTIAL, "--tags", "networks", "--limit", "central")
+    assert "--limit central matches no chassis" in refused(cloud, PARTIAL, "--tags", "networks", "--limit", "central")
 
 
 @pytest.mark.parametrize("playbook", ["evacuate.yml", "restore.yml", "decommission.yml"])
@@ -62,25 +62,25 @@ def test_a_host_that_nobody_knows(cloud, playbook):
 def test_tags_that_are_skipped(cloud):
     """The play that finds evacuated hosts would be skipped with any of the parts that it is for."""
     told = refused(cloud, PARTIAL, "--skip-tags", "notest,networks,nics")
-    assert "Say what is to be done instead: --tags central,chassis,uplinks. Nothing was changed." in told
+    assert "--tags central,chassis,uplinks. Nothing was changed." in told
 
 
 @pytest.mark.parametrize("playbook", [each for each in PLAYBOOKS if each != PARTIAL])
 def test_a_limit_that_leaves_out_what_is_needed(cloud, playbook):
-    assert "leave --limit h1 out. Nothing was changed." in refused(cloud, playbook, "--limit", "h1")
+    assert "without --limit h1" in refused(cloud, playbook, "--limit", "h1")
 
 
 @pytest.mark.parametrize("playbook", ["explain.yml", "evacuate.yml"])
 def test_a_limit_that_leaves_out_nobody(cloud, playbook):
     """As that of ansible-rulebook, which always says one."""
     run = cloud.play(playbook, *ASKED[playbook], "--check", "--limit", "all")
-    assert run.modules and "leave --limit" not in run.text, run.text
+    assert run.modules and "without --limit" not in run.text, run.text
 
 
 def test_a_limit_of_hosts_that_have_no_part_in_it(cloud):
     cloud.strangers = ["web1"]
     told = refused(cloud, PARTIAL, "--limit", "web1")
-    assert "None of the hosts that --limit web1 leaves is a central host or a chassis. Nothing was changed." in told
+    assert "--limit web1 matches no central" in told
 
 
 def test_a_limit_of_one_chassis(cloud):

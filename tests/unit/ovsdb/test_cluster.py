@@ -47,7 +47,7 @@ def test_followers_alone_are_an_error_that_says_so(cluster, connect):
 
     followers = cluster.followers_and_leader()[:2]
     session = connect(*(member.endpoint for member in followers), timeout=1)
-    with pytest.raises(Unreachable, match="follows, and no leader was found among the endpoints"):
+    with pytest.raises(Unreachable, match="not the RAFT leader"):
         session.read([op.select("Logical_Switch", [], ["name"])])
 
 
@@ -58,7 +58,7 @@ def test_what_only_reads_reads_from_a_follower_and_says_so(cluster):
     for options in ({}, {"nb_connection": [member.endpoint for member in followers]}):
         told = info(reader, **options)
         assert [each["name"] for each in told["topology"]["switches"]] == ["sw0"]
-        assert "no endpoint leads its cluster" in told["warnings"][0] and followers[0].endpoint in told["warnings"][0]
+        assert "out of date" in told["warnings"][0] and followers[0].endpoint in told["warnings"][0]
     assert "warnings" not in info(reader, nb_connection=cluster.endpoints)
 
 

@@ -98,7 +98,7 @@ def test_what_is_no_answer_is_one_message_that_shows_it(liar, connect, reply):
 
 def test_the_message_says_what_came_instead(liar, connect):
     server = liar(lambda _: b"HTTP/1.1 400 Bad Request\r\n\r\n")
-    with pytest.raises(Unreachable, match="answers, but not as an OVSDB server does: b'HTTP/1.1 400 Bad Request"):
+    with pytest.raises(Unreachable, match="invalid OVSDB response: b'HTTP/1.1 400 Bad Request"):
         connect(server.endpoint, timeout=10).read(SWITCHES)
 
 
@@ -196,7 +196,7 @@ def test_a_schema_that_is_none_of_ovns(database, line, table, column, spoilt):
 def test_the_schema_of_another_database(database, line):
     """Before: a traceback, KeyError with that name, after the change had landed."""
     line.to_client = with_schema(lambda schema: schema.update(name="Other"))
-    with pytest.raises(Unreachable, match="answers, but not as an OVSDB server does"):
+    with pytest.raises(Unreachable, match="invalid OVSDB response"):
         database.topology(DOCUMENT, nb_connection=[line.endpoint], timeout=2)
     assert not database.count("Logical_Switch")
 

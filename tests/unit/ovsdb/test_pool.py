@@ -120,7 +120,7 @@ def test_a_connection_that_the_server_closed_meanwhile_is_known_to_carry_no_tran
     session.read(SWITCHES)
     control(database.server, "ovsdb-server/reconnect")
     until_it_hung_up(session)
-    with pytest.raises(Conflict, match="was lost before it was written to .the server closed the connection"):
+    with pytest.raises(Conflict, match="was lost before the transaction was sent .the server closed the connection"):
         session.commit([op.insert("Logical_Switch", "00000000-0000-0000-0000-000000000001", {"name": "sw0"})])
     assert session.read(SWITCHES) == [[]]
 
@@ -142,7 +142,7 @@ def test_a_request_too_long_to_leave_before_the_server_hangs_up_is_known_not_to_
     session = connect(line.endpoint)
     session.read(SWITCHES)
     note = {"external_ids": ["map", [["note", "x" * 20_000_000]]]}
-    with pytest.raises(Conflict, match="before it was written to"):
+    with pytest.raises(Conflict, match="before the transaction was sent"):
         session.commit([op.insert("Logical_Switch", "00000000-0000-0000-0000-000000000001", note)])
 
 

@@ -51,13 +51,13 @@ def test_what_yaml_gives_becomes_the_columns_type(spec, given, value):
     ({"type": "integer"}, 1.5, "1.5 is not an integer"),
     ({"type": "boolean"}, "yes", "'yes' is not true or false"),
     ({"type": "boolean"}, 1, "1 is not true or false"),
-    (PRIORITY, -1, "-1 is out of range, which is 0 to 32767"),
-    (OPTIONAL, 4096, "4096 is out of range, which is 0 to 4095"),
+    (PRIORITY, -1, "-1 is out of range .0 to 32767"),
+    (OPTIONAL, 4096, "4096 is out of range .0 to 4095"),
     (ENUM, "reject", "'reject' is not one of allow, drop"),
     (LIMITED, "abcd", "'abcd' is longer than 3 characters"),
     (FEW, [], "0 values given, at least 1 allowed"),
     (FEW, ["a", "b", "c"], "3 values given, at most 2 allowed"),
-    (MAP, "a=b", "'a=b' is not a map"),
+    (MAP, "a=b", "'a=b' is not a dictionary"),
     (MAP, {"a": None}, "key 'a': None is not a string"),
 ])
 def test_what_the_column_cannot_hold_is_an_error_with_the_rule(spec, given, rule):

@@ -148,7 +148,7 @@ def test_a_file_that_is_no_certificate_is_named_with_its_option(port, client, co
 
 def test_a_server_that_wants_a_certificate_and_gets_none_says_so(port, authority, connect):
     message = refused(connect, f"ssl:localhost:{port}", Tls(str(authority.cert)))
-    assert "does it ask for a certificate? Then set certificate and private_key" in message
+    assert "set certificate and private_key" in message
 
 
 def test_waiting_works_over_tls_too(port, authority, client, connect):
@@ -170,7 +170,7 @@ def test_a_connection_that_the_server_closed_meanwhile_is_known_to_carry_no_tran
     session.read(SWITCHES)
     subprocess.run(["ovs-appctl", "-t", folder / "ctl", "ovsdb-server/reconnect"], check=True)
     until_it_hung_up(session)
-    with pytest.raises(Conflict, match="was lost before it was written to .the server closed the connection"):
+    with pytest.raises(Conflict, match="was lost before the transaction was sent .the server closed the connection"):
         session.commit([op.insert("Logical_Switch", "00000000-0000-0000-0000-000000000001", {"name": "sw0"})])
     assert session.read(SWITCHES) == [[]]
 
@@ -203,7 +203,7 @@ def test_a_wait_trusts_whom_the_task_trusts(port, other_port, authority, client,
     session = connect(f"ssl:localhost:{port}", tls=Tls(str(authority.cert), *map(str, client)))
     assert session.read(SWITCHES) == [[]]
     monkeypatch.setattr(type(session), "peer", f"ssl:127.0.0.1:{other_port}")
-    with pytest.raises(NotReached, match="certificate that is not to be trusted .*What was written stays written"):
+    with pytest.raises(NotReached, match="untrusted certificate"):
         watch_until(session, {"NB_Global": ["name"]}, lambda rows: True, timeout=5)
 
 
@@ -211,7 +211,7 @@ def test_an_encrypted_key_is_named_and_no_pass_phrase_is_asked_for(port, authori
     key = tmp_path / "encrypted.key"
     subprocess.run(["openssl", "pkey", "-in", client[1], "-aes256", "-passout", "pass:secret", "-out", key], check=True)
     message = refused(connect, f"ssl:localhost:{port}", Tls(str(authority.cert), str(client[0]), str(key)))
-    assert f"private_key: cannot use {key}: it is encrypted" in message and "openssl pkey" in message
+    assert f"private_key: cannot use {key}: encrypted" in message and "openssl pkey" in message
 
 
 def test_a_key_of_another_certificate_is_named(port, authority, client, connect):

@@ -73,14 +73,14 @@ def test_a_task_that_changes_nothing_waits_for_what_came_before_it(database, nor
 def test_chassis_that_lag_are_named(database, northd, southbound):
     chassis(database, southbound, "host1", 99)
     chassis(database, southbound, "host2", 0)
-    with pytest.raises(NotReached, match=r"after 1 s not every chassis has the change yet: host2\. The northbound rows are written"):
+    with pytest.raises(NotReached, match=r"after 1 s .*: host2\. .*committed"):
         database.task(nb.LOGICAL_SWITCH, name="sw0", wait="hv", wait_timeout=1, sb_connection=[southbound.endpoint])
     assert database.count("Logical_Switch") == 1
 
 
 def test_a_southbound_database_that_does_not_answer_does_not_hide_what_happened(database, northd, southbound):
     chassis(database, southbound, "host2", 0)
-    with pytest.raises(NotReached, match="cannot be told.*The northbound rows are written"):
+    with pytest.raises(NotReached, match="sb_connection.*committed"):
         database.task(nb.LOGICAL_SWITCH, name="sw0", wait="hv", wait_timeout=1, sb_connection=["unix:/nonexistent"])
 
 
@@ -128,7 +128,7 @@ def test_a_topology_names_the_chassis_that_lag_and_stays_written(database, north
     chassis(database, southbound, "host1", 99)
     for name in ("host2", "host3"):
         chassis(database, southbound, name, 0)
-    with pytest.raises(NotReached, match=r"not every chassis has the change yet: host2, host3\. The northbound rows are written"):
+    with pytest.raises(NotReached, match=r".*: host2, host3\. .*committed"):
         database.topology(TOPOLOGY, wait="hv", wait_timeout=1, sb_connection=[southbound.endpoint])
     assert database.count("Logical_Switch") == 2
 

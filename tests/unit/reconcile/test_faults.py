@@ -83,7 +83,7 @@ def test_what_is_missing_is_called_by_its_option(site):
 def test_a_key_that_no_row_can_have_is_a_fault_of_the_input(site):
     if "Sample_Collector" not in site.server.session().schema.tables:
         pytest.skip("Sample_Collector came with OVN 24.09")
-    with pytest.raises(InvalidInput, match="^id: 300 is out of range, which is 1 to 255"):
+    with pytest.raises(InvalidInput, match="^id: 300 is out of range .1 to 255"):
         site.task(nb.SAMPLE_COLLECTOR, id=300, name="c", probability=1, set_id=1)
 
 
@@ -101,7 +101,7 @@ def test_all_faults_are_named_at_once_with_where_they_stand(site):
     assert [fault.path for fault in caught.value.faults] == [
         "routers[0].nat[0].external_ip", "routers[0].ports[0].mac", "routers[0].ports[0].networks", "switches[1].switch",
     ]
-    assert str(caught.value).startswith("4 faults:\n- routers[0].nat[0].external_ip: '10.0.0.300' is not an IP address")
+    assert str(caught.value).startswith("4 validation errors:\n- routers[0].nat[0].external_ip: '10.0.0.300' is not an IP address")
     assert site.dump() == before
 
 

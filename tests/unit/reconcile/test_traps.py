@@ -22,7 +22,7 @@ def switch(database):
 
 
 def test_a_priority_out_of_range_is_an_error_and_nothing_is_written(switch):
-    with pytest.raises(InvalidInput, match=r"^priority: 99999 is out of range, which is 0 to 32767. Nothing was changed"):
+    with pytest.raises(InvalidInput, match=r"^priority: 99999 is out of range .0 to 32767.. Nothing was changed"):
         switch.task(nb.ACL, **{**RULE, "priority": 99999})
     assert switch.count("ACL") == 0
 
@@ -40,7 +40,7 @@ def test_a_list_in_a_map_is_an_error_and_not_dropped(database):
 
 
 def test_a_tag_out_of_range_is_an_error(switch):
-    with pytest.raises(InvalidInput, match="tag_request: 9999 is out of range, which is 0 to 4095"):
+    with pytest.raises(InvalidInput, match="tag_request: 9999 is out of range .0 to 4095"):
         switch.task(nb.LOGICAL_SWITCH_PORT, name="p0", switch="sw0", tag_request=9999)
 
 
@@ -276,7 +276,7 @@ def test_a_member_that_another_wrote_otherwise_is_the_same_member(database):
 
 @pytest.mark.parametrize("number", [10**30, -(10**30), 2**63])
 def test_a_number_that_no_server_holds_is_refused_in_our_words(database, number):
-    with pytest.raises(InvalidInput, match=f"inactivity_probe: {number} is out of range, which is .* to 9223372036854775807"):
+    with pytest.raises(InvalidInput, match=f"inactivity_probe: {number} is out of range ..* to 9223372036854775807"):
         database.task(nb.CONNECTION, target="ptcp:6641", inactivity_probe=number)
 
 
