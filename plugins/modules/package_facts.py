@@ -30,6 +30,7 @@ options:
   names:
     description:
       - Names of packages, or patterns as a shell has them.
+      - On RPM systems, a name without wildcards also counts as installed if an installed package provides it.
     type: list
     elements: str
     required: true

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module package_facts: which packages a host has, by its own tools."""
+"""The package_facts module: list installed packages with dpkg-query or rpm."""
 
 from __future__ import annotations
 
@@ -12,23 +12,24 @@ from fnmatch import fnmatchcase
 from ..errors import Refused
 
 ARGUMENTS = {"names": {"type": "list", "elements": "str", "required": True}, "timeout": {"type": "int", "default": 60}}
-# Each prints a line for a package: its name and its state.
+# Each query prints lines of a name and a state. rpm also lists provided names: on openSUSE, python313-pyroute2 provides python3-pyroute2.
 QUERIES = (
     ("dpkg-query", "--show", "--showformat", r"${Package} ${db:Status-Status}\n"),
-    ("rpm", "--query", "--all", "--nodigest", "--nosignature", "--queryformat", r"%{NAME} installed\n"),
+    ("rpm", "--query", "--all", "--nodigest", "--nosignature", "--queryformat", r"%{NAME} installed\n[%{PROVIDENAME} provided\n]"),
 )
 # The states in which a package is configured: dpkg(1), "Package states".
 INSTALLED = ("installed", "triggers-awaited", "triggers-pending")
 
 
 def run_package_facts(params: dict, _check_mode: bool) -> dict:
-    # The first that knows any: where rpm is only a tool, it makes a database for who asks, or fails where it cannot.
-    installed = next(filter(None, (_installed(query, params["timeout"]) for query in QUERIES if shutil.which(query[0]))), [])
+    # Stop at the first tool that lists packages: on a Debian host, querying rpm would create an RPM database or fail.
+    installed = next(filter(None, (_installed(query, params["names"], params["timeout"]) for query in QUERIES if shutil.which(query[0]))), [])
     asked = sorted(name for name in set(installed) if any(fnmatchcase(name, pattern) for pattern in params["names"]))
     return {"changed": False, "ansible_facts": {"ovn_installed_packages": asked}}
 
 
-def _installed(query: tuple[str, ...], timeout: int) -> list[str]:
+def _installed(query: tuple[str, ...], requested: list[str], timeout: int) -> list[str]:
+    """Return the installed packages, and those of the `requested` names that an installed package provides."""
     try:
         done = subprocess.run(query, capture_output=True, text=True, check=False, timeout=timeout)
     except subprocess.TimeoutExpired:
@@ -36,4 +37,4 @@ def _installed(query: tuple[str, ...], timeout: int) -> list[str]:
     if done.returncode:
         raise Refused(f"{query[0]} could not list the installed packages: {' '.join(done.stderr.split())}.")
     states = (line.partition(" ") for line in done.stdout.splitlines())
-    return [name for name, _blank, state in states if state in INSTALLED]
+    return [name for name, _blank, state in states if state in INSTALLED or state == "provided" and name in requested]

@@ -9,5 +9,5 @@
 
 - name: Check which required packages are installed
   overlay.ovn.package_facts:
-    names: "{{ ['*ovn*-central'] + __common_central_packages + __common_chassis_packages + common_packages | default([]) }}"
+    names: "{{ ['*ovn*-central', 'ovn25.03-host'] + __common_central_packages + __common_chassis_packages + common_packages | default([]) }}"
   when: __common_manages_packages

@@ -32,11 +32,12 @@ def test_only_what_was_asked_for_and_can_be_used_is_named(run_module, status):
 
 def test_rpm_is_asked_where_dpkg_knows_no_package(run_module, status, tmp_path):
     spec = tmp_path / "ovn.spec"
-    spec.write_text("Name: ovn25.03-host\nVersion: 1\nRelease: 1\nSummary: s\nLicense: l\nBuildArch: noarch\n%description\n%files\n")
+    spec.write_text("Name: ovn25.03-host\nProvides: ovn-host = 1\nVersion: 1\nRelease: 1\nSummary: s\nLicense: l\nBuildArch: noarch\n%description\n%files\n")
     subprocess.run(["rpmbuild", "--quiet", "-bb", spec], check=True)
     subprocess.run(["rpm", "--install", "--justdb", *tmp_path.glob("rpmbuild/RPMS/*/*.rpm")], check=True)
     status.touch()
     assert run_module("package_facts", names=["ovn*-host", "nsd"])["ansible_facts"] == {"ovn_installed_packages": ["ovn25.03-host"]}
+    assert run_module("package_facts", names=["ovn-host", "nsd"])["ansible_facts"] == {"ovn_installed_packages": ["ovn-host"]}
 
 
 def test_a_list_that_cannot_be_read_is_not_an_empty_one(run_module, status):

@@ -14,8 +14,13 @@ __common_known: "{{ __common_distributions[__common_distribution] | default(__co
 
 __common_manages_packages: "{{ ovn_manage_packages | default(true) | bool }}"
 __common_manages_services: "{{ ovn_manage_services | default(true) | bool }}"
-__common_central_packages: "{{ ovn_central_packages | default(__common_known.central_packages) }}"
-__common_chassis_packages: "{{ ovn_chassis_packages | default(__common_known.chassis_packages) }}"
+# RHEL hosts that already have the ovn25.03 packages keep them: RDO's wrapper packages could select another release.
+__common_central_packages: >-
+  {{ ovn_central_packages | default(['ovn25.03-central', 'python3-ovsdbapp']
+       if 'ovn25.03-central' in ansible_facts.ovn_installed_packages | default([]) else __common_known.central_packages) }}
+__common_chassis_packages: >-
+  {{ ovn_chassis_packages | default(['ovn25.03-host', 'python3-ovsdbapp', 'python3-pyroute2']
+       if 'ovn25.03-host' in ansible_facts.ovn_installed_packages | default([]) else __common_known.chassis_packages) }}
 __common_ovs_service: "{{ ovn_ovs_service | default(__common_known.ovs_service) }}"
 # The one that is enabled, then the daemon's own. On Debian they are two.
 __common_controller_services: >-

@@ -4,8 +4,9 @@
 # RHEL, CentOS Stream and their children, by the names of CentOS' NFV SIG and of RDO. The units are those of OVN's folder rhel.
 __common_redhat:
   package_manager: rpm
-  central_packages: [ovn25.03-central, python3-ovsdbapp]
-  chassis_packages: [ovn25.03-host, openvswitch3.5, python3-ovsdbapp, python3-pyroute2]
+  # RDO's wrapper packages select the OVN and Open vSwitch releases that match its python3-ovsdbapp.
+  central_packages: [rdo-ovn-central, python3-ovsdbapp]
+  chassis_packages: [rdo-ovn-host, rdo-openvswitch, python3-ovsdbapp, python3-pyroute2]
   ovs_service: openvswitch
   controller_service: ovn-controller
   central_units: true
