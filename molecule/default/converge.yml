@@ -1,5 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: What an operator runs
-  ansible.builtin.import_playbook: ../../playbooks/site.yml
+- name: Deploy the site
+  ansible.builtin.import_playbook: run.yml
+  vars:
+    lab_playbook: overlay.ovn.site

@@ -4,11 +4,14 @@
 - name: Start the instances
   ansible.builtin.import_playbook: ../lab/prepare.yml
 
-- name: Things of somebody else, which must survive
+- name: Set up SSH access
+  ansible.builtin.import_playbook: ssh.yml
+
+- name: Create unmanaged resources that the collection must preserve
   hosts: host2
   gather_facts: false
   tasks:
-    - name: A bridge and a mapping that are not ours
+    - name: Create an unmanaged bridge and bridge mapping
       ansible.builtin.command:
         argv:
           - ovs-vsctl

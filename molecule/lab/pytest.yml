@@ -26,7 +26,7 @@
           - --durations=5
           - "{{ lab_tests }}"
       environment:
-        PYTHONPATH: "{{ lab_python }}"
+        PYTHONPATH: "{{ lab_python }}:{{ lookup('ansible.builtin.env', 'ANSIBLE_COLLECTIONS_PATH') }}"
       register: lab_pytest
       changed_when: false
       failed_when: false

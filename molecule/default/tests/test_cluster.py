@@ -12,8 +12,8 @@ from itertools import permutations
 from typing import Any
 
 import pytest
-from conftest import INSTANCES, NETWORKS
-from lab import CHASSIS, Instance, comes_true, host, playbook, rows
+from conftest import INSTANCES, NETWORKS, playbook
+from lab import CHASSIS, Instance, comes_true, host, rows
 
 FOREIGN = "FOREIGN:br-foreign"
 

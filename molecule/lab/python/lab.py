@@ -163,7 +163,12 @@ def break_off(words: str, name: str, *options: str) -> None:
 
 def playbook(name: str, *options: str) -> Run:
     """Run a playbook of the collection on the lab; its changed results come along as dicts."""
-    done = subprocess.run(_command(name, *options), capture_output=True, text=True, check=False, env=_environment())
+    return run_playbook_command(_command(name, *options))
+
+
+def run_playbook_command(command: list[str]) -> Run:
+    """Run a command that prints the output of ansible-playbook -v, and parse that output."""
+    done = subprocess.run(command, capture_output=True, text=True, check=False, env=_environment())
     recap = re.findall(r"^(\S+)\s+: ok=\d+\s+changed=(\d+)", done.stdout, re.MULTILINE)
     results = re.findall(r"^changed: \[.*\] (?:=> \(item=.*?\) )?=> (\{.*\})$", done.stdout, re.MULTILINE)
     return Run(
