@@ -9,6 +9,13 @@ import os
 import shlex
 from dataclasses import dataclass, field
 
+# ip-link(8) reads these words, and abbreviations of many of them, as keywords unless "dev" precedes them.
+IP_KEYWORDS = (
+    "address", "alias", "allmulticast", "arp", "brd", "broadcast", "carrier", "dev", "down", "dynamic", "group", "help", "index", "link",
+    "master", "mode", "mtu", "multicast", "name", "netns", "nomaster", "promisc", "protodown", "qlen", "state", "trailers", "txqlen",
+    "txqueuelen", "type", "up", "vf", "vrf", "xdp",
+)
+
 
 @dataclass(frozen=True)
 class Netns:
@@ -84,7 +91,7 @@ class SetGvrp:
     gvrp: bool
 
     def command(self) -> str:
-        return _line("ip", "link", "set", self.name, "type", "vlan", "gvrp", "on" if self.gvrp else "off")
+        return _line("ip", "link", "set", *_device(self.name), "type", "vlan", "gvrp", "on" if self.gvrp else "off")
 
 
 @dataclass(frozen=True)
@@ -143,7 +150,7 @@ class SetLink:
         words += _given("txqueuelen", self.queue_length)
         master = ["nomaster"] if self.master == "" else _given("master", self.master)
         words += [*_given("alias", self.alias), *master, *([] if self.up is None else ["up" if self.up else "down"])]
-        return _line(*_inside(self.netns), "ip", "link", "set", self.name, *words)
+        return _line(*_inside(self.netns), "ip", "link", "set", *_device(self.name), *words)
 
 
 @dataclass(frozen=True)
@@ -153,7 +160,7 @@ class DeleteLink:
     name: str
 
     def command(self) -> str:
-        return _line("ip", "link", "delete", self.name)
+        return _line("ip", "link", "delete", *_device(self.name))
 
 
 @dataclass(frozen=True)
@@ -181,7 +188,9 @@ class WriteFile:
     text: str
 
     def command(self) -> str:
-        return f"echo {shlex.quote(self.text)} > {shlex.quote(self.path)}"
+        # The echo of some shells interprets backslashes and options.
+        write = "printf '%s\\n'" if "\\" in self.text or self.text.startswith("-") else "echo"
+        return f"{write} {shlex.quote(self.text)} > {shlex.quote(self.path)}"
 
 
 @dataclass(frozen=True)
@@ -225,6 +234,10 @@ class Step:
 
     def commands(self) -> list[str]:
         return [action.command() for action in self.actions]
+
+
+def _device(name: str) -> list[str]:
+    return ["dev", name] if any(keyword.startswith(name) for keyword in IP_KEYWORDS) else [name]
 
 
 def _given(word: str, value) -> list[str]:

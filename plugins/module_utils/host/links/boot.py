@@ -1,31 +1,38 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Links after a start of the host: Open vSwitch's database remembers its ports, the kernel forgets their links. A unit of systemd makes
-them again before ovn-controller starts, which would draw traffic to what is dead."""
+"""Generate the systemd units that recreate interfaces at boot.
+
+Open vSwitch keeps its ports across a reboot, but the kernel does not keep their interfaces. The units run before ovn-controller starts,
+so that it does not attract traffic to a missing interface.
+"""
 
 from __future__ import annotations
 
 import hashlib
 import os
+import re
 import shlex
 from dataclasses import dataclass
+from typing import Any
 
 from .actions import AddNetns, AddPair, AddSymlink, DeleteFile, SetSysctl, Step, WriteFile
 from .files import read_text
 
 UNITS = "/etc/systemd/system"
 WANTED_BY = "multi-user.target"
-# What may fail: a link or a namespace that is there already, a kernel without IPv6.
+# Actions whose failure is ignored: the interface or namespace may already exist, and the kernel may lack IPv6.
 MAY_FAIL = (AddNetns, AddPair, SetSysctl, tuple)
-# Seconds that the start waits for the link that is needed, and between two tries from then on.
+# Seconds to wait for the required interface at boot, and seconds between later retries.
 PATIENCE, AGAIN = 15, 5
 
 
 @dataclass(frozen=True)
 class Unit:
-    """What is done at each start: C(title) says for whom, C(before) and C(after) are units between which it comes, C(needs) a link that the
-    host's network configuration makes. Actions that are a tuple of their own are done up to the first that fails."""
+    """A unit that runs `actions` at boot. A nested tuple of actions stops at its first failure.
+
+    `title` is the description, `before` and `after` order the unit, and `needs` is an interface to wait for.
+    """
 
     name: str
     title: str
@@ -36,7 +43,7 @@ class Unit:
 
 
 def unit_steps(unit: Unit) -> list[Step]:
-    """The unit becomes what is wished; without actions there is none. A host whose units nobody can write has none either."""
+    """Return the steps that write and enable the unit, or delete it if it has no actions. Skip hosts without a writable unit directory."""
     path, wanted = f"{UNITS}/{unit.name}.service", f"{UNITS}/{WANTED_BY}.wants/{unit.name}.service"
     now, text = read_text(path).rstrip("\n"), unit_text(unit) if unit.actions else ""
     if now == text and os.path.lexists(wanted) == bool(text) or not os.access(UNITS, os.W_OK):
@@ -56,12 +63,13 @@ def _written(path: str, wanted: str, text: str) -> tuple:
 def unit_text(unit: Unit) -> str:
     lines = [f"{'-' if isinstance(each, MAY_FAIL) else ''}{_escaped(_command(each))}" for each in unit.actions]
     if unit.needs:
-        lines.insert(0, "-" + _escaped(f"timeout {PATIENCE} sh -c 'until test -e /sys/class/net/{unit.needs}; do sleep 0.2; done'"))
+        wait = f"until test -e /sys/class/net/{shlex.quote(unit.needs)}; do sleep 0.2; done"
+        lines.insert(0, f"-timeout {PATIENCE} sh -c {_word(wait)}")
     version = hashlib.sha256("\n".join(lines).encode()).hexdigest()[:12]
     return "\n".join([
         f"# Version {version}. The collection overlay.ovn wrote this file, and removes it with what it is for.",
         "[Unit]",
-        f"Description={unit.title.replace('%', '%%')}",
+        f"Description={_description(unit.title)}",
         f"After={unit.after}",
         f"Before={unit.before}",
         "",
@@ -79,15 +87,26 @@ def unit_text(unit: Unit) -> str:
     ])
 
 
-def _command(action) -> str:
+def _command(action: Any) -> str:
     return shlex.join(["sh", "-c", " && ".join(each.command() for each in action)]) if isinstance(action, tuple) else action.command()
 
 
 def _escaped(command: str) -> str:
-    """A command as systemd reads it, which has its own quotes, and signs that stand for something (systemd.service(5))."""
+    """Convert a shell command to the command line syntax of systemd (systemd.service(5))."""
     return " ".join(_word(word) for word in shlex.split(command))
 
 
 def _word(word: str) -> str:
-    text = word.replace("\\", "\\\\").replace('"', '\\"').replace("%", "%%").replace("$", "$$")
-    return f'"{text}"' if set(word) & set(" \"';\\") else text
+    """Quote one argument of a systemd command line."""
+    text = _printable(word.replace("\\", "\\\\").replace('"', '\\"').replace("%", "%%").replace("$", "$$"))
+    return f'"{text}"' if not text or set(text) & set(" \"';\\") else text
+
+
+def _description(title: str) -> str:
+    """Escape a description. A trailing backslash would join it with the next line."""
+    return re.sub(r"\\(?= *$)", r"\\x5c", _printable(title.replace("%", "%%")))
+
+
+def _printable(text: str) -> str:
+    """Replace line breaks and other unprintable characters with hexadecimal escapes (systemd.syntax(7))."""
+    return "".join(each if each.isprintable() else "".join(f"\\x{byte:02x}" for byte in each.encode()) for each in text)

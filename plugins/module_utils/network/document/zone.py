@@ -15,6 +15,7 @@ from ..base.addresses import Address
 from ..base.reading import Reading
 from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
+from .zone_syntax import escape_name, quote_text, quoted_strings, record_data
 from .reverse_zone import address_range, pointer_name
 
 TTL = 300
@@ -74,7 +75,7 @@ def _host(text: str) -> str:
 def _contact(text: str) -> str:
     """A mail address as a name: its dots before the @ are escaped."""
     user, at, domain = text.rpartition("@")
-    return ".".join([user.replace(".", "\\."), _host(domain)]) if at else _host(text)
+    return ".".join([escape_name(user).replace(".", "\\."), _host(domain)]) if at else _host(text)
 
 
 def _extra(reading: Reading, zone: str) -> Iterator[Record]:
@@ -98,7 +99,7 @@ def _relative(text: str) -> str:
 def _value(kind: str, text: str) -> str:
     """What a record says, as it stands in a zone file."""
     read = {"A": _address_of(4), "AAAA": _address_of(6), "CNAME": _target, "NS": _target, "PTR": _target, "MX": _numbers(1),
-            "SRV": _numbers(3), "TXT": _quoted}.get(kind, _line)
+            "SRV": _numbers(3), "TXT": _quoted}.get(kind, lambda data: record_data(_line(data)))
     return read(text)
 
 
@@ -124,10 +125,7 @@ def _numbers(count: int):
 
 def _quoted(text: str) -> str:
     """Texts of at most 255 bytes each, in quotes."""
-    if text.startswith('"'):
-        return _line(text)
-    line = _line(text).replace("\\", "\\\\").replace('"', '\\"')
-    return " ".join(f'"{line[start:start + 200]}"' for start in range(0, len(line), 200)) or '""'
+    return quoted_strings(_line(text)) if text.startswith('"') else quote_text(_line(text))
 
 
 def _line(text: str) -> str:
@@ -169,7 +167,7 @@ def _of_network(zone: Zone, network: Network, document: Document) -> Iterator[Re
         named += [(nic.instance, addressing(nic, document).known) for nic in document.nics_of(network.name)]
     for name, addresses in named:
         for address in addresses:
-            record = _record(zone, network, name.lower(), address)
+            record = _record(zone, network, escape_name(name.lower()), address)
             if record:
                 yield record
 
