@@ -165,8 +165,8 @@ def test_managers_that_open_vswitch_would_not_understand(host, options, path):
 
 
 def test_the_files_of_tls_there_and_back(host):
-    with pytest.raises(InvalidInput, match="private_key: there is no file /etc/openvswitch/key.pem on this host.*(.|\n)*Nothing was changed"):
-        host.run("ssl", **{name: path.replace(str(host.folder), "/etc/openvswitch") for name, path in files(host).items()})
+    early = host.run("ssl", **{name: f"{path}.missing" for name, path in files(host).items()})
+    assert early["changed"] and [text.partition(":")[0] for text in early["warnings"]] == ["private_key", "certificate", "ca_cert"]
     wanted = files(host)
     host.four_steps("ssl", **wanted)
     host.four_steps("ssl", bootstrap_ca_cert=True)

@@ -8,6 +8,7 @@ One declaration each. The module's options, their checks and the texts that are 
 
 from __future__ import annotations
 
+import difflib
 import ipaddress
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -145,8 +146,8 @@ def tunnel_address(value: str) -> str:
 
 def chassis_name(value: str) -> str:
     """A name that ovn-controller and shell scripts take."""
-    if not value.strip() or set(value) & set(" \t\n\"'/"):
-        raise ValueError(f"{value!r} is not a valid chassis name. It must not be empty or contain spaces, quotes or slashes.")
+    if not value.strip() or not value.isprintable() or set(value) & set(" \"'/\\"):
+        raise ValueError(f"{value!r} is not a valid chassis name. It must not be empty or contain spaces, quotes, slashes or backslashes.")
     return value
 
 
@@ -287,6 +288,23 @@ def read_keys(params: dict, faults: list[Fault]) -> dict[str, dict]:
                 faults.append(Fault(f"{column}.{name}", f"this key has a dedicated option. Use {NAMED[column][name]}."))
             items[column][name] = value
     return items
+
+
+def unknown_key_warnings(params: dict, system_id: str) -> list[str]:
+    """Return a warning for each free-form key that looks like a misspelled or misplaced setting."""
+    known = {key.key: key for key in KEYS}
+    warnings = []
+    for column in COLUMNS:
+        for name, value in (params[column] or {}).items():
+            if value is None or str(name).removesuffix(f"-{system_id}") in NAMED[column]:
+                continue
+            spelling = str(name).lower().replace("_", "-")
+            is_ovn = spelling.startswith("ovn-")
+            near = difflib.get_close_matches(spelling, known, 1, 0.7 if is_ovn else 0.9)
+            if is_ovn or near:
+                hint = f" Did you mean {near[0]}? Set it with the option {known[near[0]].option}." if near else ""
+                warnings.append(f"{column}.{name}: this is not a known chassis setting. It is stored but may have no effect.{hint}")
+    return warnings
 
 
 def parse_keys(row: dict) -> dict:

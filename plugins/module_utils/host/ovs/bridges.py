@@ -68,10 +68,22 @@ def bridges(database: Session) -> dict[str, dict]:
     return {row["name"]: row["external_ids"] for row in database.read([op.select("Bridge", [], ["name", "external_ids"])])[0]}
 
 
+def fake_bridge_faults(database: Session, path: str, name: str | None) -> list[Fault]:
+    """Return an error if `name` is a fake bridge (ovs-vsctl add-br NAME PARENT VLAN), which has no Bridge row."""
+    ports = database.read([op.select("Port", [["name", "==", name], ["fake_bridge", "==", True]], ["tag"])])[0] if name else []
+    if not ports:
+        return []
+    (parent, _external_ids), vlan = bridge_with(database, str(name)) or ("its parent bridge", {}), ports[0]["tag"] or 0
+    return [Fault(path, f"{name} is an Open vSwitch fake bridge (VLAN {vlan} on {parent}), which this collection does not manage. "
+                        f"Use {parent} with VLAN tag {vlan} instead, or delete the fake bridge with ovs-vsctl del-br.")]
+
+
 def bridge_faults(database: Session, path: str, name: str) -> list[Fault]:
     """A link of others that has the name of a bridge which is to be made. It is looked for first: a bridge has its row before its link."""
     if not _is_link(name) or name in bridges(database):
         return []
+    if fake := fake_bridge_faults(database, path, name):
+        return fake
     with Links() as links:
         link = links.get(name)
     if link is None or link.kind == OVS_LINK:

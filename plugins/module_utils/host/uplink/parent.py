@@ -12,7 +12,7 @@ from ...model.marks import UPLINK_MARK
 from ...ovsdb.session import Session
 from ..links.links import OVS_LINK, Link, Links
 from ..links.names import link_faults
-from ..ovs.bridges import bridge_faults, bridge_with, bridges, external_ids, require
+from ..ovs.bridges import bridge_faults, bridge_with, bridges, external_ids, fake_bridge_faults, require
 from ..ovs.cards import shared
 from .spec import AUTO, NATIVE, OVS, PHYSICAL, Uplink
 
@@ -195,6 +195,7 @@ def _require_no_port(session: Session, uplink: Uplink, name: str) -> None:
     bridge, marks = bridge_with(session, name) or (None, {})
     if bridge in (None, uplink.own_bridge) or marks.get(UPLINK_MARK) == uplink.name:
         return
+    require(fake_bridge_faults(session, "parent", name))
     if UPLINK_MARK in marks:
         raise _fault("parent", (
             f"{name} is already used by the uplink {marks[UPLINK_MARK]}. Set vlan on one of the two uplinks, or choose another interface."

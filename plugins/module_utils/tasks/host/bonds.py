@@ -10,7 +10,7 @@ from ...errors import Fault, InvalidInput
 from ...host.links.links import Links
 from ...host.links.names import link_faults
 from ...host.ovs.apply import apply_host, host_database, require_interface
-from ...host.ovs.bridges import bridges, ports_of, read_port, require
+from ...host.ovs.bridges import bridges, fake_bridge_faults, ports_of, read_port, require
 from ...host.ovs.cards import card_faults, up_steps
 from ...model import open_vswitch as model
 from ...model.edits import Merge
@@ -47,6 +47,7 @@ def run_bond(params: dict, check_mode: bool) -> dict:
 def bond_want(database: Session, params: dict) -> Want:
     """The bond with exactly its members: one that stays keeps its row, and the port its own."""
     name, bridge = params["name"], params["bridge"]
+    require(fake_bridge_faults(database, "bridge", bridge))
     _require_bond(database, name)
     if params["state"] == "absent":
         gone = bridge is None or name in ports_of(database, bridge)

@@ -13,6 +13,7 @@ from ...host.ovs.apply import apply_host, host_database, interface_trouble, requ
 from ...host.ovs.bridges import (
     bridge_faults,
     bridges,
+    fake_bridge_faults,
     mapping,
     mapping_faults,
     mapping_warnings,
@@ -80,7 +81,7 @@ def run_bridge(params: dict, check_mode: bool) -> dict:
 
 
 def bridge_want(database: Session, params: dict) -> Want:
-    require(link_faults("name", params["name"]))
+    require(link_faults("name", params["name"]) or fake_bridge_faults(database, "name", params["name"]))
     if params["state"] == "absent":
         return Want([model.absent_bridge(params["name"])])
     require(bridge_faults(database, "name", params["name"]))
@@ -107,6 +108,7 @@ def _is_link(session: Session, params: dict) -> bool:
 
 def port_want(database: Session, params: dict) -> Want:
     name, bridge = params["name"], params["bridge"]
+    require(fake_bridge_faults(database, "bridge", bridge))
     if params["state"] == "absent":
         return _absent_port(database, name, bridge)
     port = read_port(database, name)
@@ -161,7 +163,8 @@ def run_mapping(params: dict, check_mode: bool) -> dict:
         result = apply_host(session, params, check_mode, lambda database: mapping_want(database, params))
         result["warnings"] = mapping_warnings(session)
         if params["state"] == "present" and params["bridge"] not in bridges(session):
-            result["warnings"] += [f"{params['network']} is mapped to the bridge {params['bridge']}, which does not exist (yet)."]
+            fake = [fault.message for fault in fake_bridge_faults(session, "bridge", params["bridge"])]
+            result["warnings"] += fake or [f"{params['network']} is mapped to the bridge {params['bridge']}, which does not exist (yet)."]
     return result
 
 

@@ -10,6 +10,7 @@ from dataclasses import replace
 from ...arguments import APPEND, OPEN_VSWITCH, REPLACE, STATE, TLS, endpoints, merge
 from ...connect import Connection
 from ...errors import InvalidInput, Unreachable, having_done
+from ...firewalld import firewalld_warnings
 from ...host.chassis import keys as chassis_keys
 from ...host.chassis.identity import file_steps, host_warnings, identity_faults, override_faults, rivals, stale_rows, was_chassis
 from ...host.chassis.integration import moving_faults
@@ -55,6 +56,7 @@ ARGUMENTS = merge(
 )
 # Settings that ovs-vswitchd reads only when it starts.
 READ_AT_START = ("hw-offload",)
+TUNNEL_PORTS = {"geneve": "6081/udp", "vxlan": "4789/udp", "stt": "7471/tcp"}
 
 
 def run_chassis(params: dict, check_mode: bool) -> dict:
@@ -103,7 +105,9 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
         unasked = []
     restart = _restart_warnings(chassis, row["other_config"])
     warnings = unasked + release_warnings(params, version) + shadow_warnings(params, now, chassis.system_id) + restart
-    warnings += host_warnings(chassis) + mapping_warnings(session)
+    warnings += host_warnings(chassis) + mapping_warnings(session) + chassis_keys.unknown_key_warnings(params, chassis.system_id)
+    encap_types = Merge(chassis.external_ids).apply(now).get("ovn-encap-type", "")
+    warnings += firewalld_warnings(chassis.encap_ip, [port for name, port in TUNNEL_PORTS.items() if name in encap_types])
     told = {"system_id": chassis.system_id, "replaced": sorted(replaced), "ovn_version": version, "restart_needed": bool(restart)}
     return {**result, **told, "stale": sorted(stale), "uplinks": _uplinks(now), "warnings": warnings}
 

@@ -9,9 +9,7 @@ import os
 from collections.abc import Callable
 
 from ...arguments import OPEN_VSWITCH, REPLACE, STATE, merge, option_argument
-from ...errors import Fault
 from ...host.ovs.apply import apply_open_vswitch
-from ...host.ovs.bridges import require
 from ...model import open_vswitch as model
 from ...model.rows import Want, row
 from ...model.table import Table
@@ -34,17 +32,17 @@ def _work(table: Table) -> Callable[[dict, bool], dict]:
     def work(params: dict, check_mode: bool) -> dict:
         key = tuple(params[name] for name in table.key)
         columns = columns_of(table, params) if params["state"] == "present" else {}
-        require(_missing_files(columns) if table is model.SSL else [])
         want = Want([row(table, key, columns, parent=model.ROOT, state=params["state"])])
-        return apply_open_vswitch(params, check_mode, lambda _: want)
+        result = apply_open_vswitch(params, check_mode, lambda _: want)
+        return {**result, "warnings": [*result.get("warnings", ()), *_missing_files(columns)]}
 
     return work
 
 
-def _missing_files(columns: dict) -> list[Fault]:
+def _missing_files(columns: dict) -> list[str]:
     """Files that are not there. Open vSwitch would go on without a word, and connect to nobody; an authority's it may fetch itself."""
     fetched = ("ca_cert",) if columns.get("bootstrap_ca_cert") else ()
-    return [Fault(name, f"there is no file {columns[name]} on this host. Put it there first, or correct its name.")
+    return [f"{name}: there is no file {columns[name]} on this host. TLS connections will fail until the file exists."
             for name in ("private_key", "certificate", "ca_cert")
             if columns.get(name) and name not in fetched and not os.path.isfile(columns[name])]
 

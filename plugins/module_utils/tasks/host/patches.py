@@ -8,7 +8,7 @@ from __future__ import annotations
 from ...arguments import OPEN_VSWITCH, STATE, merge
 from ...errors import Fault
 from ...host.ovs.apply import apply_open_vswitch
-from ...host.ovs.bridges import bridges, ports_of, read_port, require
+from ...host.ovs.bridges import bridges, fake_bridge_faults, ports_of, read_port, require
 from ...model import open_vswitch as model
 from ...model.edits import Merge
 from ...model.marks import OWNER_MARK
@@ -37,6 +37,7 @@ def run_patch(params: dict, check_mode: bool) -> dict:
 def patch_want(database: Session, params: dict) -> Want:
     """Both ends, which are of no use without each other."""
     rows: list[Row] = []
+    require([fault for _name, bridge, _peer in ENDS for fault in fake_bridge_faults(database, bridge, params[bridge])])
     require(_foreign(database, params))
     for name, bridge, peer in ENDS:
         if params["state"] == "present":

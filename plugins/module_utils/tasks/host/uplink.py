@@ -15,6 +15,7 @@ from ...host.ovs.apply import Notes, apply_host, host_database, require_interfac
 from ...host.ovs.bridges import mapping_warnings
 from ...host.uplink.leaving import leaving_steps, require_unused
 from ...host.uplink.native import native_warnings, native_wire
+from ...host.uplink.network_managers import manager_warnings
 from ...host.uplink.parent import NATIVE, OVS, PHYSICAL, UplinkParent, find_parent
 from ...host.uplink.physical import physical_wire
 from ...host.uplink.record import records_row
@@ -69,6 +70,8 @@ def _present(session: Session, links: Links, uplink: Uplink, params: dict, check
     if wire.port and not check_mode:
         require_interface(session, wire.port)
     warnings = mapping_warnings(session) + (native_warnings(links, uplink, sure(parent.link)) if parent.kind == NATIVE else [])
+    if parent.kind == PHYSICAL and parent.link and parent.link.alias != uplink.alias:
+        warnings += manager_warnings(parent.link, uplink.mtu)
     return {**result, "warnings": warnings, "bridge": wire.bridge, "type": parent.kind, "parent": parent.name}
 
 
