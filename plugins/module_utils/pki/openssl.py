@@ -113,5 +113,5 @@ def name_faults(path: str, common_name: str, names: list[str]) -> list[Fault]:
             f"{common_name!r} is not a valid common name. Use 1 to 64 letters, digits, dots, colons, _ and -."
         )))
     faults += [Fault(f"{path}names", f"{name!r} is not a valid IP address or host name.")
-               for name in names if not HOST_NAME.fullmatch(name) and alternative(name).startswith("DNS:")]
+               for name in names if not HOST_NAME.fullmatch(name) and ("%" in name or alternative(name).startswith("DNS:"))]
     return faults

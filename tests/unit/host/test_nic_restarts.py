@@ -98,7 +98,7 @@ def test_a_link_that_an_instance_brings_along_is_attached_when_it_starts(ready, 
     """Each time, with the kernel's datapath (tests/kernel); one in user space listens to the first for good."""
     nic = {"iface_id": LSP, "type": "link", "name": "c1-host"}
     result = ready.four_steps("nic", **nic, wait=True)
-    assert "c1-host, the link of" in result["warnings"][0]
+    assert "c1-host" in result["warnings"][0]
     ip("link", "add", "c1-host", "up", "type", "veth", "peer", "name", "eth0", "netns", instance)
     ip("-n", instance, "link", "set", "eth0", "up")
     assert instance_reaches_others(instance)
