@@ -41,7 +41,7 @@ options:
           - icmp
       port:
         description:
-          - The port that is spoken to.
+          - The destination port. If the target is a NIC, this is the port on the NIC, after any port mapping of a forward or load balancer.
         type: int
       reachable:
         description:
@@ -51,6 +51,13 @@ options:
       only:
         description:
           - Whether all other instances must not reach them.
+        type: bool
+        default: false
+      direct:
+        description:
+          - Check forbidden connections only against the target's own addresses.
+          - By default, O(expectations[].reachable=false) and O(expectations[].only) also check every forward, load balancer, NAT rule and
+            routed prefix that leads to the target.
         type: bool
         default: false
 """

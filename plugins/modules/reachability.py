@@ -102,6 +102,22 @@ expectations:
         reason:
           description: Why not.
           type: str
+        via:
+          description:
+            - The forwards, load balancers, NAT rules and routed prefixes through which a forbidden connection reaches its target.
+          type: list
+          elements: str
+          sample: [forward 198.18.2.5 tcp port 2222]
+        partial:
+          description: Whether the connection works for some load balancer backends or ECMP next hops and fails for others.
+          type: bool
+        blocked_by_policy:
+          description: Whether an ACL or a router policy blocks the connection.
+          type: bool
+        uplink_source:
+          description: The source address with which the first packet leaves through an uplink. Empty if the packet stays inside OVN.
+          returned: with O(details)
+          type: str
         remedy:
           description: What to do so that it does.
           type: str

@@ -21,13 +21,15 @@ def explain(result: dict, hostvars: Mapping[str, Mapping], system_ids: Mapping[s
 
     C(result) is that of the module reachability, with details; C(system_ids) are the chassis of the inventory by host.
     """
-    (expectation,) = result["expectations"]
+    expectation, *negated = result["expectations"]
     if not expectation["connections"]:
         return [f"{expectation['expectation']}: one of the two has no NIC, so there is no connection to look at."]
     first = expectation["connections"][0]
     hosts = {name: said for host, name in system_ids.items() if (said := hostvars[host].get("__common_host_seen"))}
     sections = {
         "By OVN's flows": _verdicts(expectation),
+        "Indirect paths": [f"{each['from']} reaches {each['to']} through {', '.join(each['via'])}."
+                           for other in negated for each in other["connections"] if each["via"] and each["reached"]],
         "What to do": _remedies(first, hosts),
         "What was asked for": (f"{name}: {_options(entry)}" for name, entry in first["entries"].items()),
         "Ports": map(_port, first["ports"]),
@@ -40,9 +42,16 @@ def explain(result: dict, hostvars: Mapping[str, Mapping], system_ids: Mapping[s
 
 def _verdicts(expectation: dict) -> Iterator[str]:
     for each in expectation["connections"]:
-        yield f"{each['from']} reaches {each['to']}." if each["reached"] else f"{each['from']} does not reach {each['to']}: {each['reason']}."
+        if each["reached"]:
+            yield f"{each['from']} reaches {each['to']}."
+        elif each.get("partial"):
+            yield f"{each['from']} reaches {each['to']} for only some backends or ECMP next hops: {each['reason']}."
+        else:
+            yield f"{each['from']} does not reach {each['to']}: {each['reason']}."
         if each["path"]:
-            yield f"  by {', '.join(each['path'])}"
+            yield f"  Path: {', '.join(each['path'])}"
+        if each.get("uplink_source"):
+            yield f"  Source address on the uplink: {each['uplink_source']}"
     if left := expectation["checked"] - len(expectation["connections"]):
         yield f"And {left} more connections."
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from ..network.base.names import PREFIX, Names
-from .views import Box, Entry, Group, Section, View
+from .views import Box, Entry, Group, Section, View, acl_note
 
 NONE = "none"
 
@@ -23,7 +23,9 @@ def logical(variables: Mapping) -> View:
     peers = {tuple(sorted((routers[each["network"]], routers[each["target_network"]])))
              for each in _present(variables.get("ovn_network_peers")) if {each["network"], each["target_network"]} <= routers.keys()}
     joined = _by_key(pair for one, other in sorted(peers) for pair in ((one, other), (other, one)))
-    nics = _by_key((nic["network"], Entry(label, " ".join(_addresses(nic)))) for _host, label, nic in _nics(variables))
+    inherited = {each["name"]: _acls(each) for each in networks}
+    nics = _by_key((nic["network"], Entry(label, " ".join(_addresses(nic)), note=acl_note([*_acls(nic), *inherited.get(nic["network"], ())])))
+                   for _host, label, nic in _nics(variables))
     published = _by_key(_published(variables))
 
     def group(network: Mapping) -> Group:
@@ -73,6 +75,11 @@ def _addresses(nic: Mapping) -> list[str]:
     return [address for version in (4, 6) if (address := nic.get(f"ipv{version}_address")) not in (None, NONE)]
 
 
+def _acls(resource: Mapping) -> list[str]:
+    names = resource.get("security_acls") or []
+    return [str(name).strip() for name in (names if isinstance(names, (list, tuple)) else str(names).split(","))]
+
+
 def _nics(variables: Mapping) -> Iterator[tuple[str, str, Mapping]]:
     """Each with its host, and what a picture calls it."""
     for instance in _present(variables.get("ovn_instances")):
@@ -83,4 +90,4 @@ def _nics(variables: Mapping) -> Iterator[tuple[str, str, Mapping]]:
 def _published(variables: Mapping) -> Iterator[tuple[str, Entry]]:
     for name, kind in (("ovn_network_forwards", "forward"), ("ovn_network_load_balancers", "load balancer")):
         for each in _present(variables.get(name)):
-            yield each["network"], Entry(each["listen_address"], kind)
+            yield each["network"], Entry(each["listen_address"], "", note=kind)

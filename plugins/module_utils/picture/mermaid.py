@@ -40,7 +40,7 @@ def _lines(view: View) -> Iterator[str]:
 
 
 def _text(box: Box) -> str:
-    lines = [box.label, *box.details, *(each.label for each in box.entries[:MOST])]
+    lines = [box.label, *box.details, *(f"{each.label} ({each.note})" if each.note else each.label for each in box.entries[:MOST])]
     if len(box.entries) > MOST:
         lines.append(f"and {len(box.entries) - MOST} more")
     return "<br>".join(map(_plain, lines))

@@ -117,7 +117,8 @@ def _ways(expectation: dict) -> str:
 
 def _way(connection: dict) -> str:
     keys = json.dumps([*connection["path"], *(f"host {name}" for name in connection["chassis"])])
-    words = f"{' → '.join([connection['from'], *connection['path']])}: {connection['reason'] or 'it arrives'}."
+    via = f" through {', '.join(connection['via'])}" if connection.get("via") else ""
+    words = f"{' → '.join([connection['from'], *connection['path']])}: {connection['reason'] or f'the packet is delivered{via}'}."
     return f'<option data-keys="{escape(keys)}" data-words="{escape(words)}">{escape(connection["from"])} → {escape(connection["to"])}</option>'
 
 
@@ -127,6 +128,7 @@ def _id(view: View) -> str:
 
 def _contents(views: Iterable[View]) -> str:
     """All that is in each box, also what the picture has no room for. No text of it can end the script that holds it."""
-    known = {box.key: {"title": box.label, "details": box.details, "entries": [(each.label, each.detail, each.state) for each in box.entries]}
+    known = {box.key: {"title": box.label, "details": box.details,
+                       "entries": [(each.label, f"{each.detail} {each.note}".strip(), each.state) for each in box.entries]}
              for view in views for box in view.boxes}
     return json.dumps(known, separators=(",", ":")).replace("<", "\\u003c")

@@ -105,7 +105,7 @@ def _group(group: Group, left: float, top: float, drawing: Drawing) -> float:
 
 def _box(box: Box, left: float, top: float, width: float, drawing: Drawing) -> float:
     shown, more = box.entries[:MOST], len(box.entries) - MOST
-    lines = len(box.details) + len(shown) + (more > 0)
+    lines = len(box.details) + len(shown) + sum(bool(entry.note) for entry in shown) + (more > 0)
     height = HEAD + lines * LINE + (6 if lines else 0)
     drawing.tops[box.key] = left + width / 2, top
     parts = [f'<g class="box {box.action}" data-key="{escape(box.key)}"><title>{escape(box.title)}</title>'
@@ -118,6 +118,9 @@ def _box(box: Box, left: float, top: float, width: float, drawing: Drawing) -> f
     for entry in shown:
         parts.append(_entry(entry, left, at, width))
         at += LINE
+        if entry.note:
+            parts.append(f'<text class="soft" x="{left + 26:g}" y="{at - 4:g}">{_cut(entry.note, (width - 32) / SMALL)}</text>')
+            at += LINE
     if more > 0:
         parts.append(f'<text class="soft" x="{left + 12:g}" y="{at:g}">and {more} more</text>')
     drawing.parts.append("".join([*parts, "</g>"]))

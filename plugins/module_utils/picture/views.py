@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from ..reach.survey import Survey
-from ..reach.wiring import LOCALNET, NORMAL, Door, Port, Router, Wiring
+from ..reach.wiring import LOCALNET, NORMAL, Door, Listener, Port, Router, Wiring
 
 UP, DOWN, PLAIN = "up", "down", ""
 ADD, CHANGE, DESTROY = "add", "change", "destroy"
@@ -25,6 +26,8 @@ class Entry:
     state: str = field(default=PLAIN, compare=False)
     intent: str = ""
     action: str = ""
+    # Shown on a second line.
+    note: str = ""
 
     @property
     def label(self) -> str:
@@ -126,9 +129,20 @@ def _router(router: Router, doors: list[Door], joined: list[str], survey: Survey
     details = [f"outside as {addresses[0]}", *addresses[1:]] if addresses else []
     details += [f"by {host.name}" for door in doors if (host := survey.placement.host(door))]
     details += [f"joined to {name}" for name in joined]
-    published = sorted((f"{address} {protocol}/{port}" if port else str(address), " ".join(backends))
-                       for address in router.answers for (protocol, port), backends in survey.wiring.balanced.get(address, {}).items())
-    return Box(f"router {router.name}", router.name, tuple(details), tuple(Entry(*each) for each in published))
+    published = sorted({_listener(each) for each in router.listeners}, key=lambda entry: (entry.text, entry.note))
+    return Box(f"router {router.name}", router.name, tuple(details), tuple(published))
+
+
+def _listener(listener: Listener) -> Entry:
+    text = f"{listener.address} {listener.protocol}/{listener.port}" if listener.port else str(listener.address)
+    backends = [f"{address} port {port}" if port and port != listener.port else str(address) for address, port in listener.backends]
+    return Entry(text, "", note=f"{listener.kind} to {', '.join(backends) or 'no backend'}")
+
+
+def acl_note(names: Iterable[str]) -> str:
+    """Return the label for the ACLs of a NIC, or an empty string if it has none."""
+    listed = ", ".join(sorted(set(names)))
+    return listed and f"ACL {listed}"
 
 
 def _network(switch: str, wiring: Wiring) -> Box:
@@ -141,7 +155,7 @@ def _network(switch: str, wiring: Wiring) -> Box:
 def _nic(port: Port, detail: str, wiring: Wiring) -> Entry:
     """It changes with its ACLs."""
     intent = port.intent + "".join(wiring.intents[f"ACL {acl}"] for acl in sorted(port.acls))
-    return Entry(str(port), detail, UP if port.is_up else DOWN, intent)
+    return Entry(str(port), detail, UP if port.is_up else DOWN, intent, note=acl_note(port.acls))
 
 
 def _joined(wiring: Wiring) -> dict[str, list[str]]:

@@ -6,30 +6,41 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ..errors import Fault, InvalidInput
 from .judge import Pair, Verdict
 from .packet import ICMP, Service
+from .paths import indirect_paths, published_services
 from .places import Places, Spot
+from .wiring import Wiring
 
 HIGHEST_PORT = 65535
+# Forwarded ports of one target that are traced for a warning. A port range can have thousands.
+MAX_PUBLISHED = 8
+MAX_NAMED_PATHS = 5
 
 
 @dataclass(frozen=True)
 class Expectation:
-    """C(wanted) are the connections that shall come about, or shall not; C(others) those of everybody else, who shall not.
-    C(lack) says why one that wants connections has none to speak of."""
+    """An expectation resolved to connections.
+
+    C(wanted) are the connections that it names, and C(others) those that C(only) forbids. C(indirect) are the other paths of all forbidden
+    connections. C(published) are forwarded ports that an expectation without a protocol does not cover. C(lack) explains why a positive
+    expectation has no connections.
+    """
 
     text: str
     options: dict
     wanted: tuple[Pair, ...]
     others: tuple[Pair, ...] = ()
     lack: str = ""
+    indirect: tuple[Pair, ...] = ()
+    published: tuple[Pair, ...] = ()
 
     @property
     def pairs(self) -> tuple[Pair, ...]:
-        return (*self.wanted, *self.others)
+        return (*self.wanted, *self.others, *self.indirect, *self.published)
 
 
 @dataclass(frozen=True)
@@ -39,6 +50,7 @@ class Finding:
     expectation: Expectation
     broken: tuple[Verdict, ...]
     kept: tuple[Verdict, ...]
+    warning: str = ""
 
     @property
     def is_met(self) -> bool:
@@ -57,15 +69,33 @@ def read_expectations(entries: Iterable[dict], places: Places, *, partly: bool =
 def _read(entry: dict, path: str, places: Places, faults: list[Fault], unknown: list[Fault]) -> Expectation:
     service = _service(entry, path, faults)
     sources, targets = (_ends(entry[option], f"{path}.{option}", places, unknown) for option in ("from", "to"))
+    is_negative = entry.get("reachable") is False
     wanted = _pairs(sources, targets, service, places)
+    if not is_negative:  # the outside only has to be reachable in the address families of the uplink
+        wanted = [pair for pair in wanted if places.has_uplink(pair.source, pair.target)] or wanted
     if sources and targets and not wanted:
         unknown.append(Fault(path, "both ends are the same, or have no address of one family in common. Name others."))
     named = {end.port for end in (*sources, *targets)}
     everybody = [Spot(address, port) for port in places.ports if port.instance for address in port.addresses] if entry.get("only") else []
     others = _pairs([end for end in everybody if end.port not in named], targets, service, places)
     empty = ", ".join(entry["to" if sources else "from"])
-    lack = f"there is no NIC in {empty}" if entry.get("reachable") is not False and not (sources and targets) else ""
-    return Expectation(_text(entry, service), entry, tuple(wanted), tuple(others), lack)
+    lack = f"there is no NIC in {empty}" if not is_negative and not (sources and targets) else ""
+    forbidden = [] if entry.get("direct") else [*(wanted if is_negative else ()), *others]
+    published = [] if entry.get("protocol") or service.port else _published(forbidden, places.wiring)
+    return Expectation(_text(entry, service), entry, tuple(wanted), tuple(others), lack,
+                       _indirect(forbidden, places.wiring), _indirect(published, places.wiring))
+
+
+def _indirect(pairs: list[Pair], wiring: Wiring) -> tuple[Pair, ...]:
+    """Return a copy of each connection for every indirect path to its target."""
+    paths = {key: indirect_paths(*key, wiring) for key in {(pair.target, pair.service) for pair in pairs}}
+    return tuple(replace(pair, via=path) for pair in pairs for path in paths[pair.target, pair.service])
+
+
+def _published(pairs: list[Pair], wiring: Wiring) -> list[Pair]:
+    """Return a copy of each connection for the first few forwarded ports of its target."""
+    services = {target: published_services(target, wiring)[:MAX_PUBLISHED] for target in {pair.target for pair in pairs}}
+    return [replace(pair, service=service) for pair in pairs for service in services[pair.target]]
 
 
 def _service(entry: dict, path: str, faults: list[Fault]) -> Service:
@@ -91,9 +121,8 @@ def _ends(words: list[str], path: str, places: Places, faults: list[Fault]) -> l
 
 
 def _pairs(sources: Iterable[Spot], targets: list[Spot], service: Service, places: Places) -> list[Pair]:
-    """Each with each, as far as they can speak to each other. With the outside that is in the families of their uplinks, if they have any."""
-    pairs = [Pair(source, target, service) for source in sources for target in targets if places.may_speak(source, target)]
-    return [pair for pair in pairs if places.has_uplink(pair.source, pair.target)] or pairs
+    """Return a connection from each source to each target of the same address family."""
+    return [Pair(source, target, service) for source in sources for target in targets if places.may_speak(source, target)]
 
 
 def _text(entry: dict, service: Service) -> str:
@@ -106,16 +135,41 @@ def _text(entry: dict, service: Service) -> str:
 def finding(expectation: Expectation, verdicts: dict[Pair, Verdict]) -> Finding:
     """Compare what is with what is expected."""
     shall = expectation.options.get("reachable") is not False
-    judged = [(verdicts[pair], expected) for pairs, expected in ((expectation.wanted, shall), (expectation.others, False)) for pair in pairs]
+    exposed = _exposed(expectation.indirect, verdicts)
+    judged = [(exposed.get(pair, verdicts[pair]), expected) for pairs, expected in ((expectation.wanted, shall), (expectation.others, False))
+              for pair in pairs]
     broken, kept = (tuple(verdict for verdict, expected in judged if verdict.is_as(expected) == good) for good in (False, True))
-    return Finding(expectation, broken, kept)
+    uncovered = next((verdicts[pair] for pair in expectation.published if verdicts[pair].is_reached), None)
+    if broken or not (uncovered and uncovered.pair.via):
+        return Finding(expectation, broken, kept)
+    example = in_words(replace(uncovered, via=(uncovered.pair.via.label,)), with_service=True)
+    return Finding(expectation, broken, kept, f"The expectation '{expectation.text}' checks only ping, but {example}. "
+                                              "Set port to check that connection, or set protocol: icmp to silence this warning.")
 
 
-def in_words(verdict: Verdict) -> str:
-    """A verdict as a sentence."""
-    source, target = verdict.pair.source, verdict.pair.target
-    does = "reaches" if verdict.is_reached else "reaches only some backends of" if verdict.is_partial else "does not reach"
-    return f"{source} {does} {target}{f': {verdict.reason}' if verdict.reason else ''}"
+def _exposed(indirect: Iterable[Pair], verdicts: dict[Pair, Verdict]) -> dict[Pair, Verdict]:
+    """Return, by direct connection, a verdict that names all open indirect paths."""
+    found: dict[Pair, Verdict] = {}
+    for pair in indirect:
+        if pair.via and not verdicts[pair].is_as(False):
+            direct = replace(pair, via=None)
+            first = found.get(direct) or (replace(verdicts[direct], via=("its own address",)) if verdicts[direct].is_reached else verdicts[pair])
+            found[direct] = replace(first, via=tuple(sorted({*first.via, pair.via.label})))
+    return found
+
+
+def in_words(verdict: Verdict, *, with_service: bool = False) -> str:
+    """Describe a verdict in one sentence."""
+    pair = verdict.pair
+    does = "reaches" if verdict.is_reached or verdict.is_partial else "does not reach"
+    return "".join((
+        f"{pair.source} {does} {pair.target}",
+        f" on {pair.service}" if with_service else "",
+        f" through {', '.join(verdict.via[:MAX_NAMED_PATHS])}" if verdict.via else "",
+        f" and {len(verdict.via) - MAX_NAMED_PATHS} more paths" if verdict.via[MAX_NAMED_PATHS:] else "",
+        " for only some backends or ECMP next hops" if verdict.is_partial else "",
+        f": {verdict.reason}" if verdict.reason else "",
+    ))
 
 
 def turned(before: Finding, after: Finding) -> list[Verdict]:

@@ -5,11 +5,13 @@
 
 from __future__ import annotations
 
+import ipaddress
 from dataclasses import dataclass
 
 from ..network.base.addresses import Address
 from .places import Spot
-from .wiring import Port, Wiring
+from .trace import Question
+from .wiring import Door, Port, Wiring
 
 ICMP = "icmp"
 PROTOCOLS = ("tcp", "udp", "sctp", ICMP)
@@ -43,16 +45,17 @@ class Service:
         return f"{self.protocol} && {self.protocol}.src == {source} && {self.protocol}.dst == {target}"
 
 
-def packet(sender: Spot, receiver: Spot, service: Service, wiring: Wiring, *, is_answer: bool = False) -> str:
+def packet(sender: Spot, receiver: Spot, service: Service, wiring: Wiring, *, is_answer: bool = False, door: Door | None = None) -> str:
     """The packet that one sends to the other: the first of a connection, or what is answered to that. Raises NoWay."""
-    inport, mac, hop = _from_port(sender.port, sender, receiver, wiring) if sender.port else _from_outside(receiver.address, wiring)
+    inport, mac, hop = _from_port(sender.port, sender, receiver, wiring) if sender.port else _from_outside(receiver, wiring, door)
     return _words(inport, mac, hop, sender, receiver, service, is_answer)
 
 
-def handed_on(at: str, sender: Spot, receiver: Address, service: Service, wiring: Wiring, *, is_answer: bool) -> str | None:
+def handed_on(question: Question, sender: Spot, receiver: Address, service: Service, wiring: Wiring, *, is_answer: bool) -> str | None:
     """The packet as it leaves a router's port, once the NIC that has the address has answered. None where there is no such NIC."""
-    entrance, router = wiring.entrances.get(at, (None, None))
-    nic = entrance and next((each for each in wiring.holders.get(receiver, ()) if each.switch == entrance.switch), None)
+    entrance, router = wiring.entrances.get(question.port, (None, None))
+    hop = ipaddress.ip_address(question.so_far.next_hop or receiver)
+    nic = entrance and next((each for each in wiring.holders.get(receiver if hop.is_unspecified else hop, ()) if each.switch == entrance.switch), None)
     return _words(entrance.name, router.mac, nic.mac, sender, Spot(receiver), service, is_answer) if entrance and router and nic else None
 
 
@@ -66,13 +69,15 @@ def _words(inport: str, mac: str | None, hop: str | None, sender: Spot, receiver
 
 def _from_port(port: Port, sender: Spot, receiver: Spot, wiring: Wiring) -> tuple[str, str | None, str]:
     hop = wiring.next_hop(port, sender.address, receiver.address)
-    if hop is None:
-        raise NoWay(f"network {port.network} has no router, and {receiver} is not in it")
-    return port.name, port.mac, hop
+    if hop is None and not wiring.localnet(port):
+        raise NoWay(f"{receiver} is not in network {port.network}, which has no router")
+    return port.name, port.mac, hop or STRANGER
 
 
-def _from_outside(target: Address, wiring: Wiring) -> tuple[str, str, str]:
-    door = wiring.door_to(target)
+def _from_outside(target: Spot, wiring: Wiring, door: Door | None) -> tuple[str, str, str | None]:
+    if target.port and target.address in target.port.addresses and (localnet := wiring.localnet(target.port)):
+        return localnet.name, STRANGER, target.port.mac
+    door = door or next(iter(wiring.doors_to(target.address)), None)
     if door is None:
-        raise NoWay(f"no router has {target} on an uplink")
+        raise NoWay(f"no router exposes {target.address} on an uplink")
     return door.port.name, STRANGER, door.beside.mac

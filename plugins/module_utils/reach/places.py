@@ -35,7 +35,7 @@ class Places:
 
     def __init__(self, wiring: Wiring):
         self.ports = [port for _name, port in sorted(wiring.ports.items()) if port.kind == NORMAL]
-        self._wiring = wiring
+        self.wiring = wiring
         self._named: dict[str, dict[str, list[Port]]] = {"instance": {}, "network": {}, "acl": {}, "port": {}}
         for port in self.ports:
             if port.instance:
@@ -62,7 +62,7 @@ class Places:
             address = ipaddress.ip_address(word)
         except ValueError:
             return self._addressed(word)
-        ports = self._wiring.holders.get(address, [])
+        ports = self.wiring.holders.get(address, [])
         if len(ports) > 1:
             raise ValueError(f"{word} is the address of {' and '.join(map(str, ports))}. Name the one that is meant.")
         return [Spot(address, *ports)]
@@ -81,7 +81,7 @@ class Places:
     def has_uplink(self, source: Spot, target: Spot) -> bool:
         """Whether one who speaks with the outside has an uplink of that family."""
         inside = [one.port for one, other in ((source, target), (target, source)) if one.port and other.address in ANYWHERE.values()]
-        return all(source.address.version in self._wiring.uplink_families(port) for port in inside)
+        return all(source.address.version in self.wiring.uplink_families(port) for port in inside)
 
     def _ports(self, word: str) -> list[Port]:
         kind, _blank, name = word.partition(" ")

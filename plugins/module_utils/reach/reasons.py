@@ -37,6 +37,10 @@ class Obstacle(NamedTuple):
 
     reason: str
     remedy: str
+    # An ACL or a router policy blocks the packet, which is no outage.
+    is_policy: bool = False
+    # The packet itself is delivered, so the obstacle does not prove isolation.
+    is_delivered: bool = False
 
 
 @dataclass(frozen=True)
@@ -62,9 +66,9 @@ class Reasons:
         if trace.question:  # the last flows are those that the router's question met, which goes to all, and not the packet's
             return Obstacle(*NOBODY)
         if "_acl" in trace.last.stage and trace.acl:
-            return self._refused(trace.acl)
+            return self._refused(trace.acl)._replace(is_policy=True)
         said, remedy = next((words for ends, words in STAGES.items() if trace.last.stage.endswith(ends)), ("it is dropped", UNFORESEEN))
-        return Obstacle(f"{said} (in {trace.last.stage}, {trace.last.match})", remedy)
+        return Obstacle(f"{said} (in {trace.last.stage}, {trace.last.match})", remedy, is_policy=trace.last.stage == "lr_in_policy")
 
     def _astray(self, outputs: Iterable[tuple[str, str]], target: Spot) -> Obstacle:
         left = [port for port, kind in outputs if kind == LOCALNET]

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -28,7 +29,11 @@ DECIDING = re.compile(rf"{RULES.pattern}|ls_in_lb|lr_(in|out)_(ip_routing|policy
 ON_THE_WAY = re.compile(r'^ingress\(dp="([^"]*)"', re.MULTILINE)
 CHANGED = re.compile(r"ct_[sd]nat\w*\(ip|ct_lb\w*\(backends=")
 HIDDEN = re.compile(r"^\s*ct_snat\w*\(ip[46]\.src=(?P<address>[^)]+)\)", re.MULTILINE)
-TRANSLATED = re.compile(r"ct_dnat\w*\(ip[46]\.dst=([^)]+)\)|ct_lb\w*\(backends=([^,;)]+)")
+TRANSLATED = re.compile(r"ct_dnat\w*\(ip[46]\.dst=([^)]+)\)|ct_lb\w*\(backends=([^;)]+)")
+# The alternatives among which ovn-trace picks at random: ECMP members and load balancer backends.
+CHOICES = re.compile(r"(?:= select\((?:values=\()?|ct_lb\w*\(backends=)([^;)]+)")
+NEXT_HOP = re.compile(r"^ *(?:xx)?reg0 = (?:ip[46]\.dst|([\da-f]*[.:][\da-f.:]+));", re.MULTILINE)
+RESOLVED = re.compile(r"lr_in_arp_resolve .*reg0 == ([\da-f.:]+)")
 ASKING = re.compile(r'lr_in_arp_request .*\n *(?:arp|nd_ns) \{(?s:.*?)egress\(.*outport="(?P<port>[^"]*)"')
 
 
@@ -54,10 +59,12 @@ class Question:
 
 @dataclass(frozen=True)
 class Trace:
-    """C(outputs) are the ports that the packet came out at, with their types. C(acl) is the last rule that spoke of it, C(last) the last
-    flow that it met. C(is_changed) says whether addresses were translated on the way, C(source) what the sender's became, C(target)
-    the receiver's, as ADDRESS or ADDRESS:PORT. C(path) are the switches and routers that it went through, by their UUIDs; C(flows) those
-    that have decided on it.
+    """The path of one packet.
+
+    C(outputs) are the output ports with their types, C(last) is the last flow that matched, and C(acl) the last ACL flow.
+    C(is_changed) is true after NAT; C(source) is the address after SNAT, and C(targets) are the possible results of the last DNAT, as
+    ADDRESS or ADDRESS:PORT. C(path) has the UUIDs of the switches and routers, and C(flows) the flows that come from user configuration.
+    C(next_hop) is the gateway of the last route, if it has one, and C(resolved) the last address whose MAC address a router looked up.
     """
 
     outputs: tuple[tuple[str, str], ...]
@@ -65,14 +72,22 @@ class Trace:
     acl: Flow | None
     is_changed: bool
     source: str | None = None
-    target: str | None = None
+    targets: tuple[str, ...] = ()
     path: tuple[str, ...] = ()
     flows: tuple[Flow, ...] = ()
     question: Question | None = None
+    next_hop: str = ""
+    resolved: str = ""
 
     def then(self, rest: Trace) -> Trace:
         """This part of a packet's way, and the next."""
-        return replace(rest, path=self.path + rest.path, flows=self.flows + rest.flows, is_changed=self.is_changed or rest.is_changed)
+        return replace(rest, path=self.path + rest.path, flows=self.flows + rest.flows, is_changed=self.is_changed or rest.is_changed,
+                       source=self.source or rest.source, targets=rest.targets or self.targets, resolved=rest.resolved or self.resolved)
+
+
+def odds(text: str) -> int:
+    """Return N such that ovn-trace makes the random choices of this output once in N runs."""
+    return math.prod(choices.count(",") + 1 for choices in CHOICES.findall(text.partition(SUMMARY)[0]))
 
 
 def read_trace(text: str) -> Trace:
@@ -92,10 +107,11 @@ def read_trace(text: str) -> Trace:
 def _way(details: str) -> Trace:
     flows = [Flow(stage, match, int(priority or 0)) for stage, match, priority in FLOW.findall(details)]
     rules = [flow for flow in flows if RULES.fullmatch(flow.stage)]
-    hidden, translated = HIDDEN.search(details), TRANSLATED.search(details)
+    hidden, translated = HIDDEN.search(details), TRANSLATED.findall(details)
     return Trace(
         (), flows[-1] if flows else None, rules[-1] if rules else None, bool(CHANGED.search(details)),
-        source=hidden["address"] if hidden else None, target=translated[1] or translated[2] if translated else None,
+        source=hidden["address"] if hidden else None, targets=tuple("".join(translated[-1]).split(",")) if translated else (),
+        next_hop=["", *NEXT_HOP.findall(details)][-1], resolved=["", *RESOLVED.findall(details)][-1],
         path=tuple(name for name, _same in groupby(ON_THE_WAY.findall(details))),
         flows=tuple(flow for flow in flows if flow.priority > 1 and flow.match != "1" and DECIDING.fullmatch(flow.stage)),
     )

@@ -8,13 +8,14 @@ from __future__ import annotations
 import shutil
 import tempfile
 import time
+from fractions import Fraction
 from pathlib import Path
 
 from ..errors import Refused
 from ..ovsdb.endpoint import Endpoint, Tls
 from ..ovsdb.transport import RpcError, Transport
 from .programs import PATIENCE, Sweeper, credentials, program, remote, run
-from .trace import Trace, read_trace
+from .trace import Trace, odds, read_trace
 
 PROGRAM = "ovn-trace"
 PLAINLY = ("--no-leader-only", "--no-friendly-names", "-vconsole:off")
@@ -25,6 +26,9 @@ FIRST, ANSWER = "new", "est,rpl"
 STATES = 20000
 # What it says when they are used up.
 USED_UP = "use --ct to customize"
+# An outcome with probability 1/N is missed by N * REPEATS runs with a probability of less than 1e-10.
+REPEATS = 24
+MAX_BRANCHES = 1024
 
 
 class Tracer:
@@ -42,13 +46,28 @@ class Tracer:
     def __exit__(self, *exc) -> None:
         self._stop()
 
-    def follow(self, packet: str, backend: str | None = None) -> Trace:
-        """Follow a packet. C(backend) is who is to answer, ADDRESS:PORT, where a load balancer may choose among several."""
-        text = self._alone(packet, backend) if backend else self._ask(packet)
+    def follow(self, packet: str) -> list[Trace]:
+        """Return every distinct trace of a packet, over all ECMP members and load balancer backends, in a stable order.
+
+        ovn-trace picks among them at random, and its options cannot enumerate them: --select-id sets one ID for all routers on the path,
+        and --lb-dst ignores the port and translates the packet before the sender's ACLs. So the packet is traced until the probabilities
+        of the outputs add up to 1. Backends with identical output never add up; REPEATS ends the search for those.
+        """
+        seen: dict[str, int] = {}
+        covered, runs_left = Fraction(0), 1
+        while covered < 1 and runs_left:
+            text = self._ask(packet)
+            runs_left -= 1
+            if text not in seen:
+                seen[text] = odds(text)
+                if seen[text] > MAX_BRANCHES:
+                    raise Refused(f"the packet {packet} can take more than {MAX_BRANCHES} paths. Check the ECMP routes for a loop.")
+                covered += Fraction(1, seen[text])
+                runs_left = REPEATS * max(seen.values())
         try:
-            return read_trace(text)
+            return [read_trace(text) for text in sorted(seen)]
         except ValueError as exc:
-            raise Refused(f"{PROGRAM} does not follow the packet {packet}: {exc}.") from None
+            raise Refused(f"{PROGRAM} cannot trace the packet {packet}: {exc}.") from None
 
     def _ask(self, packet: str) -> str:
         text = self._running().call("trace", [*FORMS, packet], time.monotonic() + PATIENCE)
@@ -56,11 +75,6 @@ class Tracer:
             self._stop()
             text = self._running().call("trace", [*FORMS, packet], time.monotonic() + PATIENCE)
         return text
-
-    def _alone(self, packet: str, backend: str) -> str:
-        """The daemon takes no backend, so a process does it that reads the whole database for one packet."""
-        states = [f"--ct={self._state}"] * 100
-        return run([*self._command, *FORMS, *states, f"--lb-dst={backend}", packet])
 
     def _running(self) -> Transport:
         if self._transport is None:

@@ -6,24 +6,26 @@
 from __future__ import annotations
 
 import ipaddress
+import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, CONFIG_MARK, KIND_MARK
+from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, CONFIG_MARK, FORWARD_MARK, KIND_MARK
 from ..network.base.addresses import Address, Interface, Prefix
 from ..network.base.memory import recalled
 from .trace import LOCALNET
 
 # What is read of the database: columns by table.
 COLUMNS = {
-    "Logical_Switch": ["_uuid", "name", "ports", "load_balancer", "external_ids"],
+    "Logical_Switch": ["_uuid", "name", "ports", "load_balancer", "load_balancer_group", "external_ids"],
     "Logical_Switch_Port": ["_uuid", "name", "type", "addresses", "dynamic_addresses", "options", "up", "enabled", "external_ids"],
-    "Logical_Router": ["_uuid", "name", "ports", "nat", "load_balancer", "load_balancer_group"],
+    "Logical_Router": ["_uuid", "name", "ports", "nat", "static_routes", "load_balancer", "load_balancer_group"],
+    "Logical_Router_Static_Route": ["_uuid", "ip_prefix", "nexthop", "policy"],
     "Logical_Router_Port": ["_uuid", "name", "mac", "networks", "peer"],
-    "NAT": ["_uuid", "type", "external_ip", "logical_ip"],
-    "Load_Balancer": ["_uuid", "vips", "protocol"],
+    "NAT": ["_uuid", "type", "external_ip", "logical_ip", "external_ids"],
+    "Load_Balancer": ["_uuid", "vips", "protocol", "external_ids"],
     "Load_Balancer_Group": ["_uuid", "load_balancer"],
     "Port_Group": ["name", "ports", "external_ids"],
 }
@@ -69,6 +71,17 @@ class RouterPort:
 
 
 @dataclass(frozen=True)
+class Listener:
+    """A forward, load balancer VIP or DNAT rule. Without a C(port) it translates every protocol and port."""
+
+    kind: str
+    address: Address
+    backends: tuple[tuple[Address, int | None], ...]
+    protocol: str = ""
+    port: int | None = None
+
+
+@dataclass(frozen=True)
 class Router:
     """C(answers) are the addresses that it has, translates or balances; C(hidden) what the outside sees under its address only."""
 
@@ -76,6 +89,9 @@ class Router:
     ports: tuple[RouterPort, ...]
     answers: frozenset[Address]
     hidden: tuple[Prefix, ...]
+    # Static routes as (prefix, next hop).
+    routes: tuple[tuple[Prefix, Address], ...] = field(default=(), compare=False)
+    listeners: tuple[Listener, ...] = field(default=(), compare=False)
 
     def hides(self, address: Address) -> bool:
         return any(address in each for each in self.hidden)
@@ -112,10 +128,8 @@ class Wiring:
     # The routers' ports at each switch.
     gateways: dict[str, list[RouterPort]]
     routers: list[Router]
-    # Who answers at a virtual address, ADDRESS:PORT each, by the address, the protocol and the port, which may be any: None.
-    balanced: dict[Address, dict[tuple[str, int | None], tuple[str, ...]]] = field(default_factory=dict)
-    # The switches that balance by themselves, each with each of its virtual addresses.
-    balancing: set[tuple[str, Address]] = field(default_factory=set)
+    # The listeners of the load balancers that are attached to each switch.
+    balancing: dict[str, list[Listener]] = field(default_factory=dict)
     # The names of ACLs by what their rows are marked with.
     acls: dict[str, str] = field(default_factory=dict)
     # What switches and routers are called, by their UUIDs.
@@ -158,10 +172,57 @@ class Wiring:
         """Those that a packet passes on its way through networks, routers and uplinks, which are called as in C(names)."""
         return [door for step in zip(path, path[1:]) if (door := self._doors_between.get(frozenset(step)))]
 
-    def door_to(self, address: Address) -> Door | None:
-        """Where a packet from outside comes in for an address: at the router that answers for it, or that has a way to it."""
-        return next((door for door in self.doors if door.shows(address)), None) or next(
-            (door for door in self.doors if not door.router.hides(address) and any(each.is_on_link(address) for each in door.router.ports)), None)
+    @cached_property
+    def listeners(self) -> list[Listener]:
+        """The listeners of all routers and switches."""
+        return list(dict.fromkeys(each for some in (*(router.listeners for router in self.routers), *self.balancing.values()) for each in some))
+
+    @cached_property
+    def routed(self) -> dict[Address, list[Prefix]]:
+        """The prefixes of static routes, by next hop."""
+        found: dict[Address, list[Prefix]] = {}
+        for prefix, hop in dict.fromkeys(route for router in self.routers for route in router.routes):
+            found.setdefault(hop, []).append(prefix)
+        return found
+
+    def doors_to(self, address: Address) -> list[Door]:
+        """Return the gateways through which the outside can send to an address. Anycast and overlapping subnets have several."""
+        if answering := [door for door in self.doors if door.shows(address)]:
+            return answering
+        exposed = [door for door in self.doors if not door.router.hides(address)]
+        return [door for door in exposed if door.has_inside(address)] or [door for door in exposed if self._routes_inward(door, address)]
+
+    def _routes_inward(self, door: Door, address: Address) -> bool:
+        """Return whether a gateway has a static route to the address that the outside can be assumed to use."""
+        return any(prefix.prefixlen and address in prefix and not door.beside.is_on_link(hop) and not self._is_private(address)
+                   for prefix, hop in door.router.routes)
+
+    def _is_private(self, address: Address) -> bool:
+        return any(address in prefix for prefix in self._private_prefixes)
+
+    @cached_property
+    def _private_prefixes(self) -> list[Prefix]:
+        """The subnets behind SNAT, and the internal routes of the NICs in them. The outside has no route to these."""
+        hidden = [prefix for router in self.routers for prefix in router.hidden if prefix.prefixlen]
+        internal = [text for hop in self.routed if hop in self.holders and any(hop in prefix for prefix in hidden)
+                    for port in self.holders[hop] for text in json.loads(port.intent or "{}").get(f"ipv{hop.version}_routes") or ()]
+        return [*hidden, *_read(_prefix, internal)]
+
+    def localnet(self, port: Port) -> Port | None:
+        """Return the localnet port that bridges a port's switch to a physical network, if there is one."""
+        return next((each for each in self.members[port.switch] if each.kind == LOCALNET), None)
+
+    def is_bridged(self, address: Address, port: Port | None) -> bool:
+        """Return whether the port has this address directly on a physical network."""
+        return bool(port and address in port.addresses and self.localnet(port))
+
+    def expects_snat(self, port: Port, version: int) -> bool:
+        """Return whether the stored configuration of a port's network enables NAT for an address family."""
+        return json.loads(self.intents.get(f"network {port.network}", "{}")).get(f"ipv{version}_nat") is True
+
+    def is_routed_to(self, address: Address, port: Port) -> bool:
+        """Return whether a static route, other than a default route, sends the address to this port."""
+        return any(prefix.prefixlen and address in prefix for hop in port.addresses for prefix in self.routed.get(hop, ()))
 
     def uplink_families(self, port: Port) -> set[int]:
         """The address families in which a port's network has a way outside."""
@@ -169,17 +230,17 @@ class Wiring:
         return {interface.version for door in self.doors if beside & set(door.router.ports) for interface in door.beside.interfaces}
 
     def is_answered(self, address: Address) -> bool:
-        """Whether it is an address of a router, or one that a router answers for."""
-        return any(address in router.answers for router in self.routers)
+        """Return whether the address belongs to a router, a NAT rule or a load balancer."""
+        return address in self._answered
 
-    def backends(self, address: Address, protocol: str, port: int | None) -> tuple[str, ...]:
-        """Who answers at a balanced address."""
-        services = self.balanced.get(address, {})
-        return services.get((protocol, port)) or services.get((protocol, None), ())
+    @cached_property
+    def _answered(self) -> set[Address]:
+        return {each.address for each in self.listeners}.union(*(router.answers for router in self.routers))
 
-    def hairpin(self, port: Port, address: Address, backend: str) -> tuple[Address, int | None] | None:
-        """The address and the port of a backend which is the sender itself, where its switch sends the packet straight back."""
-        return next((each for each in _read(address_and_port, [backend]) if each[0] in port.addresses and (port.switch, address) in self.balancing), None)
+    def switch_backends(self, switch: str, address: Address, protocol: str, port: int | None) -> tuple[tuple[Address, int | None], ...]:
+        """Return the backends among which a switch balances a connection. A VIP with a port takes precedence over one without."""
+        found = {each.port: each.backends for each in self.balancing.get(switch, ()) if each.address == address and each.protocol in ("", protocol)}
+        return found.get(port) or found.get(None, ())
 
     def next_hop(self, port: Port, source: Address, target: Address) -> str | None:
         """The Ethernet address that an instance sends to: that of a neighbour, or of the router. None where there is neither."""
@@ -198,7 +259,9 @@ def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
     acls = {row["external_ids"][ACL_MARK]: entry["name"] for row in tables["Port_Group"]
             if (entry := _entry(row, "network_acls", NAMED)) and ACL_MARK in row["external_ids"]}
     members = _members(tables["Port_Group"], acls)
-    found = Wiring({}, {}, {}, _routers(tables, {row["_uuid"]: router_ports[row["name"]] for row in tables["Logical_Router_Port"]}), acls=acls)
+    balancers = _balancers(tables)
+    routers = _routers(tables, {row["_uuid"]: router_ports[row["name"]] for row in tables["Logical_Router_Port"]}, balancers)
+    found = Wiring({}, {}, {}, routers, acls=acls)
     found.names.update({row["_uuid"]: f"router {row['name']}" for row in tables["Logical_Router"]})
     for row in tables["Port_Group"]:
         found.groups[row["name"]] = sorted(switch_ports[each]["name"] for each in row["ports"] if each in switch_ports)
@@ -207,6 +270,7 @@ def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
         network = (_entry(switch, "networks", NAMED) or switch)["name"]
         name = switch["name"] or switch["_uuid"]
         found.names[switch["_uuid"]], found.switches[name] = f"network {network}", network or name
+        found.balancing[name] = _attached(switch, balancers)
         for row in (switch_ports[each] for each in sorted(switch["ports"]) if each in switch_ports):
             port = _port(row, name, network, members.get(row["_uuid"], frozenset()))
             found.ports[port.name] = port
@@ -215,18 +279,44 @@ def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
             if port.kind == ROUTER and (beside := router_ports.get(row["options"].get("router-port"))):
                 found.gateways.setdefault(port.switch, []).append(beside)
                 found.entrances[beside.name] = port, beside
-    _note_balancers(tables, found)
     return found
 
 
-def _note_balancers(tables: Mapping[str, list[dict]], found: Wiring) -> None:
-    addresses: dict[str, list[Address]] = {}
-    for row in tables["Load_Balancer"]:
-        for vip, backends in row["vips"].items():
-            for address, number in _read(address_and_port, [vip]):
-                addresses.setdefault(row["_uuid"], []).append(address)
-                found.balanced.setdefault(address, {})[row["protocol"] or "tcp", number] = tuple(filter(None, backends.split(",")))
-    found.balancing = {(row["name"], address) for row in tables["Logical_Switch"] for each in row["load_balancer"] for address in addresses.get(each, ())}
+def _balancers(tables: Mapping[str, list[dict]]) -> dict[str, list[Listener]]:
+    """Return the listeners of each load balancer and load balancer group, by UUID."""
+    found = {
+        row["_uuid"]: [
+            Listener(_kind(row, "load balancer"), address, tuple(_read(address_and_port, map(str.strip, backends.split(",")))),
+                     (row["protocol"] or "tcp") if port else "", port)
+            for vip, backends in sorted(row["vips"].items()) for address, port in _read(address_and_port, [vip])
+        ]
+        for row in tables["Load_Balancer"]
+    }
+    return {**found, **{row["_uuid"]: _attached(row, found) for row in tables["Load_Balancer_Group"]}}
+
+
+def _attached(row: dict, balancers: Mapping[str, list[Listener]]) -> list[Listener]:
+    return [each for uuid in sorted({*row["load_balancer"], *row.get("load_balancer_group", ())}) for each in balancers.get(uuid, ())]
+
+
+def _dnat_listeners(nats: Iterable[dict]) -> list[Listener]:
+    """Return a listener for each DNAT rule that changes the address. Proxy ARP uses rules that do not."""
+    return [Listener(_kind(row, "NAT rule"), outer, ((inner.ip, None),)) for row in nats if row["type"] != "snat"
+            for outer in _read(ipaddress.ip_address, [row["external_ip"]]) for inner in _read(ipaddress.ip_interface, [row["logical_ip"]])
+            if outer != inner.ip]
+
+
+def _kind(row: dict, default: str) -> str:
+    return "forward" if FORWARD_MARK in row["external_ids"] else default
+
+
+def _routes(rows: Iterable[dict]) -> tuple[tuple[Prefix, Address], ...]:
+    return tuple((prefix, hop) for row in rows if row["policy"] != "src-ip"
+                 for prefix in _read(_prefix, [row["ip_prefix"]]) for hop in _read(ipaddress.ip_address, [row["nexthop"]]))
+
+
+def _prefix(text: str) -> Prefix:
+    return ipaddress.ip_network(text, strict=False)
 
 
 def _read(read: Callable, texts: Iterable[str]) -> Iterator:
@@ -277,20 +367,20 @@ def _addresses(texts: Iterable[str]) -> tuple[str | None, list[Address]]:
     return next((word for word in words if word.count(":") == 5 and len(word) == 17), None), list(_read(ipaddress.ip_address, words))
 
 
-def _routers(tables: Mapping[str, list[dict]], ports: Mapping[str, RouterPort]) -> list[Router]:
+def _routers(tables: Mapping[str, list[dict]], ports: Mapping[str, RouterPort], balancers: Mapping[str, list[Listener]]) -> list[Router]:
     nats = {row["_uuid"]: row for row in tables["NAT"]}
-    balanced = {row["_uuid"]: [address for address, _port in _read(address_and_port, row["vips"])] for row in tables["Load_Balancer"]}
-    groups = {row["_uuid"]: row["load_balancer"] for row in tables["Load_Balancer_Group"]}
+    routes = {row["_uuid"]: row for row in tables["Logical_Router_Static_Route"]}
     found = []
     for row in tables["Logical_Router"]:
         own = [ports[each] for each in sorted(row["ports"]) if each in ports]
         translations = [nats[each] for each in sorted(row["nat"]) if each in nats]
-        balancers = {*row["load_balancer"], *(each for group in row["load_balancer_group"] for each in groups.get(group, ()))}
+        listeners = (*_attached(row, balancers), *_dnat_listeners(translations))
         answers = {interface.ip for port in own for interface in port.interfaces}
         answers |= set(_read(ipaddress.ip_address, (nat["external_ip"] for nat in translations)))
-        answers |= {address for each in balancers for address in balanced.get(each, ())}
+        answers |= {each.address for each in listeners}
         hidden = tuple(_read(ipaddress.ip_network, (nat["logical_ip"] for nat in translations if nat["type"] == "snat")))
-        found.append(Router(row["name"], tuple(own), frozenset(answers), hidden))
+        static = _routes(routes[each] for each in sorted(row["static_routes"]) if each in routes)
+        found.append(Router(row["name"], tuple(own), frozenset(answers), hidden, static, listeners))
     return found
 
 

@@ -23,6 +23,7 @@ EXPECTATION = {
     "port": {"type": "int"},
     "reachable": {"type": "bool", "default": True},
     "only": {"type": "bool", "default": False},
+    "direct": {"type": "bool", "default": False},
 }
 EXPECTATIONS = {"type": "list", "elements": "dict", "options": EXPECTATION}
 ARGUMENTS = merge(
@@ -42,10 +43,12 @@ MOST_TOLD = 20
 def run_reachability(params: dict, connection: Connection) -> dict:
     """The result of the module."""
     survey = Survey.of(connection)
-    results = [told(each, survey, details=params["details"]) for each in survey.judge(params["expectations"], ignore_down=params["ignore_down"])]
+    findings = survey.judge(params["expectations"], ignore_down=params["ignore_down"])
+    results = [told(each, survey, details=params["details"]) for each in findings]
+    warnings = [each.warning for each in findings if each.warning]
     unmet = [f"- {each['expectation']}: {'; '.join(each['broken'])}." for each in results if not each["met"]]
     failed = {"failed": True, "msg": f"{len(unmet)} of {len(results)} expectations are not met:\n" + "\n".join(unmet)} if unmet else {}
-    return {"changed": False, "expectations": results, **failed}
+    return {"changed": False, "expectations": results, **failed, **({"warnings": warnings} if warnings else {})}
 
 
 def told(found: Finding, survey: Survey, *, details: bool = False) -> dict:
@@ -60,10 +63,10 @@ def told(found: Finding, survey: Survey, *, details: bool = False) -> dict:
     }
 
 
-def sentences(verdicts: list[Verdict]) -> list[str]:
+def sentences(verdicts: list[Verdict], *, with_service: bool = False) -> list[str]:
     """The first of them in words."""
     left = len(verdicts) - MOST_TOLD
-    return [*map(in_words, verdicts[:MOST_TOLD]), *([f"and {left} more"] if left > 0 else [])]
+    return [*(in_words(each, with_service=with_service) for each in verdicts[:MOST_TOLD]), *([f"and {left} more"] if left > 0 else [])]
 
 
 def _connection(verdict: Verdict, survey: Survey) -> dict:
@@ -71,6 +74,8 @@ def _connection(verdict: Verdict, survey: Survey) -> dict:
     return {
         "from": str(verdict.pair.source), "to": str(verdict.pair.target), "reached": verdict.is_reached, "reason": verdict.reason,
         "remedy": verdict.obstacle.remedy if verdict.obstacle else "", "path": list(verdict.path), "chassis": list(dict.fromkeys(hosts)),
+        "via": list(verdict.via), "partial": verdict.is_partial,
+        "blocked_by_policy": bool(verdict.obstacle and verdict.obstacle.is_policy),
     }
 
 
@@ -82,6 +87,7 @@ def _details(verdict: Verdict, survey: Survey) -> dict:
         "entries": {name: json.loads(text) for name, text in intents.items() if text},
         "ports": [_stop(stop, survey) for stop in verdict.stops],
         "flows": list(map(str, verdict.flows)),
+        "uplink_source": verdict.uplink_source,
     }
 
 

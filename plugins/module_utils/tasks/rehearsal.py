@@ -37,13 +37,14 @@ def rehearsed(options: TaskOptions, make: Callable[[TaskOptions], dict], expecta
         then = Survey.of(there)
         after = then.judge(expectations, ignore_down=True)
     before = now.judge(expectations, ignore_down=True, partly=True) if made["changed"] else after
-    results = [{**told(new, then), "changes": sentences(turned(old, new))} for old, new in zip(before, after)]
+    results = [{**told(new, then), "changes": sentences(turned(old, new), with_service=True)} for old, new in zip(before, after)]
     faults = [Fault(f"expectations[{index}]", f"{each['expectation']}: {'; '.join(each['broken'])}. {_without(before[index])}")
               for index, each in enumerate(results) if not each["met"]]
     if faults and unmet == FAIL:
         raise InvalidInput(faults)
     picture = graph and drawn(graph, made["plan"].get("entries", made["plan"])["text"], [compared(logical(now), logical(then))], results)
-    found = {"expectations": results, "graph": picture, "warnings": [f"not as expected after this change: {each.message}" for each in faults]}
+    warnings = [*(each.warning for each in after if each.warning), *(f"Expectation not met after this change: {each.message}" for each in faults)]
+    found = {"expectations": results, "graph": picture, "warnings": warnings}
     return {name: value for name, value in found.items() if value}
 
 

@@ -29,7 +29,7 @@ TRUE = [
     {"from": "outside", "to": "203.0.113.5", "port": 81, "reachable": False},
     {"from": "outside", "to": "203.0.113.6", "port": 443},
     {"from": "lonely", "to": "203.0.113.5", "port": 80},
-    {"from": "outside", "to": "c1", "port": 443, "reachable": False},
+    {"from": "outside", "to": "c1", "port": 443, "reachable": False, "direct": True},
     {"from": "acl web", "to": "c1", "protocol": "udp", "port": 53},
     {"from": "c1", "to": "group overlay_acl_web", "port": 443},
     {"from": "empty", "to": "outside", "reachable": False},
@@ -53,7 +53,7 @@ REASONS = {
     "the default": ({"from": "c1", "to": "www", "port": 80}, "no rule of the ACLs of www eth0 allows it, and its default rejects it"),
     "a rule": ({"from": "c3", "to": "db1", "port": 5432}, "ACL db drops it"),
     "no way": ({"from": "c1", "to": "lonely"}, "the packet leaves by uplink UPLINK: there is no way to lonely eth0"),
-    "translation": ({"from": "outside", "to": "c1"}, "no router has 10.10.1.10 on an uplink"),
+    "translation": ({"from": "outside", "to": "c1"}, "no router exposes 10.10.1.10 on an uplink"),
     "nobody": ({"from": "c1", "to": "empty"}, "there is no NIC in empty"),
     "unused in its network": ({"from": "c1", "to": "10.10.1.99"}, "nobody in the network has its Ethernet address"),
     "unused behind a router": ({"from": "c1", "to": "10.10.2.99"}, "nobody in the network has its Ethernet address"),
@@ -95,7 +95,8 @@ def test_forwards_are_judged_as_packets_have_shown(site):
 def test_the_way_of_a_packet_is_told(site):
     connection = site.expect({"from": "c1", "to": "db1", "port": 5432})["expectations"][0]["connections"][0]
     assert connection == {"from": "c1 eth0 (10.10.1.10)", "to": "db1 eth0 (10.10.2.10)", "reached": True, "reason": "", "path": [
-        "network front", "router overlay-front-lr", "router overlay-back-lr", "network back"], "remedy": "", "chassis": []}
+        "network front", "router overlay-front-lr", "router overlay-back-lr", "network back"], "remedy": "", "chassis": [],
+        "via": [], "partial": False, "blocked_by_policy": False}
     assert site.expect({"from": "c1", "to": "db1", "port": 22})["expectations"][0]["connections"][0]["path"] == connection["path"], "not the refusal's"
 
 
@@ -135,7 +136,7 @@ def test_a_router_that_has_yet_to_ask_for_a_nic_comes_to_it(site):
 def test_a_load_balancer_with_one_open_backend_meets_no_expectation(site):
     site.networks(network_acls=[{"name": "web"}], wait="sb")
     result = site.expect(*({"from": "outside", "to": "203.0.113.6", "port": 443, "reachable": each} for each in (True, False)))
-    assert result["msg"].count("outside reaches only some backends of 203.0.113.6: no rule of the ACLs of www eth0 allows it") == 2
+    assert [(each["met"], each["connections"][0]["partial"]) for each in result["expectations"]] == [(False, True)] * 2
 
 
 def test_a_network_without_an_uplink_does_not_reach_the_outside(site):

@@ -47,7 +47,7 @@ def test_with_a_warning_it_is_made_all_the_same(site):
     assert foreseen["changed"] and done["changed"] and foreseen["diff"] == done["diff"]
     for result in (foreseen, done):
         assert not result["expectations"][0]["met"]
-        assert "not as expected after this change: c1 reaches www" in result["warnings"][-1]
+        assert "c1 reaches www" in result["warnings"][-1]
 
 
 def test_who_comes_with_a_change_is_judged_with_it(site):
@@ -96,7 +96,7 @@ def test_a_change_that_leaves_nobody_to_be_reached_is_refused(site):
 def test_verdicts_that_turn_are_told_both_ways(site):
     result = site.networks(check=True, **CLOSED, expectations=[{**SERVED, "port": port} for port in (443, 80, 22)], unmet="warn")
     lost, won, same = (each["changes"] for each in result["expectations"])
-    assert "(10.10.1.10) does not reach www" in lost[0] and won[0] == "c1 eth0 (10.10.1.10) reaches www eth0 (10.10.1.20)" and not same
+    assert "(10.10.1.10) does not reach www" in lost[0] and won[0] == "c1 eth0 (10.10.1.10) reaches www eth0 (10.10.1.20) on tcp port 80" and not same
 
 
 def test_a_picture_marks_what_would_change_and_nothing_else(site):
