@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What differs between a document of networks and the databases, a line each. Pure."""
+"""Describe the differences between a network configuration and the databases, one per line. No I/O."""
 
 from __future__ import annotations
 
@@ -16,16 +16,16 @@ LONGEST = 80
 
 
 def database_drift(info: dict, compared: dict | None) -> dict[str, list[str]]:
-    """C(differences), and C(others): what other systems have in our networks, which is none.
+    """Return the C(differences), and the rows of other systems in managed networks (C(others)), which are not drift.
 
-    C(info) is what networks_info tells, with strangers; C(compared) what the module networks would change for the document, purging included.
+    C(info) is the result of networks_info with C(strangers). C(compared) is the check mode result of the networks module with C(purge).
     """
-    rows = [(f"{each['row']} hangs at {each['at']}", each["whose"]) for each in info["strangers"]]
+    rows = [(f"{each['row']} is attached to {each['at']}", each["whose"]) for each in info["strangers"]]
     return {
         "differences": [
             *filter(None, map(_entry, _entries(compared) if compared else ())),
             *map(_row, info["drift"]),
-            *(f"{text}, and bears nobody's mark." for text, whose in rows if not whose),
+            *(f"{text} and is unmanaged." for text, whose in rows if not whose),
             *map(_mac_binding, info["wrong_mac_bindings"]),
             *info["findings"],
         ],
@@ -34,55 +34,55 @@ def database_drift(info: dict, compared: dict | None) -> dict[str, list[str]]:
 
 
 def _entries(compared: dict) -> list[dict]:
-    """Entries stand before rows in a diff, which may leave some of the last out."""
+    """Return the resource-level items of a diff. They precede the rows, and the diff may be truncated."""
     entries = compared["plan"].get("entries", {})
     number = sum(entries.get(verb, 0) for verb in ("add", "change", "destroy"))
     return [each for each in compared["diff"][:number] if "after" in each]
 
 
 def _entry(each: dict) -> str:
-    """Nothing where the options come to the same. Of an entry that is not on both sides, what it is known by is told too."""
+    """Describe how a resource differs, or return an empty string if its options are equivalent."""
     name = each["after_header"]
     if not each["before"] and each["after"].keys() & KNOWN_BY:
-        return f"{name} is in the inventory, and not in the database."
+        return f"{name} is in the inventory but not in the database."
     if not each["after"] and each["before"].keys() & KNOWN_BY:
-        return f"{name} is in the database, and not in the inventory. What is to go is marked there with state: absent."
+        return f"{name} is in the database but not in the inventory. To delete it, list it with state: absent, or see ovn_prune."
     known = {option: value for option, value in each["before"].items() if option not in OF_HOSTS or each["after"].get(option)}
-    values = _values({**each, "before": known}, "in the database", "in the inventory")
+    values = _values({**each, "before": known}, "{name} is {before} in the database, {after} in the inventory")
     return values and f"{name}: {values}."
 
 
 def _row(each: dict) -> str:
-    """What somebody did to a row of ours, who left no name mostly."""
-    name = f"{each['after_header']} ({each['whose'] or 'without a mark'})"
+    """Describe a manual change to a managed row."""
+    name = f"{each['after_header']} ({each['whose']})" if each["whose"] else each["after_header"]
     if not each["before"]:
-        return f"{name} is missing: somebody removed it."
+        return f"{name} is missing from the database."
     if not each["after"]:
-        return f"{name} belongs to nothing that is there."
-    return f"{name} was changed: {_values(each, 'now', 'as it was made')}."
+        return f"{name} is not part of any configured resource."
+    return f"{name} was changed: {_values(each, '{name}: expected {after}, found {before}')}."
 
 
 def _mac_binding(row: dict) -> str:
-    return (f"router port {row['logical_port']} has learnt {row['mac']} for {row['ip']}, which is at {row['expected']}. See that nobody else "
-            f"uses that address, then: ovn-sbctl destroy MAC_Binding {row['uuid']}")
+    return (f"router port {row['logical_port']} has learned {row['mac']} for {row['ip']} instead of {row['expected']}. Check that no other device "
+            f"uses that address, then run: ovn-sbctl destroy MAC_Binding {row['uuid']}")
 
 
-def _values(each: dict, before: str, after: str) -> str:
+def _values(each: dict, template: str) -> str:
     old, new = _flat(each["before"]), _flat(each["after"])
     differing = [name for name in sorted(old.keys() | new.keys()) if old.get(name) != new.get(name)]
-    return "; ".join(f"{name} is {_told(old.get(name))} {before}, {_told(new.get(name))} {after}" for name in differing)
+    return "; ".join(template.format(name=name, before=_told(old.get(name)), after=_told(new.get(name))) for name in differing)
 
 
 def _flat(values: dict) -> dict:
-    """With each key of a map for itself, and without what is not set."""
+    """Flatten maps to column:key items and drop unset values."""
     found = {}
     for name, value in values.items():
         found.update({f"{name}:{key}": each for key, each in value.items()} if isinstance(value, dict) else {name: value})
     return {name: value for name, value in found.items() if value not in (None, "", [])}
 
 
-def _told(value) -> str:
+def _told(value: object) -> str:
     if value is None:
-        return "not set"
+        return "unset"
     text = value if isinstance(value, str) else json.dumps(value)
     return text if len(text) <= LONGEST else f"{text[:LONGEST - 3]}..."

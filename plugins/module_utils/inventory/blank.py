@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Text without its secrets: what may leave a site. Rows and logs, JSON and command lines go through the same rules. Pure."""
+"""Redact secrets from database dumps, logs, JSON and command lines. No I/O."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ NUMBER = re.compile(r"(?:flow|0x[0-9a-f]{1,16}|\d[\d.]{0,14})(?!\w)")
 
 
 def blank(text: str) -> tuple[str, list[str]]:
-    """A text without its secrets, and what these were called."""
+    """Return the redacted text and the names of the secrets that were removed."""
     found: list[str] = []
     for pattern, name in ((KEY, "private key"), (REST_OF_KEY, "private key"), (URL, "credentials in a URL")):
         text, count = pattern.subn(GONE, text)

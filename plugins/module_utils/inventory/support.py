@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""An archive for who is to help: what hosts and databases tell of themselves, without their secrets, and what is missing."""
+"""Build the support bundle: redacted diagnostics from hosts and databases, with an index."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from .status import status
 
 @dataclass(frozen=True)
 class Part:
-    """A file of the archive, and what it is. One without a text is missing, and C(what) says why."""
+    """A file of the bundle. C(what) describes it or, if C(text) is None, explains why it is missing."""
 
     name: str
     what: str
@@ -27,7 +27,7 @@ class Part:
 
 
 def support(hostvars: Mapping[str, Mapping], hosts: Iterable[str], info: dict, chassis: Iterable[str]) -> str:
-    """The archive (tar.gz) in base64. C(info) and C(chassis) are those of status()."""
+    """Return the bundle as a base64-encoded tar.gz. C(info) and C(chassis) are passed to status()."""
     parts = [_status(info, chassis), *(part for host in hosts for part in _of_host(host, hostvars[host]["__common_gathered"]))]
     texts, blanked = {}, {}
     for part in parts:
@@ -39,15 +39,15 @@ def support(hostvars: Mapping[str, Mapping], hosts: Iterable[str], info: dict, c
 def _status(info: dict, chassis: Iterable[str]) -> Part:
     name = "status.txt"
     if "networks" not in info:
-        return Part(name, f"the databases did not tell: {_why(info)}")
+        return Part(name, f"cannot read the databases: {_why(info)}")
     told = status(info, chassis, ())
-    return Part(name, "chassis, networks and NICs, and what is wrong", "\n".join([*told["lines"], "Wrong:", *told["faults"], ""]))
+    return Part(name, "chassis, networks, NICs and detected problems", "\n".join([*told["lines"], "Problems:", *told["faults"], ""]))
 
 
 def _of_host(host: str, answer: Mapping) -> Iterator[Part]:
-    """What roles/common/files/support.sh has printed there."""
+    """Yield the files in one host's output of roles/diagnostics/files/support.sh."""
     if not answer.get("stdout"):
-        yield Part(host, f"no answer: {_why(answer)}")
+        yield Part(host, f"no response: {_why(answer)}")
     # A login may print words of its own between them.
     for name, what, data in (line.split("|") for line in answer.get("stdout", "").splitlines() if line.count("|") == 2):
         if data.startswith("!"):
@@ -57,20 +57,20 @@ def _of_host(host: str, answer: Mapping) -> Iterator[Part]:
 
 
 def _why(result: Mapping) -> str:
-    """Why a task failed."""
-    return blank(" ".join(str(result.get("msg", "no reason is known")).split()))[0]
+    """Return the redacted error message of a task."""
+    return blank(" ".join(str(result.get("msg", "unknown error")).split()))[0]
 
 
 def _index(parts: list[Part], blanked: dict[str, list[str]]) -> Iterator[str]:
     secrets = {name: ", ".join(sorted(set(names))) for name, names in blanked.items() if names}
     sections = {
-        "What is missing:": {part.name: part.what for part in parts if part.text is None},
-        f"What was a secret by its name, and is {GONE} now:": secrets,
-        "What is here:": {part.name: part.what for part in parts if part.text is not None},
+        "Missing files:": {part.name: part.what for part in parts if part.text is None},
+        f"Secrets recognized by name and replaced with {GONE}:": secrets,
+        "Included files:": {part.name: part.what for part in parts if part.text is not None},
     }
     width = max(len(part.name) for part in parts)
     for title, lines in sections.items():
-        yield from (title, *([f"  {name:{width}}  {what}" for name, what in lines.items()] or ["  nothing"]), "")
+        yield from (title, *([f"  {name:{width}}  {what}" for name, what in lines.items()] or ["  none"]), "")
 
 
 def _packed(texts: dict[str, str]) -> str:

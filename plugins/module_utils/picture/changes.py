@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Two views as one, in which what comes, changes and goes is marked. Pure."""
+"""Merge two views into one that marks additions, changes and deletions. No I/O."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from .views import ADD, CHANGE, DESTROY, Box, Entry, Group, Section, View
 
 
 def compared(before: View, after: View) -> View:
-    """What there is afterwards, and beside it what goes."""
+    """Return the view after a change, including the deleted items."""
     old, new = ({box.key: box for box in view.boxes} for view in (before, after))
     marked = {key: _box(old.get(key), new.get(key), box) for key, box in {**old, **new}.items()}
     groups: dict[str, list[Group]] = {}
@@ -26,7 +26,7 @@ def compared(before: View, after: View) -> View:
 
 
 def _box(before: Box | None, after: Box | None, box: Box) -> Box:
-    """What is marked stands first, so that it is not folded away."""
+    """Mark a box and its entries. Changed entries come first, so that truncation does not hide them."""
     old, new = ({entry.text: entry for entry in each.entries} if each else {} for each in (before, after))
     entries = [replace(entry, action=_action(old.get(text), new.get(text))) for text, entry in {**old, **new}.items()]
     return replace(box, action=_action(before, after), entries=tuple(sorted(entries, key=lambda entry: not entry.action)))

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Views in the format that is asked for. Pure."""
+"""Render views in the requested format. No I/O."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ HTML, SVG, MERMAID = FORMATS = ("html", "svg", "mermaid")
 
 
 def drawn(form: str, title: str, views: list[View], expectations: list[dict]) -> str:
-    """A page has all views, and the ways of the expectations, which are as the module reachability returns them. Others have the first view."""
+    """Render the graph. HTML includes all views and the reachability results; other formats show only the first view."""
     if form == HTML:
         return page(title, views, expectations)
     return svg(views[0]) if form == SVG else mermaid(views[0])

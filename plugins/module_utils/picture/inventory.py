@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The views of an inventory, before there is a database: what OVN will choose is not known, and nothing is up or down. Pure.
+"""Build views from the inventory alone, without allocated addresses or port states. No I/O.
 
-C(variables) are those of the roles: C(ovn_networks), C(ovn_instances) and so on.
+C(variables) are the role variables, such as C(ovn_networks) and C(ovn_instances).
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ NONE = "none"
 
 
 def logical(variables: Mapping) -> View:
-    """Uplinks, the routers at them, and the networks below."""
+    """Return the view of uplinks, routers and networks."""
     networks = _present(variables.get("ovn_networks"))
     routers = {each["name"]: Names(each.get("base_name") or PREFIX + each["name"]).router for each in networks}
     peers = {tuple(sorted((routers[each["network"]], routers[each["target_network"]])))
@@ -31,8 +31,8 @@ def logical(variables: Mapping) -> View:
     def group(network: Mapping) -> Group:
         name, router = network["name"], routers[network["name"]]
         subnets = _subnets(network)
-        box = Box(f"network {name}", name, subnets or ("without a router",), tuple(nics.get(name, ())))
-        head = Box(f"router {router}", router, tuple(f"joined to {other}" for other in joined.get(router, ())), tuple(published.get(name, ())))
+        box = Box(f"network {name}", name, subnets or ("no router",), tuple(nics.get(name, ())))
+        head = Box(f"router {router}", router, tuple(f"peered with {other}" for other in joined.get(router, ())), tuple(published.get(name, ())))
         return Group(head if subnets or _uplink(network) else None, (box,))
 
     # Those that are joined stand beside each other, and what reaches no other network comes last.
@@ -44,7 +44,7 @@ def logical(variables: Mapping) -> View:
 
 
 def physical(variables: Mapping, chassis: Iterable[str], gateways: Iterable[str]) -> View:
-    """The hosts with the NICs that are meant for them."""
+    """Return the view of hosts and their configured NICs."""
     nics = _by_key((host, Entry(label, nic["network"])) for host, label, nic in _nics(variables))
     wired = set(gateways) if _present(variables.get("ovn_uplinks")) else set()
     boxes = [Box(f"host {host}", host, ("gateway",) if host in wired else (), tuple(nics.get(host, ()))) for host in dict.fromkeys([*chassis, *nics])]
@@ -81,7 +81,7 @@ def _acls(resource: Mapping) -> list[str]:
 
 
 def _nics(variables: Mapping) -> Iterator[tuple[str, str, Mapping]]:
-    """Each with its host, and what a picture calls it."""
+    """Yield the host, label and options of each NIC."""
     for instance in _present(variables.get("ovn_instances")):
         for nic in _present(instance.get("nics")):
             yield instance["host"], f"{instance['name']} {nic.get('name', 'eth0')}", nic

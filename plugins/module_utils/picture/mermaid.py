@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A view as a Mermaid flowchart, which GitHub and others draw where it stands in Markdown. Pure."""
+"""Render a view as a Mermaid flowchart for use in Markdown. No I/O."""
 
 from __future__ import annotations
 
@@ -47,6 +47,6 @@ def _text(box: Box) -> str:
 
 
 def _plain(text: str) -> str:
-    """Text that cannot end its node, as HTML's entities (Mermaid, Flowcharts: Entity codes to escape characters)."""
+    """Escape text for a node label (Mermaid, Flowcharts: Entity codes to escape characters)."""
     text = text.replace("+", "#43;").replace("- ", "#45; ")  # Markdown would begin a list
     return text.replace("&", "#amp;").replace('"', "#quot;").replace("<", "#lt;").replace(">", "#gt;")

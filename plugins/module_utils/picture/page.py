@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Views as one page that needs nothing else: to search, to zoom, to look into a box, to follow a packet, to print. Pure."""
+"""Render views as a self-contained HTML page with search, zoom, details and packet paths. No I/O."""
 
 from __future__ import annotations
 
@@ -94,7 +94,7 @@ show(sections.some(section => `#${section.id}` === location.hash) ? location.has
 
 
 def page(title: str, views: list[View], expectations: list[dict]) -> str:
-    """The page. The first view is shown first, and all of them are printed."""
+    """Return the HTML. The page opens on the first view, and printing includes all views."""
     buttons = "".join(f'<button data-view="{_id(view)}">{escape(view.title)}</button>' for view in views)
     sections = "".join(f'<section id="{_id(view)}">{svg(view, style="")}</section>' for view in views)
     return (
@@ -103,7 +103,7 @@ def page(title: str, views: list[View], expectations: list[dict]) -> str:
         f"<header><h1>{escape(title)}</h1>{buttons}"
         '<input type="search" placeholder="Search names and addresses" aria-label="Search">'
         '<button id="closer" aria-label="Zoom in">+</button><button id="further" aria-label="Zoom out">−</button>'
-        f'<select aria-label="Expectations"{"" if expectations else " hidden"}><option>Follow an expectation</option>'
+        f'<select aria-label="Expectations"{"" if expectations else " hidden"}><option>Show the path of an expectation</option>'
         f'{"".join(map(_ways, expectations))}</select><output></output></header>'
         f'<main>{sections}</main><dialog></dialog><script type="application/json" id="boxes">{_contents(views)}</script>'
         f"<script>{SCRIPT}</script></body></html>\n"
@@ -127,7 +127,7 @@ def _id(view: View) -> str:
 
 
 def _contents(views: Iterable[View]) -> str:
-    """All that is in each box, also what the picture has no room for. No text of it can end the script that holds it."""
+    """Return the full contents of all boxes as JSON that is safe inside a script element."""
     known = {box.key: {"title": box.label, "details": box.details,
                        "entries": [(each.label, f"{each.detail} {each.note}".strip(), each.state) for each in box.entries]}
              for view in views for box in view.boxes}

@@ -34,7 +34,7 @@ text.add, text.change, text.destroy { fill: var(--action); font-weight: 600 }
 
 @dataclass
 class Drawing:
-    """What is drawn so far, and how far down it reaches. C(tops) is where boxes are, for what joins them: the middle of their upper edge."""
+    """The SVG fragments so far and their lower edge. C(tops) has the top center of each box, where links attach."""
 
     parts: list[str] = field(default_factory=list)
     bottom: float = MARGIN
@@ -42,7 +42,7 @@ class Drawing:
 
 
 def svg(view: View, style: str = STYLE) -> str:
-    """The picture, which stands for itself."""
+    """Return a standalone SVG image of the view."""
     drawing = Drawing()
     for section in view.sections:
         _section(section, drawing)
@@ -54,7 +54,7 @@ def svg(view: View, style: str = STYLE) -> str:
 
 
 def _section(section: Section, drawing: Drawing) -> None:
-    """A bar for the uplink above each row of what hangs at it."""
+    """Draw a section, repeating the uplink's bar above each row."""
     for number, row in enumerate(_rows(section.groups)):
         top = drawing.bottom
         if section.title:
@@ -74,7 +74,7 @@ def _section(section: Section, drawing: Drawing) -> None:
 
 
 def _rows(groups: tuple[Group, ...]) -> Iterator[list[Group]]:
-    """The groups that fit beside each other; one that is wider than the page stands alone."""
+    """Split groups into rows that fit the page. An oversized group gets its own row."""
     row: list[Group] = []
     for group in groups:
         if row and sum(_width(each) + GAP for each in [*row, group]) - GAP > WIDTH - 2 * MARGIN:
@@ -141,7 +141,7 @@ def _cut(text: str, letters: float) -> str:
 
 
 def _fitting(text: str, letters: float) -> str:
-    """The first words that have room, each whole: half an address says nothing."""
+    """Return the leading words that fit, so that no address is cut in half."""
     found = ""
     for word in text.split():
         if len(found) + len(word) + 1 > letters:
@@ -151,6 +151,6 @@ def _fitting(text: str, letters: float) -> str:
 
 
 def _link(one: tuple[float, float], other: tuple[float, float]) -> str:
-    """Above two that stand in one row."""
+    """Return a dashed line between two boxes in the same row."""
     (left, top), (right, _top) = sorted((one, other))
     return f'<path class="peer" d="M{left + 20:g} {top:g}V{top - GAP / 2:g}H{right - 20:g}V{top:g}"/>'

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a picture of OVN shows: routers with the networks below them, and hosts with what is on them. Pure."""
+"""The content of a graph, independent of its format: a logical view and a physical view. No I/O."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ SIGNS = {"": "", ADD: "+ ", CHANGE: "~ ", DESTROY: "- "}
 
 @dataclass(frozen=True)
 class Entry:
-    """A line in a box: a NIC, say. C(state) is UP, DOWN or PLAIN. C(intent) is not shown, but tells whether it changes: its C(action)."""
+    """A line in a box, such as a NIC. C(state) is UP, DOWN or PLAIN. C(intent) is hidden and only used to detect changes."""
 
     text: str
     detail: str
@@ -36,7 +36,7 @@ class Entry:
 
 @dataclass(frozen=True)
 class Box:
-    """A network, a router or a host. C(details) stand below its title, C(entries) in it; with other entries it is the same box."""
+    """A network, router or host, with C(details) below its title. Equality ignores its C(entries)."""
 
     key: str
     title: str
@@ -52,7 +52,7 @@ class Box:
 
 @dataclass(frozen=True)
 class Group:
-    """Boxes that hang at one, or at none."""
+    """Boxes below an optional parent box."""
 
     head: Box | None
     boxes: tuple[Box, ...]
@@ -60,7 +60,7 @@ class Group:
 
 @dataclass(frozen=True)
 class Section:
-    """Groups that hang at one uplink, or at none."""
+    """The groups that are attached to one uplink, or to none."""
 
     title: str
     groups: tuple[Group, ...]
@@ -68,7 +68,7 @@ class Section:
 
 @dataclass(frozen=True)
 class View:
-    """C(links) join boxes beside the lines from heads to their boxes: their keys."""
+    """One diagram. C(links) are pairs of box keys that get an additional line, such as peered routers."""
 
     title: str
     sections: tuple[Section, ...]
@@ -80,7 +80,7 @@ class View:
 
 
 def logical(survey: Survey) -> View:
-    """Uplinks, the routers at them, and the networks below."""
+    """Return the view of uplinks, routers and networks."""
     wiring = survey.wiring
     uplinks: dict[str, list[Group]] = {}
     left = {switch for switch, ports in wiring.members.items() if not _is_joint(ports)}
@@ -103,7 +103,7 @@ def logical(survey: Survey) -> View:
 
 
 def physical(survey: Survey) -> View:
-    """The chassis with the NICs and gateways that are on them."""
+    """Return the view of chassis with their NICs and gateways."""
     wiring, placement = survey.wiring, survey.placement
     entries: dict = {host: [] for host in (*placement.chassis, None)}
     for door in wiring.doors:
@@ -113,7 +113,7 @@ def physical(survey: Survey) -> View:
         if port.kind == NORMAL:
             entries[placement.host(port)].append(_nic(port, port.network, wiring))
     boxes = [Box(f"host {host.name}", host.name, tuple(map(" ".join, host.encaps)), tuple(entries[host])) for host in placement.chassis]
-    boxes += [Box("host", "on no host", (), tuple(entries[None]))] if entries[None] else []
+    boxes += [Box("host", "not bound to a chassis", (), tuple(entries[None]))] if entries[None] else []
     return View("Hosts", (Section("", tuple(Group(None, (box,)) for box in boxes)),))
 
 
@@ -124,11 +124,11 @@ def _is_joint(ports: list[Port]) -> bool:
 
 
 def _router(router: Router, doors: list[Door], joined: list[str], survey: Survey) -> Box:
-    """With its forwards and load balancers."""
+    """Return a router's box, with its forwards, load balancers and DNAT rules."""
     addresses = [str(interface.ip) for door in doors for interface in door.beside.interfaces]
-    details = [f"outside as {addresses[0]}", *addresses[1:]] if addresses else []
-    details += [f"by {host.name}" for door in doors if (host := survey.placement.host(door))]
-    details += [f"joined to {name}" for name in joined]
+    details = [f"uplink address {addresses[0]}", *addresses[1:]] if addresses else []
+    details += [f"active gateway {host.name}" for door in doors if (host := survey.placement.host(door))]
+    details += [f"peered with {name}" for name in joined]
     published = sorted({_listener(each) for each in router.listeners}, key=lambda entry: (entry.text, entry.note))
     return Box(f"router {router.name}", router.name, tuple(details), tuple(published))
 
@@ -149,16 +149,16 @@ def _network(switch: str, wiring: Wiring) -> Box:
     name = wiring.switches[switch]
     subnets = tuple(str(interface) for port in wiring.gateways.get(switch, []) for interface in port.interfaces)
     nics = [_nic(port, " ".join(map(str, port.addresses)), wiring) for port in wiring.members[switch] if port.kind == NORMAL]
-    return Box(f"network {name}", name, subnets or ("without a router",), tuple(nics), wiring.intents.get(f"network {name}", ""))
+    return Box(f"network {name}", name, subnets or ("no router",), tuple(nics), wiring.intents.get(f"network {name}", ""))
 
 
 def _nic(port: Port, detail: str, wiring: Wiring) -> Entry:
-    """It changes with its ACLs."""
+    """Return a NIC's entry. A change to one of its ACLs counts as a change to the NIC."""
     intent = port.intent + "".join(wiring.intents[f"ACL {acl}"] for acl in sorted(port.acls))
     return Entry(str(port), detail, UP if port.is_up else DOWN, intent, note=acl_note(port.acls))
 
 
 def _joined(wiring: Wiring) -> dict[str, list[str]]:
-    """The routers that each has a port to."""
+    """Return the peers of each router, by name."""
     owners = {port.name: router.name for router in wiring.routers for port in router.ports}
     return {router.name: sorted({owners[port.peer] for port in router.ports if port.peer in owners}) for router in wiring.routers}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What shall reach what, and what shall not: expectations as they are given, and the connections that each speaks of. Pure."""
+"""Resolve reachability expectations to connections, and compare them with verdicts. No I/O."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class Expectation:
 
 @dataclass(frozen=True)
 class Finding:
-    """What became of an expectation: the verdicts on its connections, first those that are not as they should be."""
+    """The result of an expectation: the verdicts that contradict it (C(broken)) and those that agree with it (C(kept))."""
 
     expectation: Expectation
     broken: tuple[Verdict, ...]
@@ -58,7 +58,7 @@ class Finding:
 
 
 def read_expectations(entries: Iterable[dict], places: Places, *, partly: bool = False) -> list[Expectation]:
-    """Find out whom each entry means; C(partly) leaves out who is not there. Raises InvalidInput with all that is wrong."""
+    """Resolve each expectation. Raises InvalidInput with all errors; C(partly) skips unknown names instead."""
     faults: list[Fault] = []
     found = [_read(entry, f"expectations[{index}]", places, faults, [] if partly else faults) for index, entry in enumerate(entries)]
     if faults:
@@ -74,7 +74,7 @@ def _read(entry: dict, path: str, places: Places, faults: list[Fault], unknown: 
     if not is_negative:  # the outside only has to be reachable in the address families of the uplink
         wanted = [pair for pair in wanted if places.has_uplink(pair.source, pair.target)] or wanted
     if sources and targets and not wanted:
-        unknown.append(Fault(path, "both ends are the same, or have no address of one family in common. Name others."))
+        unknown.append(Fault(path, "the source and the target are the same, or have no address family in common. Change from or to."))
     named = {end.port for end in (*sources, *targets)}
     everybody = [Spot(address, port) for port in places.ports if port.instance for address in port.addresses] if entry.get("only") else []
     others = _pairs([end for end in everybody if end.port not in named], targets, service, places)
@@ -102,11 +102,11 @@ def _service(entry: dict, path: str, faults: list[Fault]) -> Service:
     port = entry.get("port")
     protocol = entry.get("protocol") or (ICMP if port is None else "tcp")
     if protocol == ICMP and port is not None:
-        faults.append(Fault(f"{path}.port", "has no meaning with icmp. Leave it out, or give another protocol."))
+        faults.append(Fault(f"{path}.port", "cannot be used with protocol icmp. Remove the port, or set another protocol."))
     elif protocol != ICMP and port is None:
-        faults.append(Fault(f"{path}.port", f"is needed with {protocol}."))
+        faults.append(Fault(f"{path}.port", f"is required with protocol {protocol}."))
     elif port is not None and not 0 < port <= HIGHEST_PORT:
-        faults.append(Fault(f"{path}.port", f"{port} is no port: they go from 1 to {HIGHEST_PORT}."))
+        faults.append(Fault(f"{path}.port", f"{port} is not a valid port. Use a number from 1 to {HIGHEST_PORT}."))
     return Service(protocol, port)
 
 
@@ -133,7 +133,7 @@ def _text(entry: dict, service: Service) -> str:
 
 
 def finding(expectation: Expectation, verdicts: dict[Pair, Verdict]) -> Finding:
-    """Compare what is with what is expected."""
+    """Compare the verdicts with an expectation and return the result."""
     shall = expectation.options.get("reachable") is not False
     exposed = _exposed(expectation.indirect, verdicts)
     judged = [(exposed.get(pair, verdicts[pair]), expected) for pairs, expected in ((expectation.wanted, shall), (expectation.others, False))
@@ -173,7 +173,7 @@ def in_words(verdict: Verdict, *, with_service: bool = False) -> str:
 
 
 def turned(before: Finding, after: Finding) -> list[Verdict]:
-    """The verdicts that were otherwise before. A NIC with another address is the same NIC."""
+    """Return the verdicts that changed. NICs are matched by port, so a new address alone is not a change."""
     were = {_ends_of(each.pair): (each.is_reached, each.is_partial) for each in (*before.broken, *before.kept)}
     return [each for each in (*after.broken, *after.kept) if were.get(_ends_of(each.pair)) not in (None, (each.is_reached, each.is_partial))]
 

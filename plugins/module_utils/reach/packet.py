@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The packets that a connection begins with, in the words of ovn-trace(8): the first one, and the answer to it. Pure."""
+"""Build ovn-trace(8) microflows for the first packet of a connection and for its reply. No I/O."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ ECHO = {4: (8, 0), 6: (128, 129)}
 
 
 class NoWay(Exception):
-    """There is no packet to send: str() says why."""
+    """The packet cannot be sent at all. The message gives the reason."""
 
 
 @dataclass(frozen=True)
 class Service:
-    """What is spoken to: a protocol, and its port where it has ports."""
+    """A protocol and, unless it is ICMP, a destination port."""
 
     protocol: str
     port: int | None = None
@@ -38,7 +38,7 @@ class Service:
         return f"{self.protocol} port {self.port}" if self.port else self.protocol
 
     def words(self, version: int, *, is_answer: bool) -> str:
-        """What a packet of it has beside addresses."""
+        """Return the layer 4 part of a microflow."""
         if self.protocol == ICMP:
             return f"icmp{version}.type == {ECHO[version][is_answer]} && icmp{version}.code == 0"
         source, target = (self.port, CLIENT_PORT) if is_answer else (CLIENT_PORT, self.port)
@@ -46,13 +46,13 @@ class Service:
 
 
 def packet(sender: Spot, receiver: Spot, service: Service, wiring: Wiring, *, is_answer: bool = False, door: Door | None = None) -> str:
-    """The packet that one sends to the other: the first of a connection, or what is answered to that. Raises NoWay."""
+    """Return the microflow of a first packet or reply. C(door) selects the gateway for an outside sender. Raises NoWay."""
     inport, mac, hop = _from_port(sender.port, sender, receiver, wiring) if sender.port else _from_outside(receiver, wiring, door)
     return _words(inport, mac, hop, sender, receiver, service, is_answer)
 
 
 def handed_on(question: Question, sender: Spot, receiver: Address, service: Service, wiring: Wiring, *, is_answer: bool) -> str | None:
-    """The packet as it leaves a router's port, once the NIC that has the address has answered. None where there is no such NIC."""
+    """Return the microflow that leaves the router after ARP or ND resolution, or None if no NIC would reply."""
     entrance, router = wiring.entrances.get(question.port, (None, None))
     hop = ipaddress.ip_address(question.so_far.next_hop or receiver)
     nic = entrance and next((each for each in wiring.holders.get(receiver if hop.is_unspecified else hop, ()) if each.switch == entrance.switch), None)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Where ports are, and whether their hosts can pass packets to each other: what ovn-trace(8) takes for granted. Pure."""
+"""Check port bindings, gateways and tunnels, which ovn-trace(8) assumes to work. No I/O."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ COLUMNS = {
 
 @dataclass(frozen=True)
 class Chassis:
-    """C(encaps) are the type and the address of each end of its tunnels, C(uplinks) the physical networks that it has a bridge for."""
+    """A chassis with its tunnel endpoints as (type, address), its mapped physical networks and its transport zones."""
 
     name: str
     encaps: tuple[tuple[str, str], ...]
@@ -31,46 +31,46 @@ class Chassis:
 
 @dataclass(frozen=True)
 class Placement:
-    """C(bindings) has the chassis of each port that the southbound database knows; None for one that is on none."""
+    """The chassis and port bindings of the southbound database. An unbound port maps to None."""
 
     chassis: tuple[Chassis, ...] = ()
     bindings: Mapping[str, Chassis | None] = field(default_factory=dict)
 
     def host(self, stop: Port | Door) -> Chassis | None:
-        """Where a port is, or a router's gateway."""
+        """Return the chassis to which a port or gateway is bound."""
         return self.bindings.get(stop.name)
 
     def place(self, stop: Port | Door) -> str:
-        """The name of that chassis, or of the one that a port will be on."""
+        """Return the name of the bound chassis, or else of the requested one."""
         host = self.host(stop)
         return host.name if host else getattr(stop, "requested_chassis", "")
 
     def obstacles(self, stops: Sequence[Port | Door]) -> Iterator[Obstacle]:
-        """What keeps a packet from getting from each of these to the next."""
+        """Yield the host-level problems that stop a packet along these ports and gateways."""
         for stop in stops:
             yield from self._of_gateway(stop) if isinstance(stop, Door) else self._of_port(stop)
         hosts = list(filter(None, map(self.host, stops)))
         for one, other in zip(hosts, hosts[1:]):
             if one.zones != other.zones and not one.zones & other.zones:
                 yield Obstacle(f"there is no tunnel between {one.name} and {other.name}: they have no transport zone in common",
-                               "Give both chassis one, in transport_zones.")
+                               "Add a common zone to transport_zones of both chassis.")
 
     def _of_port(self, port: Port) -> Iterator[Obstacle]:
-        """ovn-controller calls a port up once its flows are in place, as it sets ovn-installed on the host."""
+        """Yield an obstacle if the port is down. ovn-controller marks a port up once its flows are installed."""
         if not (port.is_up and self.host(port)):
-            yield Obstacle(f"{port} is down: nothing is attached to its port", "Start the instance, and run the playbook site for its host.")
+            yield Obstacle(f"{port} is down: nothing is attached to its port", "Start the instance, then run the site playbook.")
 
     def _of_gateway(self, door: Door) -> Iterator[Obstacle]:
         host, uplink = self.host(door), door.port.network
         if host is None and door.name in self.bindings:
             yield Obstacle(f"no chassis is the gateway of router {door.router.name}",
-                           "Start ovn-controller on its gateways, or give it others: the playbook site does both.")
+                           "Run the site playbook to assign gateway chassis and start ovn-controller on them.")
         elif host and uplink not in host.uplinks:
-            yield Obstacle(f"the gateway {host.name} has no bridge mapping for uplink {uplink}", "Run the playbook site for that host.")
+            yield Obstacle(f"the gateway {host.name} has no bridge mapping for uplink {uplink}", "Run the site playbook for that host.")
 
 
 def placement(tables: Mapping[str, list[dict]]) -> Placement:
-    """Put together what was read of the tables in COLUMNS."""
+    """Build a Placement from the rows of the tables in COLUMNS."""
     encaps = {row["_uuid"]: (row["type"], row["ip"]) for row in tables["Encap"]}
     chassis = {
         row["_uuid"]: Chassis(row["name"], tuple(sorted(encaps[each] for each in row["encaps"])), _mapped(row), frozenset(row["transport_zones"]))

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whom the words of an expectation mean: an instance, a network, an ACL, a port group, a port, an address, the outside. Pure."""
+"""Resolve the names in an expectation: instances, networks, ACLs, port groups, ports, addresses and "outside". No I/O."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ ANYWHERE = {4: ipaddress.ip_address("198.51.100.1"), 6: ipaddress.ip_address("20
 
 @dataclass(frozen=True)
 class Spot:
-    """One end of a connection. Without a port it is outside, or an address that a router answers for."""
+    """A connection endpoint. Without a port, it is an outside, router, virtual or routed address."""
 
     address: Address
     port: Port | None = None
@@ -31,7 +31,7 @@ class Spot:
 
 
 class Places:
-    """Finds the ends that a word means."""
+    """Resolves names to endpoints."""
 
     def __init__(self, wiring: Wiring):
         self.ports = [port for _name, port in sorted(wiring.ports.items()) if port.kind == NORMAL]
@@ -54,7 +54,7 @@ class Places:
         self._named[kind].setdefault(name, []).append(port)
 
     def find(self, text: str) -> list[Spot]:
-        """The ends that a word means. Raises ValueError where that is nobody, or not clear."""
+        """Return the endpoints for a name or address. Raises ValueError if it is unknown or ambiguous."""
         word = text.strip()
         if word == OUTSIDE:
             return [Spot(address) for address in ANYWHERE.values()]
@@ -64,22 +64,22 @@ class Places:
             return self._addressed(word)
         ports = self.wiring.holders.get(address, [])
         if len(ports) > 1:
-            raise ValueError(f"{word} is the address of {' and '.join(map(str, ports))}. Name the one that is meant.")
+            raise ValueError(f"{word} is the address of {' and '.join(map(str, ports))}. Use the instance or port name instead.")
         return [Spot(address, *ports)]
 
     def _addressed(self, word: str) -> list[Spot]:
         ports = self._ports(word)
         found = [Spot(address, port) for port in ports for address in port.addresses]
         if ports and not found:
-            raise ValueError(f"{word!r} has no address, so nobody can be asked to reach it, or be reached by it.")
+            raise ValueError(f"{word!r} has no IP address, so its reachability cannot be checked.")
         return found
 
     def may_speak(self, source: Spot, target: Spot) -> bool:
-        """Whether there is a connection to speak of: between two who have addresses of one family."""
+        """Return whether two endpoints are distinct and in the same address family."""
         return source.address.version == target.address.version and source != target and not (source.port and source.port == target.port)
 
     def has_uplink(self, source: Spot, target: Spot) -> bool:
-        """Whether one who speaks with the outside has an uplink of that family."""
+        """Return false if one endpoint is the outside and the other has no uplink in that address family."""
         inside = [one.port for one, other in ((source, target), (target, source)) if one.port and other.address in ANYWHERE.values()]
         return all(source.address.version in self.wiring.uplink_families(port) for port in inside)
 
@@ -90,10 +90,12 @@ class Places:
         else:
             meant = {kind: named[word] for kind, named in self._named.items() if word in named}
         if not meant:
-            raise ValueError(f"{word!r} is no instance, network, ACL, port group, port or address here, and not {OUTSIDE!r}.{self._nearest(word)}")
+            raise ValueError(
+                f"{word!r} is not a known instance, network, ACL, port group or port, an IP address or {OUTSIDE!r}.{self._nearest(word)}"
+            )
         if len({tuple(ports) for ports in meant.values()}) > 1:
             choice = " or ".join(repr(f"{kind} {word}") for kind in meant)
-            raise ValueError(f"{word!r} has several meanings. Write {choice}.")
+            raise ValueError(f"{word!r} is ambiguous. Write {choice}.")
         return next(iter(meant.values()))
 
     def _nearest(self, word: str) -> str:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Programs of OVN and Open vSwitch that are run for a task, and how they reach a database."""
+"""Find and run OVN and Open vSwitch programs, and build their connection options."""
 
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ PATIENCE = 120
 
 
 def program(name: str) -> str:
-    """Where a program is. Raises Refused with what to install."""
+    """Return the path of a program. Raises Refused with the package to install."""
     # That of a service may not be where users look.
     found = shutil.which(name) or shutil.which(name, path="/usr/sbin:/sbin")
     if not found:
-        raise Refused(f"there is no command {name} on this host. Run the task on a central host, or install the package {PACKAGES[name]}.")
+        raise Refused(f"{name} is not installed on this host. Run the task on a central host, or install the package {PACKAGES[name]}.")
     return found
 
 
 def run(command: list[str], output: Path | None = None) -> str:
-    """What a program prints, or nothing where that goes to a file. Raises Refused when it fails."""
+    """Run a command and return its output, or write the output to a file. Raises Refused on failure."""
     with open(output or "/dev/null", "wb") as file:
         done = subprocess.run(command, stdout=file if output else subprocess.PIPE, stderr=subprocess.PIPE, timeout=PATIENCE, check=False)
     if done.returncode:
@@ -37,7 +37,7 @@ def run(command: list[str], output: Path | None = None) -> str:
 
 
 class Sweeper:
-    """Runs a command when this process ends before C(dismiss()), however it ends."""
+    """Runs a cleanup command if this process exits or is killed before C(dismiss())."""
 
     def __init__(self, *command: str):
         self._process = subprocess.Popen(["/bin/sh", "-c", 'read -r _; exec "$@"', "sh", *command], stdin=subprocess.PIPE,
@@ -49,12 +49,12 @@ class Sweeper:
 
 
 def remote(endpoints: list[Endpoint]) -> str:
-    """A database, as the programs' options name it."""
+    """Format endpoints for the --db option."""
     return ",".join(map(str, endpoints))
 
 
 def credentials(endpoints: list[Endpoint], tls: Tls) -> list[str]:
-    """The options that open ssl: endpoints."""
+    """Return the TLS options, if any endpoint needs them."""
     if not any(each.scheme == "ssl" for each in endpoints):
         return []
     files = {"ca-cert": tls.ca_cert, "certificate": tls.certificate, "private-key": tls.private_key or tls.certificate}

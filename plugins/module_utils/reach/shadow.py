@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A shadow of OVN: copies of its databases with an ovn-northd of their own, to try a change on."""
+"""Temporary copies of the OVN databases with their own ovn-northd, for simulating a change."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ LOOK = 0.02
 
 
 class Shadow:
-    """To be used as a context manager: afterwards nothing of it is left. The databases themselves are only read.
+    """A context manager that starts the copies and deletes them on exit.
 
-    No chassis knows of it, so nothing that is written to it reaches a host.
+    The real databases are only read. No chassis connects to the copies, so changes to them affect no host.
     """
 
     def __init__(self, northbound: list[Endpoint], southbound: list[Endpoint], tls: Tls):
@@ -35,7 +35,7 @@ class Shadow:
 
     @property
     def endpoint(self) -> str:
-        """Where both of its databases listen."""
+        """The socket that serves both database copies."""
         return f"unix:{self._folder / 'db.sock'}"
 
     def __enter__(self) -> Shadow:
@@ -56,7 +56,7 @@ class Shadow:
             raise
         return self
 
-    def __exit__(self, *exc) -> None:
+    def __exit__(self, *exc: object) -> None:
         for process in self._processes:
             process.kill()
             process.wait()
@@ -64,13 +64,13 @@ class Shadow:
         self._sweeper.dismiss()
 
     def _start(self, *command: str) -> None:
-        """A process that ends with this one, however that ends."""
+        """Start a child process that is killed when this process dies."""
         bound = ["setpriv", "--pdeathsig", "KILL"] if shutil.which("setpriv") else []
         self._processes.append(subprocess.Popen([*bound, *command, "-vconsole:off", "-vsyslog:off"], stdin=subprocess.DEVNULL,
                                                 stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
 
     def _await_server(self) -> None:
-        """Until it answers: its socket is there a moment before."""
+        """Wait until the server accepts connections, which is slightly after its socket appears."""
         deadline = time.monotonic() + PATIENCE
         while True:
             try:
@@ -78,5 +78,5 @@ class Shadow:
                 return
             except OSError:
                 if self._processes[0].poll() is not None or time.monotonic() > deadline:
-                    raise Refused("the copy of the databases that the change was to be tried on does not start.") from None
+                    raise Refused("cannot simulate the change: ovsdb-server did not start on the database copies.") from None
             time.sleep(LOOK)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A pair of databases, as far as packets and pictures ask for them."""
+"""Read the parts of both databases that reachability checks and graphs need."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ READING = Lock()
 
 @dataclass(frozen=True)
 class Survey:
-    """What was read of them."""
+    """A snapshot of the logical topology and the port bindings."""
 
     connection: Connection
     wiring: Wiring
@@ -44,12 +44,12 @@ class Survey:
 
     @classmethod
     def of(cls, connection: Connection) -> Survey:
-        """Without a southbound database nothing is anywhere."""
+        """Read a snapshot. Without a southbound connection it has no chassis or bindings."""
         wires = wiring(_read(connection.northbound, NORTHBOUND))
         return cls(connection, wires, placement(_read(connection.southbound, SOUTHBOUND)) if connection.sb else Placement())
 
     def judge(self, given: list[dict], *, ignore_down: bool = False, partly: bool = False) -> list[Finding]:
-        """What becomes of each expectation. Raises InvalidInput where one speaks of somebody who is not there, unless C(partly)."""
+        """Evaluate expectations. Raises InvalidInput for unknown names, unless C(partly) is set."""
         if not given:
             return []
         expectations = read_expectations(given, Places(self.wiring), partly=partly)
@@ -59,17 +59,17 @@ class Survey:
         return [finding(each, verdicts) for each in expectations]
 
     def _verdicts(self, pairs: list[Pair], judge: Judge) -> dict[Pair, Verdict]:
-        """Many are shared out between the cores."""
+        """Trace the connections, using several ovn-trace processes if there are many."""
         tracer = partial(Tracer, parse_endpoints(list(self.connection.sb), "sb_connection"), self.connection.tls)
         parts = min(1 + len(pairs) // SHARE, os.cpu_count() or 1, MOST_TRACERS)
-        PROGRESS.begin("following first packets, then their answers", len(pairs))
+        PROGRESS.begin("tracing connections", len(pairs))
         with ThreadPoolExecutor(parts) as several:
             judged = several.map(lambda part: judge.judge(pairs[part::parts], partial(tracer, FIRST), partial(tracer, ANSWER)), range(parts))
             return {verdict.pair: verdict for some in judged for verdict in some}
 
 
 def _read(opened: Callable[[], Session], wanted: Mapping[str, list[str]]) -> dict[str, list[dict]]:
-    """A table that the release does not have is empty."""
+    """Read columns by table. A table that the schema lacks is returned empty."""
     with READING, opened() as session:
         there = [table for table in wanted if table in session.schema.tables]
         found = dict(zip(there, session.read([op.select(table, [], wanted[table]) for table in there])))

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What ovn-trace(8) prints of a packet: where it came out, and the last flow that it met. Pure."""
+"""Parse the output of ovn-trace(8). No I/O."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ class Flow:
 
 @dataclass(frozen=True)
 class Question:
-    """A router asks at its C(port) for an Ethernet address, and ovn-trace hears no answer. C(so_far) is the packet's way until then."""
+    """An ARP or ND request that a router sends on C(port). C(so_far) is the trace up to the request."""
 
     port: str
     so_far: Trace
@@ -80,7 +80,7 @@ class Trace:
     resolved: str = ""
 
     def then(self, rest: Trace) -> Trace:
-        """This part of a packet's way, and the next."""
+        """Return this trace continued by C(rest)."""
         return replace(rest, path=self.path + rest.path, flows=self.flows + rest.flows, is_changed=self.is_changed or rest.is_changed,
                        source=self.source or rest.source, targets=rest.targets or self.targets, resolved=rest.resolved or self.resolved)
 
@@ -91,10 +91,10 @@ def odds(text: str) -> int:
 
 
 def read_trace(text: str) -> Trace:
-    """Read what ovn-trace prints with C(--detailed --summary). Raises ValueError when it is no trace but a complaint."""
+    """Parse the output of C(--detailed --summary). Raises ValueError if it is an error message."""
     heading, found, rest = text.partition(DETAILS)
     if not (heading.startswith("# ") and found):
-        raise ValueError(" ".join(text.split()) or "it says nothing")
+        raise ValueError(" ".join(text.split()) or "no output")
     details, _heading, summary = rest.partition(SUMMARY)
     details = REFUSAL.split(details, 1)[0]  # what follows is the way of the refusal
     # In OVN 23.03 a packet waits in ovn-controller for the Ethernet address of the next hop, and is followed no further.
@@ -118,7 +118,7 @@ def _way(details: str) -> Trace:
 
 
 def _outputs(summary: str, followed: frozenset[str] = frozenset()) -> Iterator[tuple[str, str]]:
-    """Where the packet itself came out, and the packets made aside that are C(followed). Each block is indented below its title."""
+    """Yield the packet's output ports and their types. Packets that OVN generates are skipped unless their action is in C(followed)."""
     aside = None
     for line in summary.splitlines():
         depth = len(line) - len(line.lstrip())

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""ovn-trace(8) as a daemon that has read the southbound database once, and follows one packet after the other."""
+"""Run ovn-trace(8) as a daemon, so that it reads the southbound database once for many packets."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ MAX_BRANCHES = 1024
 
 
 class Tracer:
-    """To be used as a context manager. C(state) is FIRST or ANSWER."""
+    """A context manager for one daemon. C(state) is the connection tracking state of its packets: FIRST or ANSWER."""
 
     def __init__(self, endpoints: list[Endpoint], tls: Tls, state: str):
         self._command = [program(PROGRAM), f"--db={remote(endpoints)}", *credentials(endpoints, tls), *PLAINLY]
@@ -43,7 +43,7 @@ class Tracer:
     def __enter__(self) -> Tracer:
         return self
 
-    def __exit__(self, *exc) -> None:
+    def __exit__(self, *exc: object) -> None:
         self._stop()
 
     def follow(self, packet: str) -> list[Trace]:

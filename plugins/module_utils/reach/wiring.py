@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The northbound model as a packet meets it: ports with their addresses, whom they belong to, and the routers beside them. Pure."""
+"""The logical topology of the northbound database: ports, addresses, routers, routes and listeners. No I/O."""
 
 from __future__ import annotations
 
@@ -36,8 +36,11 @@ NIC = {"network": {"type": "str", "required": True}, "instance": {"type": "str",
 
 @dataclass(frozen=True)
 class Port:
-    """A port of a switch. C(network) is the physical one where the port leads there. C(instance), C(device), C(acls) and C(intent), which is
-    the entry as JSON, are known of NICs that a document of networks has."""
+    """A logical switch port.
+
+    For a localnet port, C(network) is the physical network. C(instance), C(device), C(acls) and C(intent), the stored configuration as
+    JSON, are set only for NICs that this collection manages.
+    """
 
     name: str
     kind: str
@@ -58,7 +61,7 @@ class Port:
 
 @dataclass(frozen=True)
 class RouterPort:
-    """Where a switch meets a router, or one router another."""
+    """A logical router port, connected to a switch or to another router."""
 
     name: str
     mac: str
@@ -83,7 +86,7 @@ class Listener:
 
 @dataclass(frozen=True)
 class Router:
-    """C(answers) are the addresses that it has, translates or balances; C(hidden) what the outside sees under its address only."""
+    """A logical router. C(answers) are its own, NAT and load balancer addresses; C(hidden) are the prefixes behind SNAT."""
 
     name: str
     ports: tuple[RouterPort, ...]
@@ -99,7 +102,7 @@ class Router:
 
 @dataclass(frozen=True)
 class Door:
-    """Where packets come in from outside: a switch's port to a physical network, and the router behind it."""
+    """A gateway to an uplink: a localnet port, and a router with a port (C(beside)) on the same switch."""
 
     port: Port
     beside: RouterPort
@@ -107,11 +110,11 @@ class Door:
 
     @property
     def name(self) -> str:
-        """That of the port which is bound to the gateway (ovn-sb(5), chassisredirect)."""
+        """The name of the chassisredirect port, which is bound to the active gateway chassis."""
         return f"cr-{self.beside.name}"
 
     def shows(self, address: Address) -> bool:
-        """Whether the router answers for it towards the outside, which has no route to a forward within a network that is hidden."""
+        """Return whether the router serves the address to the outside. A listen address inside a NAT subnet is not exposed."""
         return address in self.router.answers and not (self.router.hides(address) and self.has_inside(address))
 
     def has_inside(self, address: Address) -> bool:
@@ -120,7 +123,7 @@ class Door:
 
 @dataclass
 class Wiring:
-    """What the tables say, by names."""
+    """The logical topology, indexed by name."""
 
     ports: dict[str, Port]
     # The networks that switches are, by the switches' names.
@@ -151,7 +154,7 @@ class Wiring:
 
     @cached_property
     def holders(self) -> dict[Address, list[Port]]:
-        """The ports that have an address: several where networks have the same ones."""
+        """The ports by IP address. Networks with overlapping subnets can have several for one address."""
         found: dict[Address, list[Port]] = {}
         for _name, port in sorted(self.ports.items()):
             for address in port.addresses:
@@ -169,7 +172,7 @@ class Wiring:
         return {frozenset((f"router {door.router.name}", f"uplink {door.port.network}")): door for door in self.doors}
 
     def doors_on(self, path: tuple[str, ...]) -> list[Door]:
-        """Those that a packet passes on its way through networks, routers and uplinks, which are called as in C(names)."""
+        """Return the gateways that a path crosses. The elements of the path are values of C(names)."""
         return [door for step in zip(path, path[1:]) if (door := self._doors_between.get(frozenset(step)))]
 
     @cached_property
@@ -225,7 +228,7 @@ class Wiring:
         return any(prefix.prefixlen and address in prefix for hop in port.addresses for prefix in self.routed.get(hop, ()))
 
     def uplink_families(self, port: Port) -> set[int]:
-        """The address families in which a port's network has a way outside."""
+        """Return the address families in which a port's network has an uplink address."""
         beside = set(self.gateways.get(port.switch, ()))
         return {interface.version for door in self.doors if beside & set(door.router.ports) for interface in door.beside.interfaces}
 
@@ -243,7 +246,7 @@ class Wiring:
         return found.get(port) or found.get(None, ())
 
     def next_hop(self, port: Port, source: Address, target: Address) -> str | None:
-        """The Ethernet address that an instance sends to: that of a neighbour, or of the router. None where there is neither."""
+        """Return the destination MAC address that an instance uses: a neighbor's or the router's, or None."""
         routers = self.gateways.get(port.switch, [])
         near = next((each for each in self.holders.get(target, ()) if each.switch == port.switch), None)
         if near and (not routers or any(each.is_on_link(target) for each in routers)):
@@ -252,7 +255,7 @@ class Wiring:
 
 
 def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
-    """Put together what was read of the tables in COLUMNS."""
+    """Build a Wiring from the rows of the tables in COLUMNS."""
     router_ports = {row["name"]: RouterPort(row["name"], row["mac"], tuple(_read(ipaddress.ip_interface, sorted(row["networks"]))), row["peer"])
                     for row in tables["Logical_Router_Port"]}
     switch_ports = {row["_uuid"]: row for row in tables["Logical_Switch_Port"]}
@@ -320,14 +323,14 @@ def _prefix(text: str) -> Prefix:
 
 
 def _read(read: Callable, texts: Iterable[str]) -> Iterator:
-    """What can be read of texts that anybody may have written."""
+    """Parse each string and skip the invalid ones, since any client may have written them."""
     for text in texts:
         with suppress(ValueError):
             yield read(text)
 
 
 def _entry(row: dict, kind: str, shape: dict) -> dict | None:
-    """The entry of a document that a row remembers, if it is of this kind."""
+    """Return the configuration stored in a row, if it is of this resource type."""
     return recalled(row["external_ids"], shape) if row["external_ids"].get(KIND_MARK) == kind else None
 
 
@@ -339,7 +342,7 @@ def _intents(tables: Mapping[str, list[dict]]) -> Iterator[tuple[str, str]]:
 
 
 def _members(groups: Iterable[dict], acls: Mapping[str, str]) -> dict[str, frozenset[str]]:
-    """The ACLs of each port, by its UUID. Groups of a single network hold its router."""
+    """Return the ACL names by port UUID. The per-network port groups of an ACL are skipped."""
     found: dict[str, set[str]] = {}
     for row in groups:
         marks = row["external_ids"]
@@ -362,7 +365,7 @@ def _port(row: dict, switch: str, network: str, acls: frozenset[str]) -> Port:
 
 
 def _addresses(texts: Iterable[str]) -> tuple[str | None, list[Address]]:
-    """The first Ethernet address, and all others (ovn-nb(5), Logical_Switch_Port:addresses)."""
+    """Return the first MAC address and all IP addresses (ovn-nb(5), Logical_Switch_Port:addresses)."""
     words = [word for text in texts for word in text.split()]
     return next((word for word in words if word.count(":") == 5 and len(word) == 17), None), list(_read(ipaddress.ip_address, words))
 

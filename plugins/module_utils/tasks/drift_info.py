@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The drift_info task: what networks_info finds, and what a check run of networks would change, in words."""
+"""The drift_info task: report manual changes and differences from a network configuration."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def run_drift_info(params: dict, check_mode: bool) -> dict:
 
 
 def _compared(params: dict) -> dict:
-    """What the document does not name is told as if it went."""
+    """Run the networks task in check mode with purge, so that unlisted resources appear as deletions."""
     defaults = {name: spec.get("default") for name, spec in networks.ARGUMENTS.items()}
     is_taken_over = any(each.get("base_name") for each in params["document"].get("networks") or ())
     purging = {"purge": True, "allow_empty": True, "force": True, "adopt": is_taken_over, "report_rows": MOST}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The reachability task: expectations of who reaches whom, judged by the logical flows that OVN made of the northbound database."""
+"""The reachability task: evaluate expectations against OVN's logical flows."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def run_reachability(params: dict, connection: Connection) -> dict:
 
 
 def told(found: Finding, survey: Survey, *, details: bool = False) -> dict:
-    """What a result says of an expectation."""
+    """Return the module's result for one expectation."""
     shown = (*found.broken, *found.kept)[:MOST_TOLD]
     return {
         "expectation": found.expectation.text,
@@ -64,7 +64,7 @@ def told(found: Finding, survey: Survey, *, details: bool = False) -> dict:
 
 
 def sentences(verdicts: list[Verdict], *, with_service: bool = False) -> list[str]:
-    """The first of them in words."""
+    """Describe the first MOST_TOLD verdicts and count the rest."""
     left = len(verdicts) - MOST_TOLD
     return [*(in_words(each, with_service=with_service) for each in verdicts[:MOST_TOLD]), *([f"and {left} more"] if left > 0 else [])]
 

@@ -54,14 +54,16 @@ def _make(make: Callable[[TaskOptions], dict], options: TaskOptions, copies: Con
         with PROGRESS.elsewhere("on copies of the databases"):
             return make(replace(options, connection=copies, waiting=Waiting("sb", options.waiting.timeout), check_mode=False))
     except NotReached:
-        raise Refused(f"expectations: on copies of the databases, ovn-northd did not follow the change within {options.waiting.timeout} "
-                      "seconds. Raise wait_timeout, or leave expectations out.") from None
+        raise Refused(
+            f"expectations: ovn-northd did not process the simulated change within {options.waiting.timeout} seconds. "
+            "Increase wait_timeout, or remove expectations."
+        ) from None
     except HalfDone as exc:
-        raise Refused(f"expectations: on copies of the databases: {exc.reason}") from exc
+        raise Refused(f"expectations: simulating the change on database copies failed: {exc.reason}") from exc
 
 
 def _without(before: Finding) -> str:
     """Whether it is the change that breaks an expectation."""
     if not before.expectation.wanted:
-        return "Without this change there is nobody whom it speaks of."
-    return "Without this change it is met." if before.is_met else "It is so without this change, too."
+        return "The source or the target does not exist before this change."
+    return "This change breaks the expectation." if before.is_met else "The expectation is not met before this change either."

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The topology_graph task: a picture of what a northbound database describes, and of where it is."""
+"""The topology_graph task: draw the logical topology and its placement on chassis."""
 
 from __future__ import annotations
 
@@ -31,9 +31,9 @@ def run_topology_graph(params: dict, connection: Connection) -> dict:
     """The result of the module."""
     expectations = params["expectations"] if params["format"] == HTML else []
     if expectations and not connection.sb:
-        raise InvalidInput([Fault("expectations", "are followed through the southbound database. Say where that listens, in sb_connection.")])
+        raise InvalidInput([Fault("expectations", "tracing requires the southbound database. Set sb_connection.")])
     if params["view"] == PHYSICAL and not connection.sb:
-        raise InvalidInput([Fault("view", "the hosts are in the southbound database. Say where that listens, in sb_connection.")])
+        raise InvalidInput([Fault("view", "the physical view requires the southbound database. Set sb_connection.")])
     survey = Survey.of(connection)
     views = [physical(survey)] if params["view"] == PHYSICAL else [logical(survey), *([physical(survey)] if survey.placement.chassis else [])]
     ways = [told(each, survey) for each in survey.judge(expectations, partly=True) if each.expectation.wanted]

@@ -21,9 +21,9 @@ MAKERS = {
 def whose(row: Existing) -> str:
     """The owner and the entry that a row of ours bears, and another system that has marked it; nothing where nobody has."""
     marks = row.columns.get("external_ids") or {}
-    ours = [f"{key.partition('_')[2].replace('_', ' ')} {value}" for key, value in sorted(marks.items()) if key in SHOWN]
+    ours = [f"{key.partition('_')[2].replace('_', ' ')} {value}" for key, value in sorted(marks.items()) if key in SHOWN and value]
     others = {key: value for key, value in marks.items() if not key.startswith(OUR_KEYS)}
-    sign = foreign_sign(Existing(row.table, row.uuid, {"external_ids": others, "name": None if ours else row.columns.get("name")}))
+    sign = foreign_sign(Existing(row.table, row.uuid, {"external_ids": others, "name": None if SHOWN & marks.keys() else row.columns.get("name")}))
     return ", ".join([*ours, *([f"{_maker(sign)} ({sign})"] if sign else [])])
 
 
