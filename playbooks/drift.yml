@@ -1,69 +1,69 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Say what differs between the inventory, the northbound database and the hosts, a line each, and whose it is as far as marks tell.
-# Fails where something differs, for monitoring. Never writes anything, also without --check.
-- name: Check what the run was started with
+# List the differences between the inventory, the northbound database and the hosts, with the owner of each row where it is known.
+# Fails if there is any difference, so it can be used for monitoring. Changes nothing, even without --check.
+- name: Validate the command line and inventory
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
 
-- name: Look at the databases
+- name: Inspect the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
   tasks:
-    # Hosts that do not answer are named in the end.
-    - name: Look where the databases are, and how much the tunnels carry
+    # Unreachable hosts are named in the report.
+    - name: Gather host addresses and MTUs
       ansible.builtin.setup:
         gather_subset: ["!all", min, network]
       ignore_unreachable: true
 
-    - name: Read what is there
+    - name: Read the state of the databases
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: read_status
       vars:
         common_strangers: true
 
-    - name: Compare the inventory with it
+    - name: Compare the inventory with the databases
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: drift
 
-- name: Look at the hosts
+- name: Compare the chassis hosts with the inventory
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
   tasks:
-    - name: Look which chassis were evacuated
+    - name: Find the evacuated chassis
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: evacuated
       run_once: true
 
-    - name: Leave evacuated hosts alone
+    - name: Skip evacuated hosts
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
 
-    - name: Compare the uplinks of the gateways
+    - name: Compare gateway uplinks with the inventory
       ansible.builtin.import_role:
         name: overlay.ovn.uplink
         tasks_from: drift
 
-    - name: Compare their links with what the NICs need
+    - name: Compare instance interfaces with the inventory
       ansible.builtin.import_role:
         name: overlay.ovn.instance_nic
         tasks_from: drift
 
-- name: Drift
+- name: Report configuration drift
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
   tasks:
-    - name: Tell it
+    - name: List the differences
       ansible.builtin.import_role:
-        name: overlay.ovn.common
+        name: overlay.ovn.diagnostics
         tasks_from: drift

@@ -1,28 +1,30 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Say whether one reaches the other, why not, and what to do: -e ovn_from=c1 -e ovn_to=www -e ovn_port=443.
-# Sends no packet, and changes nothing.
-- name: Check what the run was started with
+# Trace a connection, and show why it fails and how to fix it: -e ovn_from=c1 -e ovn_to=www -e ovn_port=443.
+# Sends no packet and changes nothing.
+- name: Validate the command line and inventory
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_needs_root: false
 
-- name: Look where the databases are
+- name: Gather network facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: true
   gather_subset: ["!all", min, network]
 
-- name: Follow a connection
+- name: Explain a connection
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
   tasks:
-    - name: Say who reaches whom
+    - name: Trace the connection and report the result
       ansible.builtin.import_role:
-        name: overlay.ovn.common
+        name: overlay.ovn.diagnostics
         tasks_from: explain

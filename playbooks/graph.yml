@@ -1,24 +1,27 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Draw the networks and the hosts they are on, as a page for a browser: ovn.html, or the file that -e ovn_graph=FILE names. An ending of
-# .svg makes an image, .mmd a Mermaid flowchart. With -e ovn_graph_source=inventory it is drawn from that alone, and no host is asked.
-- name: Check what the run was started with
+# Draw the networks and their hosts to ovn.html, or to the file set with -e ovn_graph=FILE (.svg for an image, .mmd for Mermaid).
+# With -e ovn_graph_source=inventory, the graph is drawn from the inventory and no host is contacted.
+- name: Validate the command line and inventory
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_needs_root: false
+        common_offline: "{{ ovn_graph_source | default('databases') != 'databases' }}"
 
-- name: Picture
+- name: Draw the network topology
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: "{{ ovn_graph_source | default('databases') == 'databases' }}"
   gather_subset: ["!all", min, network]
   tasks:
-    - name: Draw it
+    - name: Create the graph file
       ansible.builtin.import_role:
-        name: overlay.ovn.common
+        name: overlay.ovn.diagnostics
         tasks_from: graph

@@ -1,54 +1,62 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Show chassis, networks and NICs as they are, and ping from instance to instance where these are network namespaces. Changes nothing, and
-# fails where something is wrong. With -e ovn_status_outside=ADDRESS (or several, with commas) each of them pings that, too.
-- name: Check what the run was started with
+# Show chassis, networks and NICs, and ping between the instances that are network namespaces. Changes nothing.
+# Exits with status 2 if there is a problem, including an unreachable host. A ping that an ACL or router policy blocks is not a problem.
+# To ping addresses beyond the uplink as well, add -e ovn_status_outside=ADDRESS[,ADDRESS...].
+- name: Validate the command line and inventory
   hosts: all:localhost
   tags: [always]
   gather_facts: false
   tasks:
-    - name: Refuse a run that would do nothing, or half of it
+    - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
 
-- name: Look at the databases
+- name: Inspect the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
   tasks:
-    - name: Read what is there, and what differs from it
+    - name: Read the state of the databases
       ansible.builtin.import_role:
-        name: overlay.ovn.common
+        name: overlay.ovn.diagnostics
         tasks_from: status
 
-- name: Look at the certificates
+- name: Check host connections and certificates
   hosts: >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) + groups[ovn_dns_group | default('ovn_dns')] | default([]) }}
   gather_facts: false
   tasks:
-    - name: See when they end
+    - name: Check that the host is reachable
       ansible.builtin.include_role:
-        name: overlay.ovn.common
-        tasks_from: certificates
-      when: ovn_tls | default(true) | bool
+        name: overlay.ovn.diagnostics
+        tasks_from: contact
+      when: inventory_hostname not in groups[ovn_central_group | default('ovn_central')]
 
-- name: Look at the instances
+    - name: Check the expiry of the certificates
+      ansible.builtin.include_role:
+        name: overlay.ovn.diagnostics
+        tasks_from: certificates
+      when:
+        - ovn_tls | default(true) | bool
+        - not __diagnostics_contact.unreachable | default(false)
+
+- name: Test connectivity between instances
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
   tasks:
     - name: Ping from instance to instance
       ansible.builtin.import_role:
-        name: overlay.ovn.common
+        name: overlay.ovn.diagnostics
         tasks_from: pings
 
-- name: Status
+- name: Report the status of the deployment
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   tasks:
-    - name: Tell it
+    - name: Show the status and the detected problems
       ansible.builtin.import_role:
-        name: overlay.ovn.common
+        name: overlay.ovn.diagnostics
         tasks_from: report_status

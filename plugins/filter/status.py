@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What the playbooks status, drift, explain and support ask and tell. Each filter has its documentation in a file of its name."""
+"""Filters of the diagnostics role. Each is documented in the YAML file of the same name."""
 
 from __future__ import annotations
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import drift
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.explain import explain
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import site_status, status_pings
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, site_status, status_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.support import support
 
 
@@ -16,4 +16,5 @@ class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return {"drift": drift, "explain": explain, "status": site_status, "status_pings": status_pings, "support": support}
+        return {"drift": drift, "explain": explain, "status": site_status, "status_pings": status_pings, "support": support,
+                "_failed_ping_expectations": failed_ping_expectations}

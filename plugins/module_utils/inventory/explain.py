@@ -26,7 +26,7 @@ def explain(result: dict, hostvars: Mapping[str, Mapping], system_ids: Mapping[s
     if not expectation["connections"]:
         return [f"{expectation['expectation']}: the source or the target has no NIC, so there is no connection to trace."]
     first = expectation["connections"][0]
-    hosts = {name: said for host, name in system_ids.items() if (said := hostvars[host].get("__common_host_seen"))}
+    hosts = {name: said for host, name in system_ids.items() if (said := hostvars[host].get("__diagnostics_host_seen"))}
     sections = {
         "Trace result": _verdicts(expectation),
         "Indirect paths": [f"{each['from']} reaches {each['to']} through {', '.join(each['via'])}."
@@ -139,7 +139,7 @@ def _counted(interface: dict) -> str:
 
 def _changes(hostvars: Mapping[str, Mapping], central: Iterable[str]) -> Iterator[str]:
     files = {PurePosixPath(each["item"]).stem: each["content"] for host in central
-             for each in (hostvars[host].get("__common_last_changes") or {}).get("results", ()) if "content" in each}
+             for each in (hostvars[host].get("__diagnostics_last_changes") or {}).get("results", ()) if "content" in each}
     for name in sorted(files, reverse=True)[:MOST_CHANGES]:
         kept = json.loads(base64.b64decode(files[name]))
         entries = [_called(kind, entry) for kind, some in kept["document"].items() if isinstance(some, list) for entry in some]

@@ -1,65 +1,142 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""How a cluster is, for people: tables of what networks_info tells, what is wrong, and who is to ping whom. Pure."""
+"""Build the report of the status playbook: tables, problems and test pings. No I/O."""
 
 from __future__ import annotations
 
+import ipaddress
 from collections.abc import Iterable, Iterator, Mapping
 
 from .hosts import system_ids
 from .lists import host_values
 from .nics import PRESENT
 
-# How many pings each host sends; the others say the same mostly, and each takes a moment.
+# The limit of pings per host. More would take longer and rarely show anything new.
 MOST_PINGS = 20
+# The exit status of ping when it sent a request and got no reply. A local error, such as a missing route, gives 2.
+NO_REPLY = 1
 
 
 def status_pings(info: dict, instances: Iterable[dict], outside: Iterable[str] = ()) -> dict[str, list[dict]]:
-    """Pings from the network namespaces of each host: from each NIC to the next one in its network, and to addresses C(outside)."""
+    """Return the pings for each host: from each NIC in a network namespace to the next NIC of its network, and to C(outside) addresses."""
     spaces = {(nic["network"], each["name"], nic.get("name", "eth0")): (each["host"], nic["netns"])
               for each in instances if each.get("state", PRESENT) == PRESENT for nic in each.get("nics") or () if nic.get("netns")}
+    uplinks = {each["name"]: [each["uplink_ipv4_address"], each["uplink_ipv6_address"]] for each in info.get("networks", ())}
+    disabled, outside = _disabled(info), list(outside)
     found: dict[str, list[dict]] = {}
-    for nics in _by_network(info["nics"]).values():
+    for network, nics in _by_network(nic for nic in info.get("nics", ()) if _identity(nic) not in disabled).items():
+        # A host name cannot be traced, so "outside" represents it.
+        external = [("outside", address, address if _family(address) else "outside") for address in outside
+                    if network not in uplinks or _can_send(uplinks[network], address)]
         for nic, other in zip(nics, [*nics[1:], nics[0]]):
             if _identity(nic) not in spaces:
                 continue
             host, netns = spaces[_identity(nic)]
-            targets = [(other["instance"], address) for address in other["addresses"] if other is not nic]
-            found.setdefault(host, []).extend({"from": nic["instance"], "netns": netns, "to": name, "address": address}
-                                              for name, address in [*targets, *(("outside", address) for address in outside)])
+            internal = [(other["instance"], address, _endpoint(other)) for address in other["addresses"] if other is not nic]
+            found.setdefault(host, []).extend(
+                {"from": nic["instance"], "netns": netns, "to": name, "address": address, "expectation": {"from": [_endpoint(nic)], "to": [target]}}
+                for name, address, target in (*internal, *external) if _can_send(nic["addresses"], address))
     return {host: pings[:MOST_PINGS] for host, pings in found.items()}
 
 
+def _endpoint(nic: dict) -> str:
+    return f"port {nic['lsp']}" if "lsp" in nic else f"instance {nic['instance']}"
+
+
+def _family(address: str) -> int | None:
+    """Return the IP version of an address, or None for a host name."""
+    try:
+        return ipaddress.ip_address(address).version
+    except ValueError:
+        return None
+
+
+def _can_send(sources: Iterable[str | None], target: str) -> bool:
+    return any(_family(target) in (None, _family(source)) for source in sources if source)
+
+
+def _disabled(info: dict) -> set[tuple[str, str, str]]:
+    return {_identity({"name": "eth0", **each}) for each in info.get("document", {}).get("network_nics", ()) if each.get("enabled") is False}
+
+
+def failed_ping_expectations(hostvars: Mapping[str, Mapping], chassis: Iterable[str]) -> list[dict]:
+    """Return a reachability expectation for each ping that got no reply."""
+    return [each["item"]["expectation"] for each in _ping_results(hostvars, chassis) if each["rc"] == NO_REPLY]
+
+
+def _ping_results(hostvars: Mapping[str, Mapping], chassis: Iterable[str]) -> list[dict]:
+    return [dict(each) for results in host_values(hostvars, chassis, "__diagnostics_pings", "results").values() for each in results if each.get("start")]
+
+
+def _diagnosis(address: str, trace: Mapping) -> dict:
+    """Return whether policy blocks a ping, and the reason that the trace gives. The trace may cover both address families."""
+    connections = [each for each in trace["connections"] if each["to"].endswith(f"({address})")] or trace["connections"]
+    return {"blocked": bool(connections) and all(each["blocked_by_policy"] for each in connections),
+            "reason": next((each["reason"] for each in connections), "")}
+
+
 def site_status(info: dict, hostvars: Mapping[str, Mapping], central: list[str], chassis: Iterable[str], clients: Iterable[str] = ()) -> dict[str, list[str]]:
-    """The same as status(), of what the hosts have said in this run."""
+    """Return status() for the results that the hosts registered in this run. Causes are listed before their symptoms."""
     known = {host: hostvars[host] for host in chassis}
-    pings = [each for variables in known.values() for each in (variables.get("__common_pings") or {}).get("results", [])]
-    told = status(info, system_ids(known, known).values(), pings)
-    return {**told, "faults": [*told["faults"], *_of_members(hostvars, central), *_of_certificates(hostvars, sorted({*central, *known, *clients}))]}
+    hosts = sorted({*central, *known, *clients})
+    pings = _ping_results(known, known)
+    traces: Mapping = next(filter(None, (hostvars[host].get("__diagnostics_ping_traces") for host in central)), {})
+    for ping, trace in zip((each for each in pings if each["rc"] == NO_REPLY), traces.get("expectations", ())):
+        ping["item"] = {**ping["item"], **_diagnosis(ping["item"]["address"], trace)}
+    if "networks" in info:
+        report = status(info, system_ids(known, known).values(), pings)
+    else:
+        report = {"lines": [], "faults": [f"cannot read the databases: {info.get('msg', 'unknown error')}"]}
+    if traces and "expectations" not in traces:
+        report["faults"].append(f"cannot check whether policy blocks the unanswered pings: {traces.get('msg', 'unknown error')}")
+    causes = [*_lost_quorum(hostvars, central, "networks" in info), *_unreachable(hostvars, hosts), *_of_members(hostvars, central)]
+    return {**report, "faults": [*causes, *report["faults"], *_of_certificates(hostvars, hosts)]}
+
+
+def _lost_quorum(hostvars: Mapping[str, Mapping], central: list[str], is_readable: bool) -> Iterator[str]:
+    """Yield one problem if a clustered database has no leader. Stopped members alone prove nothing while the databases can be read."""
+    members: dict[str, list[Mapping]] = {}
+    for databases in host_values(hostvars, central, "__diagnostics_members", "databases").values():
+        for each in databases:
+            if each["model"] == "clustered":
+                members.setdefault(each["name"], []).append(each)
+    lost = [name for name, some in members.items() if not any(each["leader"] and each["status"] == "cluster member" for each in some)
+            and (not is_readable or any(each["running"] for each in some))]
+    if lost:
+        yield (f"RAFT quorum is lost for {' and '.join(lost)}: no reachable member has a leader, so the configuration cannot be changed. "
+               "Start or reconnect a majority of the central hosts. If they are permanently lost, remove them from the central group "
+               "and run the central_recover playbook.")
+
+
+def _unreachable(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> Iterator[str]:
+    for host in hosts:
+        contact = hostvars[host].get("__diagnostics_contact") or {}
+        if contact.get("unreachable"):
+            yield f"host {host} is unreachable: {' '.join(contact.get('msg', 'unknown error').split())}"
 
 
 def _of_members(hostvars: Mapping[str, Mapping], central: Iterable[str]) -> Iterator[str]:
     for host in central:
-        yield from (f"central host {host}: {each}." for each in (hostvars[host].get("__common_members") or {}).get("findings", []))
+        yield from (f"central host {host}: {each}." for each in (hostvars[host].get("__diagnostics_members") or {}).get("findings", []))
 
 
 def _of_certificates(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> Iterator[str]:
-    for host, findings in host_values(hostvars, hosts, "__common_certificates", "findings").items():
+    for host, findings in host_values(hostvars, hosts, "__diagnostics_certificates", "findings").items():
         yield from (f"host {host}: {each}." for each in findings)
 
 
 def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[str, list[str]]:
-    """What to show, and what is wrong. C(chassis) are those that should be there; C(pings) are the results of those that were sent."""
+    """Return the report's C(lines) and C(faults). C(chassis) are the expected chassis, and C(pings) the results of the ping task."""
     chassis = list(chassis)
     pings = [{**each["item"], "rc": each["rc"], "stderr": each.get("stderr", "")} for each in pings if each.get("start")]
     lines = [
         *_table("Chassis", ("name", "host", "tunnels"), [(each["name"], each["hostname"], " ".join(each["tunnels"])) for each in info["chassis"]]),
         # No fault: they may be another inventory's.
         *(f"  {line}" for line in unknown_chassis(info, chassis)),
-        *_table("Networks", ("name", "inside", "on the uplink", "gateway is on"), map(_network, info["networks"])),
+        *_table("Networks", ("name", "subnets", "uplink addresses", "active gateway"), map(_network, info["networks"])),
         *_table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, info["nics"])),
-        *_table("Pings", ("from", "to", "address", "answer"), [(each["from"], each["to"], each["address"], _answer(each)) for each in pings]),
+        *_table("Pings", ("from", "to", "address", "reply"), [(each["from"], each["to"], each["address"], _answer(each)) for each in pings]),
     ]
     return {"lines": lines, "faults": [*missing_chassis(info, chassis), *_wrong(info), *_unanswered(pings)]}
 
@@ -89,6 +166,8 @@ def _listed(texts: Iterable[str | None]) -> str:
 
 
 def _answer(ping: dict) -> str:
+    if ping.get("blocked"):
+        return f"blocked by policy: {ping['reason']}"
     return "yes" if ping["rc"] == 0 else "no"
 
 
@@ -101,35 +180,35 @@ def _table(title: str, head: tuple, body: Iterable[tuple]) -> list[str]:
 
 
 def unknown_chassis(info: dict, chassis: list[str]) -> Iterator[str]:
-    yield from (f"{each['name']} is not in this inventory. A host that is gone for good is removed with decommission.yml "
+    yield from (f"{each['name']} is not in this inventory. If the host is permanently gone, remove it with decommission.yml "
                 f"-e ovn_hosts={each['name']}." for each in info["chassis"] if each["name"] not in chassis)
 
 
 def missing_chassis(info: dict, chassis: Iterable[str]) -> Iterator[str]:
-    """Who was evacuated may have stopped in good order."""
+    """Yield the chassis that are not registered, except evacuated ones, which may have been shut down on purpose."""
     there = {*info["evacuated"], *(each["name"] for each in info["chassis"])}
-    yield from (f"chassis {name} is not registered: look at ovn-controller there." for name in chassis if name not in there)
+    yield from (f"chassis {name} is not registered in the southbound database. Check ovn-controller on that host." for name in chassis if name not in there)
 
 
 def _wrong(info: dict) -> Iterator[str]:
     yield from info["findings"]
     if info["drift"]:
         rows = ", ".join(each["after_header"] for each in info["drift"][:5])
-        yield f"{len(info['drift'])} rows are not as they were made ({rows}): the playbook drift says how, site puts them right."
+        yield f"{len(info['drift'])} row(s) differ from the stored configuration ({rows}). Run the drift playbook for details, or site to repair them."
     for network in info["networks"]:
         if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:
-            yield f"network {network['name']} has no gateway: no chassis of its group is alive."
-    disabled = {_identity({"name": "eth0", **each}) for each in info["document"]["network_nics"] if each.get("enabled") is False}
+            yield f"network {network['name']} has no gateway: no chassis in its HA chassis group is up."
+    disabled = _disabled(info)
     for nic in info["nics"]:
         if not nic["up"] and _identity(nic) not in disabled:
-            yield f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: nothing is attached to its port, or its host is away."
+            yield f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: nothing is attached to its port, or its host is offline."
     for check in info["health"]:
         if check["status"] != "online":
-            yield f"backend {check['ip']} port {check['port']} is {check['status']}."
+            yield f"load balancer backend {check['ip']} port {check['port']} is {check['status']}."
 
 
 def _unanswered(pings: Iterable[dict]) -> Iterator[str]:
     for ping in pings:
-        if ping["rc"]:
-            why = f" ({ping['stderr'].strip()})" if ping["stderr"] else ""
-            yield f"{ping['from']} gets no answer from {ping['to']}, {ping['address']}{why}."
+        if ping["rc"] and not ping.get("blocked"):
+            why = ping["stderr"].strip() or ping.get("reason")
+            yield f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}."

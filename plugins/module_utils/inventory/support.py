@@ -28,7 +28,7 @@ class Part:
 
 def support(hostvars: Mapping[str, Mapping], hosts: Iterable[str], info: dict, chassis: Iterable[str]) -> str:
     """Return the bundle as a base64-encoded tar.gz. C(info) and C(chassis) are passed to status()."""
-    parts = [_status(info, chassis), *(part for host in hosts for part in _of_host(host, hostvars[host]["__common_gathered"]))]
+    parts = [_status(info, chassis), *(part for host in hosts for part in _of_host(host, hostvars[host]["__diagnostics_gathered"]))]
     texts, blanked = {}, {}
     for part in parts:
         if part.text is not None:

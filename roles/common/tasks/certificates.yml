@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Look when the certificates of this host end
-  overlay.ovn.pki_info:
-  register: __common_certificates
+# Kept for playbooks that use this entry point.
+- name: Run the certificates tasks of the diagnostics role
+  ansible.builtin.import_role:
+    name: overlay.ovn.diagnostics
+    tasks_from: certificates

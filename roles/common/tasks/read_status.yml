@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# common_strangers: whether rows are looked for that others have hung into the networks.
-- name: Ask the databases for chassis, networks and NICs
+# common_strangers: also find unmanaged rows that are attached to managed networks.
+- name: Read chassis, networks and NICs from the databases
   overlay.ovn.networks_info:
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"

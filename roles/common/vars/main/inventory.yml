@@ -23,22 +23,8 @@ __common_northbound_host: "{{ ovn_northbound_host | default(__common_working_cen
 __common_northbound: "{{ ovn_northbound_connection | default(__common_central.northbound) }}"
 __common_southbound: "{{ ovn_southbound_connection | default(__common_central.southbound) }}"
 
-# The file that a picture is written to; its ending says what it is.
-__common_graph: "{{ ['.' | realpath, ovn_graph | default('ovn.html')] | path_join }}"
+# Graph formats by file extension. Any other extension selects HTML.
 __common_graph_formats: {.svg: svg, .md: mermaid, .mmd: mermaid}
-__common_graph_format: "{{ __common_graph_formats[__common_graph | splitext | last] | default('html') }}"
-__common_graph_source: "{{ ovn_graph_source | default('databases') }}"
-__common_inventory_graph: >-
-  {{ hostvars[inventory_hostname]
-     | overlay.ovn.inventory_graph(__common_chassis_hosts, __common_gateway_hosts,
-                                   __common_graph_format, ovn_graph_view | default('logical')) }}
-
-# The archive of playbooks/support.yml, whose name tells the time, and the hosts that had nothing to say for it.
-__common_support: >-
-  {{ ['.' | realpath, ovn_support | default('ovn-support-%Y-%m-%d-%H%M%S.tar.gz' | strftime)] | path_join }}
-__common_silent: >-
-  {{ ansible_play_hosts_all | difference(hostvars | overlay.ovn.host_values(ansible_play_hosts_all, '__common_gathered', 'stdout') | list)
-     | sort }}
 
 # Where the databases of the inventory's central hosts are.
 __common_central_addresses: "{{ __common_central.addresses }}"

@@ -3,12 +3,12 @@
 ---
 - name: Draw the networks and their hosts
   overlay.ovn.topology_graph:
-    format: "{{ __common_graph_format }}"
-    view: "{{ ovn_graph_view | default(omit) }}"
+    format: "{{ __diagnostics_graph_format }}"
+    view: "{{ ovn_graph_view }}"
     expectations: "{{ ovn_expectations | default(omit) }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
-  register: __common_drawn
+  register: __diagnostics_drawn
   run_once: true
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Look at the databases of this host
+- name: Read the RAFT status of the local databases
   overlay.ovn.cluster_info:
-  register: __common_members
+  register: __diagnostics_members

@@ -1,14 +1,16 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check who reaches whom
+- name: Trace the unanswered pings through OVN
   overlay.ovn.reachability:
-    expectations: "{{ ovn_expectations }}"
+    expectations: "{{ __diagnostics_failed_pings }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
-  register: __common_reached
-  # What is not as expected is told at the end, with all else.
+  register: __diagnostics_ping_traces
   failed_when: false
+  ignore_unreachable: true
   run_once: true
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
+  vars:
+    __common_lost: "{{ __diagnostics_lost }}"

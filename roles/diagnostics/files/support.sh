@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What a host tells of itself for playbooks/support.yml: for each file of the archive a line with its name, what it is, and its text,
-# packed; or the program that is missing for it. It changes and writes nothing, and waits ten seconds at most for each.
+# Print this host's part of the support bundle, one line per file: NAME|DESCRIPTION|DATA. DATA is gzipped and base64-encoded,
+# or !PROGRAM if that program is missing. Writes nothing, and gives each command ten seconds.
 #   support.sh [central]   central: with the databases
 
 PATH=$PATH:/usr/sbin:/sbin
@@ -13,7 +13,7 @@ file() { # NAME WHAT COMMAND...: of a long output the end, from the beginning of
     printf '%s|%s|' "$1" "$2"
     shift 2
     if command -v "$1" >/dev/null; then
-        { echo; timeout -k 2 10 "$@" || echo "$1 ended with $?"; } 2>&1 </dev/null | tail -c 2000000 | sed 1d | gzip | base64 | tr -d '\n'
+        { echo; timeout -k 2 10 "$@" || echo "$1 exited with status $?"; } 2>&1 </dev/null | tail -c 2000000 | sed 1d | gzip | base64 | tr -d '\n'
     else
         printf '!%s' "$1"
     fi
@@ -24,17 +24,17 @@ file() { # NAME WHAT COMMAND...: of a long output the end, from the beginning of
 file versions.txt "versions of the system and its programs" sh -c '
     cat /etc/os-release; uname -a
     for program in python3 ovs-vswitchd ovsdb-server ovn-controller ovn-northd; do "$program" --version; done'
-file services.txt "services, and since when they run" systemctl --no-pager --full --lines=0 status 'ovn*' 'ovs*' 'openvswitch*'
+file services.txt "service status and start times" systemctl --no-pager --full --lines=0 status 'ovn*' 'ovs*' 'openvswitch*'
 file addresses.json "ip address" ip -json -pretty address
 file links.json "ip link, with statistics" ip -json -pretty -statistics -details link
 file routes.json "ip route, all tables" ip -json -pretty route show table all
 file ovs-show.txt "ovs-vsctl show" ovs-vsctl show
 file ovs-rows.txt "all rows of the database Open_vSwitch" ovsdb-client --format=list dump
-file ovs-coverage.txt "what ovs-vswitchd has counted" ovs-appctl coverage/show
+file ovs-coverage.txt "coverage counters of ovs-vswitchd" ovs-appctl coverage/show
 file ovs-bfd.txt "BFD with other hosts" ovs-appctl bfd/show
-file ovs-datapath.txt "the datapath, its ports and what passed them" ovs-appctl dpctl/show --statistics
+file ovs-datapath.txt "datapath ports and statistics" ovs-appctl dpctl/show --statistics
 file ovn-controller.txt "whether ovn-controller reaches the southbound database" ovn-appctl -t ovn-controller connection-status
-file journal.txt "the end of the journal of these services" \
+file journal.txt "recent journal entries of OVN and Open vSwitch" \
     journalctl --no-pager --output=short-iso --lines=3000 --unit='ovn*' --unit='ovs*' --unit='openvswitch*'
 for log in "$ovn"/ovn-northd.log "$ovn"/ovn-controller.log "$ovn"/ovsdb-server*.log "$ovs"/ovs-vswitchd.log "$ovs"/ovsdb-server.log; do
     [ ! -e "$log" ] || file "$(basename "$log")" "the end of $log" tail -n 3000 "$log"
@@ -49,8 +49,8 @@ set -- --no-leader-only
 file northbound-show.txt "ovn-nbctl show" ovn-nbctl "$@" --db="$northbound" show
 file northbound-rows.txt "all rows of the northbound database" ovsdb-client "$@" --format=list dump "$northbound" OVN_Northbound
 file southbound-show.txt "ovn-sbctl show" ovn-sbctl "$@" --db="$southbound" show
-file northbound-cluster.txt "the cluster of the northbound database, if it is in one" \
+file northbound-cluster.txt "RAFT status of the northbound database, if it is clustered" \
     ovs-appctl -t "$run/ovnnb_db.ctl" cluster/status OVN_Northbound
-file southbound-cluster.txt "the cluster of the southbound database, if it is in one" \
+file southbound-cluster.txt "RAFT status of the southbound database, if it is clustered" \
     ovs-appctl -t "$run/ovnsb_db.ctl" cluster/status OVN_Southbound
 file ovn-northd.txt "whether ovn-northd is active" ovn-appctl -t ovn-northd status

@@ -1,0 +1,24 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Validate ovn_graph_source
+  ansible.builtin.assert:
+    that: ovn_graph_source in ['databases', 'inventory']
+    fail_msg: "ovn_graph_source: {{ ovn_graph_source }} is not valid. Use databases or inventory. Nothing was changed."
+    quiet: true
+  run_once: true
+
+- name: Build the graph from the OVN databases
+  ansible.builtin.include_tasks: graph_databases.yml
+  when: ovn_graph_source == 'databases'
+
+- name: Write the graph file on the controller
+  ansible.builtin.copy:
+    content: "{{ __diagnostics_drawn.graph if ovn_graph_source == 'databases' else __diagnostics_inventory_graph }}"
+    dest: "{{ __diagnostics_graph }}"
+    mode: "0644"
+  run_once: true
+  delegate_to: localhost
+  become: false
+  vars:
+    ansible_become: false  # An inventory variable would override the keyword.

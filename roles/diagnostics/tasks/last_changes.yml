@@ -1,0 +1,13 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: List the undo history of the host
+  overlay.ovn.undo_history:
+    path: "{{ __common_undo_dir }}"
+  register: __diagnostics_kept_changes
+
+- name: Read the three most recent undo records
+  ansible.builtin.slurp:
+    src: "{{ item }}"
+  loop: "{{ (__diagnostics_kept_changes.files | map(attribute='path') | sort)[-3:] }}"
+  register: __diagnostics_last_changes

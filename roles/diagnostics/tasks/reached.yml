@@ -1,0 +1,16 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Evaluate ovn_expectations against the logical flows
+  overlay.ovn.reachability:
+    expectations: "{{ ovn_expectations }}"
+    nb_connection: "{{ __common_northbound }}"
+    sb_connection: "{{ __common_southbound }}"
+  register: __diagnostics_reached
+  failed_when: false
+  ignore_unreachable: true
+  run_once: true
+  delegate_to: "{{ __common_northbound_host }}"
+  environment: "{{ __common_credentials }}"
+  vars:
+    __common_lost: "{{ __diagnostics_lost }}"

@@ -1,0 +1,36 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Failures are collected here and reported together by report_status.yml.
+- name: Gather network facts from the central hosts
+  ansible.builtin.setup:
+    gather_subset: ["!all", min, network]
+  register: __diagnostics_contact
+  ignore_unreachable: true
+
+- name: Check the database servers
+  ansible.builtin.include_tasks: members.yml
+  when: (__common_central_hosts | length > 1 or __common_tls) and __common_manages_services and __diagnostics_reachable
+
+- name: Read chassis, networks and NICs from the databases
+  overlay.ovn.networks_info:
+    nb_connection: "{{ __common_northbound }}"
+    sb_connection: "{{ __common_southbound }}"
+  register: __diagnostics_status
+  failed_when: false
+  ignore_unreachable: true
+  run_once: true
+  delegate_to: "{{ __common_northbound_host }}"
+  environment: "{{ __common_credentials }}"
+  vars:
+    __common_lost: "{{ __diagnostics_lost }}"
+
+- name: Check the reachability expectations
+  ansible.builtin.include_tasks: reached.yml
+  when: ovn_expectations | default([]) | length > 0 and 'networks' in __diagnostics_status
+
+- name: Plan the test pings for all hosts
+  ansible.builtin.set_fact:
+    __diagnostics_planned_pings: >-
+      {{ __diagnostics_status | overlay.ovn.status_pings(ovn_instances | default([]), ovn_status_outside | overlay.ovn.names) }}
+  run_once: true

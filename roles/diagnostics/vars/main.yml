@@ -1,0 +1,23 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Output files are relative to the working directory of ansible-playbook.
+__diagnostics_graph: "{{ ['.' | realpath, ovn_graph] | path_join }}"
+__diagnostics_support: "{{ ['.' | realpath, ovn_support] | path_join }}"
+
+__diagnostics_graph_format: "{{ __common_graph_formats[ovn_graph | splitext | last] | default('html') }}"
+__diagnostics_inventory_graph: >-
+  {{ hostvars[inventory_hostname]
+     | overlay.ovn.inventory_graph(__common_chassis_hosts, __common_gateway_hosts, __diagnostics_graph_format, ovn_graph_view) }}
+
+# The hosts that contributed nothing to the support bundle.
+__diagnostics_silent: >-
+  {{ ansible_play_hosts_all
+     | difference(hostvars | overlay.ovn.host_values(ansible_play_hosts_all, '__diagnostics_gathered', 'stdout') | list) | sort }}
+
+# The status playbook keeps unreachable hosts in the play, so that it can report them and exit with status 2.
+__diagnostics_reachable: "{{ not __diagnostics_contact.unreachable | default(false) }}"
+__diagnostics_lost: >-
+  {{ ansible_play_hosts_all | difference(ansible_play_hosts)
+     + hostvars | overlay.ovn.host_values(__common_central_hosts, '__diagnostics_contact', 'unreachable') | list }}
+__diagnostics_failed_pings: "{{ hostvars | overlay.ovn._failed_ping_expectations(__common_chassis_hosts) }}"
