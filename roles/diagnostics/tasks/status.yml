@@ -32,5 +32,5 @@
 - name: Plan the test pings for all hosts
   ansible.builtin.set_fact:
     __diagnostics_planned_pings: >-
-      {{ __diagnostics_status | overlay.ovn.status_pings(ovn_instances | default([]), ovn_status_outside | overlay.ovn.names) }}
+      {{ __diagnostics_status | overlay.ovn.status_pings(__common_input_instances, ovn_status_outside | overlay.ovn.names) }}
   run_once: true

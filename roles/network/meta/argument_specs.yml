@@ -165,7 +165,8 @@ argument_specs:
             choices: [tcp, udp, sctp, icmp]
           port:
             description:
-              - The port that is spoken to.
+              - The destination port. If the target is a NIC, this is the port on the NIC, after any port mapping of a forward or load
+                balancer.
             type: int
           reachable:
             description:
@@ -175,6 +176,13 @@ argument_specs:
           only:
             description:
               - Whether all other instances must not reach them.
+            type: bool
+            default: false
+          direct:
+            description:
+              - Check forbidden connections only against the target's own addresses.
+              - By default, C(expectations[].reachable=false) and C(expectations[].only) also check every forward, load balancer, NAT rule
+                and routed prefix that leads to the target.
             type: bool
             default: false
       ovn_plan_graph:

@@ -33,10 +33,10 @@ def test_each_difference_is_told_and_nothing_is_written(site):
     meant = {**WHOLE, "networks": [WHOLE["networks"][0], network("net2", 2, dns_domain="example")], "network_nics": [*WHOLE["network_nics"], nic("c9", 19)],
              "network_forwards": []}
     assert sorted(site.drift(document=meant)["differences"]) == [
-        "Logical_Switch_Port probe hangs at Logical_Switch overlay-net1-ls-int, and bears nobody's mark.",
-        "NIC net1 c9 eth0 is in the inventory, and not in the database.",
-        "forward net1 198.18.2.10 is in the database, and not in the inventory. What is to go is marked there with state: absent.",
-        "network net2: dns_domain is not set in the database, example in the inventory.",
+        "Logical_Switch_Port probe is attached to Logical_Switch overlay-net1-ls-int and is unmanaged.",
+        "NIC net1 c9 eth0 is in the inventory but not in the database.",
+        "forward net1 198.18.2.10 is in the database but not in the inventory. To delete it, list it with state: absent, or see ovn_prune.",
+        "network net2: dns_domain is unset in the database, example in the inventory.",
     ]
     assert len(site.drift()["differences"]) == 1 and site.rows() == before
 
@@ -48,12 +48,12 @@ def test_a_row_of_ours_that_is_gone_or_left_over_is_told(site):
     router, copy = [["name", "==", "overlay-net1-lr"]], str(uuid.uuid4())
     site.write([op.mutate("Logical_Router", router, [["static_routes", "delete", ["uuid", route["_uuid"]]]])])
     (missing,) = site.drift()["differences"]
-    assert "10.20.0.0/24" in missing and missing.endswith(" is missing: somebody removed it."), missing
+    assert "10.20.0.0/24" in missing and "is missing" in missing and "owner" not in missing, missing
     site.apply(WHOLE)
     other = {"ip_prefix": "10.21.0.0/24", "nexthop": route["nexthop"], "external_ids": ["map", list(route["external_ids"].items())]}
     site.write([op.insert("Logical_Router_Static_Route", copy, other), op.mutate("Logical_Router", router, [["static_routes", "insert", ["uuid", copy]]])])
     (left,) = site.drift()["differences"]
-    assert "10.21.0.0/24" in left and left.endswith(" belongs to nothing that is there."), left
+    assert "10.21.0.0/24" in left and left.endswith(" is not part of any configured resource."), left
 
 
 def test_a_document_that_is_at_fault_is_refused(site):

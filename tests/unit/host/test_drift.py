@@ -33,11 +33,11 @@ def test_links_without_a_port_and_ports_without_a_link_are_named(host, namespace
         ["external_ids", "insert", ["map", [["ovn-installed", "true"]]]]])])
     wanted = [nics["c1"], nics["c2"], entry("overlay-net1-instance-c4-eth0", netns="t-nowhere")]
     assert told(host, wanted, PORTS["c1"], PORTS["c2"], PORTS["c3"]) == [
-        f"h1 should have the link of port {PORTS['c2']}, which is not attached there, or not up.",
-        f"h1 has a link of port {PORTS['c3']}, which the inventory does not have there.",
-        f"h1 has a link of NIC {PORTS['c9']}, which has no port in the database.",
+        f"h1 should have an interface for port {PORTS['c2']}, but it is not attached or is down.",
+        f"h1 has an interface for port {PORTS['c3']}, which the inventory does not place on this host.",
+        f"h1 has an interface for NIC {PORTS['c9']}, which has no port in the database.",
     ], "that of another system is no drift, nor a NIC that the database does not know yet"
     assert told(host, [nics["c1"], nics["c3"], nics["c9"]], PORTS["c1"], PORTS["c3"], PORTS["c9"]) == []
     ip("link", "set", host.run("nics", check=True, nics=[nics["c1"]])["nics"][0]["name"], "mtu", "1300")
-    assert "h1 has links that are not as they were made. Plan: 0 to add, 1 to change" in told(
+    assert "h1 has interfaces that differ from the inventory. Plan: 0 to add, 1 to change" in told(
         host, [nics["c1"], nics["c3"], nics["c9"]], *PORTS.values())[0]

@@ -54,7 +54,7 @@ def test_the_module_tells_what_a_document_lacks(cloud):
     task = {"overlay.ovn.drift_info": {"nb_connection": [cloud.northbound.endpoint], "document": {"networks": []}}, "register": "drift"}
     run = cloud.play([{"hosts": "localhost", "gather_facts": False, "module_defaults": {"group/overlay.ovn.ovn": {"timeout": 7}}, "tasks": [
         task, {"ansible.builtin.debug": {"var": "drift.differences"}}]}], "-vvv")
-    assert run.status == 0 and "network net0 is in the database, and not" in run.text and '"timeout": 7' in run.text, run.text
+    assert run.status == 0 and "network net0 is in the database but not" in run.text and '"timeout": 7' in run.text, run.text
 
 
 def test_each_difference_is_told_and_nothing_is_written(cloud):
@@ -69,14 +69,14 @@ def test_each_difference_is_told_and_nothing_is_written(cloud):
     said = " ".join(run.text.split())
     assert run.status == 2 and held(cloud) == before, run.text
     for line in (
-        "network net0: dns_domain is not set in the database, example in the inventory; ipv4_nat is true in the database, false in the inventory.",
+        "network net0: dns_domain is unset in the database, example in the inventory; ipv4_nat is true in the database, false in the inventory.",
         "NIC net0 c0 eth0: requested_chassis is h0 in the database, h1 in the inventory.",
-        "NIC net0 c1 eth0 is in the database, and not in the inventory.",
-        "NIC net0 c2 eth0 is in the inventory, and not in the database.",
-        "Logical_Router_Port overlay-net0-lr-lrp-int (network overlay-net0, owner ansible) was changed: mac is 00:00:00:00:00:99 now",
-        "Logical_Switch_Port probe hangs at Logical_Switch overlay-net0-ls-int, and bears nobody's mark.",
-        "Logical_Switch_Port other hangs at Logical_Switch overlay-net0-ls-int: OpenStack (external_ids:neutron:port_name).",
-        "chassis h9 is not in this inventory.", "chassis h2 is not registered", "h1 does not tell what it has:",
+        "NIC net0 c1 eth0 is in the database but not in the inventory.",
+        "NIC net0 c2 eth0 is in the inventory but not in the database.",
+        "Logical_Router_Port overlay-net0-lr-lrp-int (network overlay-net0, owner ansible) was changed: mac: expected ", "found 00:00:00:00:00:99",
+        "Logical_Switch_Port probe is attached to Logical_Switch overlay-net0-ls-int and is unmanaged.",
+        "Logical_Switch_Port other is attached to Logical_Switch overlay-net0-ls-int: OpenStack (external_ids:neutron:port_name).",
+        "chassis h9 is not in this inventory.", "chassis h2 is not registered", "h1 could not be inspected:",
     ):
         assert line in said, run.text
     assert "lxd-net7" not in said, "what others have for themselves is no drift"
@@ -84,8 +84,8 @@ def test_each_difference_is_told_and_nothing_is_written(cloud):
 
 
 @pytest.mark.parametrize(("add", "change", "is_missing", "told"), [
-    (["link a"], ["link a"], True, ""), (["link a"], ["link a", "link b"], True, "not as they were made"),
-    (["link a"], [], False, "not as they were made"), (["unit a"], ["unit b"], False, "after a restart"), (["link a", "unit a"], [], True, ""),
+    (["link a"], ["link a"], True, ""), (["link a"], ["link a", "link b"], True, "differ from"),
+    (["link a"], [], False, "differ from"), (["unit a"], ["unit b"], False, "after a reboot"), (["link a", "unit a"], [], True, ""),
 ])
 def test_links_that_somebody_changed_are_told_beside_missing_ones(add, change, is_missing, told):
     plan = {"names": {"add": add, "change": change, "destroy": []}, "text": ""}
@@ -94,7 +94,7 @@ def test_links_that_somebody_changed_are_told_beside_missing_ones(add, change, i
 
 def test_who_was_evacuated_need_not_be_there():
     assert list(missing_chassis({"chassis": [{"name": "h1"}], "evacuated": ["h2"]}, ["h1", "h2", "h3"])) == [
-        "chassis h3 is not registered: look at ovn-controller there."]
+        "chassis h3 is not registered in the southbound database. Check ovn-controller on that host."]
 
 
 def test_all_that_site_makes_is_compared():
@@ -105,5 +105,5 @@ def test_all_that_site_makes_is_compared():
 
 def test_a_first_option_of_its_kind_does_not_make_an_entry_new():
     each = {"after_header": "network net1", "before": {}, "after": {"bridge_mtu": 1300}}
-    assert _entry(each) == "network net1: bridge_mtu is not set in the database, 1300 in the inventory."
-    assert _entry({**each, "after": {"name": "net1"}}) == "network net1 is in the inventory, and not in the database."
+    assert _entry(each) == "network net1: bridge_mtu is unset in the database, 1300 in the inventory."
+    assert _entry({**each, "after": {"name": "net1"}}) == "network net1 is in the inventory but not in the database."

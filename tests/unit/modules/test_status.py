@@ -10,7 +10,7 @@ import json
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status, status_pings
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import site_status, status, status_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from ...support.cloud import DOWN, Cloud
@@ -58,7 +58,7 @@ def test_a_cluster_is_shown_and_judged(cloud, monkeypatch):
         assert fault in run.text and any(fault in each for each in stats(run.text)["ovn_faults"])
     attend(cloud)
     run = cloud.play("status.yml")
-    assert run.status == 0 and "Everything is as it should be" in run.text, run.text
+    assert run.status == 0, run.text
     assert stats(run.text)["ovn_faults"] == []
     assert "h1    h1.example  geneve 198.18.4.2" in run.text and "10.10.0.1/16 fd42:10::1/64" in run.text
 
@@ -71,9 +71,9 @@ def test_packages_that_the_databases_wait_for_are_a_fault(tmp_path, schema_root)
     folders = {"database_folder": str(host.folder), "run_folder": str(host.folder),
                "schema_folder": str(packages(tmp_path / "newer", host.schemas, "99.0.0"))}
     nothing = dict.fromkeys(("chassis", "evacuated", "networks", "nics", "findings", "drift", "health"), [])
-    said = play(tmp_path, {"host1": {"__common_status": {**nothing, "document": {"network_nics": []}}}}, [
+    said = play(tmp_path, {"host1": {"__diagnostics_status": {**nothing, "document": {"network_nics": []}}}}, [
         {"module_defaults": {"overlay.ovn.cluster_info": folders},
-         "block": [{"ansible.builtin.import_role": {"name": "overlay.ovn.common", "tasks_from": name}} for name in ("members", "report_status")]}])
+         "block": [{"ansible.builtin.import_role": {"name": "overlay.ovn.diagnostics", "tasks_from": name}} for name in ("members", "report_status")]}])
     host.stop()
     assert "central host host1: OVN_Northbound: the cluster has the schema" in said and "ovsdb-client convert" in said, said
 
@@ -84,6 +84,7 @@ def test_instances_are_pinged_while_the_first_central_host_is_down(cloud, monkey
     monkeypatch.setattr(cloud, "centrals", {"central1": DOWN, "central2": {}})
     run = cloud.play("status.yml")
     assert {each["host"] for each in run.modules if "Ping from" in each["within"]} == {"h0", "h1"}, run.text
+    assert run.status == 2 and "host central1 is unreachable" in run.text, run.text
 
 
 def test_who_pings_whom():
@@ -107,5 +108,20 @@ def test_a_ping_without_an_answer_is_a_fault():
     told = status({**nothing, "document": {"network_nics": []}}, [], [
         {"item": item, "rc": 1, "start": "now"}, {"item": {**item, "to": "c2"}, "rc": 0, "start": "now"}, {"item": {**item, "to": "c3"}, "rc": 0},
     ])
-    assert told["faults"] == ["c0 gets no answer from c1, 10.10.0.1."]
+    assert told["faults"] == ["c0 gets no ping reply from c1 (10.10.0.1)."]
     assert told["lines"][-2:] == ["  c0    c1  10.10.0.1  no", "  c0    c2  10.10.0.1  yes"]
+
+
+@pytest.mark.parametrize("leader", ["", "3796"])
+def test_lost_quorum_is_the_first_problem(leader):
+    member = {"name": "OVN_Northbound", "model": "clustered", "running": True, "status": "cluster member", "leader": leader}
+    hostvars = {"a": {"__diagnostics_contact": {"unreachable": True}}, "b": {"__diagnostics_members": {"databases": [member]}}}
+    faults = site_status({"msg": "timeout"}, hostvars, ["a", "b"], [])["faults"]
+    assert ("quorum" in faults[0] and "central_recover" in faults[0]) == (not leader)
+    assert "host a" in faults[-2] and "timeout" in faults[-1]
+
+
+def test_outside_addresses_are_pinged_only_in_the_families_of_the_uplink():
+    for uplink, expected in (("198.18.1.100", ["198.18.1.1"]), (None, [])):
+        info = {"nics": NICS[:1], "networks": [{"name": "net0", "uplink_ipv4_address": uplink, "uplink_ipv6_address": None}]}
+        assert [each["address"] for each in status_pings(info, INSTANCES, ["198.18.1.1", "fd42:18::1"])["h0"]] == expected

@@ -22,7 +22,7 @@ from ...support.cloud import PLACE, Cloud
 from ...support.servers import Server
 
 pytestmark = pytest.mark.once
-SCRIPT = PLACE / "roles" / "common" / "files" / "support.sh"
+SCRIPT = PLACE / "roles" / "diagnostics" / "files" / "support.sh"
 TUNNEL = ("type=geneve", "options:remote_ip=198.18.0.12", "options:key=flow", "options:psk=hunter2")
 
 
@@ -72,7 +72,7 @@ def test_one_archive_has_all_but_secrets(cloud):
     file = cloud.folder / "bundle.tar.gz"
     file.touch(0o644)
     run = cloud.play("support.yml", "--check", "-e", f"ovn_support={file}", "-v")
-    assert run.status == 0 and "changed: [" not in run.text and "No answer" not in run.text, run.text
+    assert run.status == 0 and "changed: [" not in run.text and "No response" not in run.text, run.text
     assert "H4sI" not in run.text, "what hosts tell is packed, not blanked: it is not shown"
     assert file.stat().st_mode & 0o777 == 0o600
     texts = unpacked(file.read_bytes())
@@ -90,15 +90,15 @@ def test_hosts_that_are_dead_stop_nobody(cloud, monkeypatch):
     monkeypatch.chdir(cloud.folder)
     cloud.variables |= dead("central", "h1")
     run = cloud.play("support.yml")
-    assert run.status == 0 and "No answer from central, h1." in run.text, run.text
+    assert run.status == 0 and "No response from central, h1." in run.text, run.text
     (file,) = cloud.folder.glob(time.strftime("ovn-support-%Y-*.tar.gz"))
     texts = unpacked(file.read_bytes())
-    assert "h0/versions.txt" in texts and [line[0] for line in index(texts) if line[-1].startswith("no answer: ")] == ["central", "h1"]
+    assert "h0/versions.txt" in texts and [line[0] for line in index(texts) if line[-1].startswith("no response: ")] == ["central", "h1"]
 
 
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
 @pytest.mark.parametrize(("silent", "folder", "told"), [
-    (["central", "h0", "h1"], "", "None of the hosts answers: "), ([], "/nowhere/", "There is no folder /nowhere for the archive."),
+    (["central", "h0", "h1"], "", "No host responded: "), ([], "/nowhere/", "directory /nowhere does not exist"),
 ])
 def test_no_archive_is_no_success(cloud, silent, folder, told):
     cloud.variables |= dead(*silent)
@@ -113,14 +113,14 @@ def told(folder: Path, *tools: str) -> dict[str, str]:
         (folder / "bin" / tool).symlink_to(shutil.which(tool))
     environment = {"PATH": str(folder / "bin"), "OVS_LOGDIR": str(folder), "OVN_LOGDIR": str(folder)}
     said = subprocess.run(["/bin/sh", SCRIPT], env=environment, capture_output=True, text=True, check=True).stdout
-    return unpacked(base64.b64decode(support({"h0": {"__common_gathered": {"stdout": said}}}, ["h0"], {"msg": "Nobody listens."}, [])))
+    return unpacked(base64.b64decode(support({"h0": {"__diagnostics_gathered": {"stdout": said}}}, ["h0"], {"msg": "Nobody listens."}, [])))
 
 
 def test_a_program_that_is_missing_is_named(tmp_path):
     texts = told(tmp_path, "uname")
     assert "h0/ovs-show.txt" not in texts and "Linux" in texts["h0/versions.txt"]
     assert ["h0/ovs-show.txt", "ovs-vsctl is not installed"] in index(texts)
-    assert ["status.txt", "the databases did not tell: Nobody listens."] in index(texts)
+    assert ["status.txt", "cannot read the databases: Nobody listens."] in index(texts)
 
 
 def test_of_a_long_log_the_end_is_told_and_no_half_of_a_secret(tmp_path):

@@ -30,10 +30,10 @@ def cloud(tmp_path_factory, schema_root):
 def test_a_change_is_rehearsed_made_and_taken_back(cloud):
     foreseen = cloud.play("site.yml", "--check", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_plan_graph": str(cloud.folder / "plan.svg")}))
     said = " ".join(foreseen.text.split())
-    assert foreseen.status == 0 and "not as expected after this change: c0 reaches c1 (tcp port 80)" in said, said
+    assert foreseen.status == 0 and "not met after this change: c0 reaches c1 (tcp port 80)" in said, said
     assert "Show changed reachability results" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()
     refused = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_rehearse": "required"}))
-    assert refused.status != 0 and "Without this change it is met. Nothing was changed." in " ".join(refused.text.split())
+    assert refused.status != 0 and "This change breaks the expectation. Nothing was changed." in " ".join(refused.text.split())
     del CLOSED["ovn_expectations"]
     assert cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "awx_user_name": "ada", "awx_job_id": 42})).status == 0
     listed = cloud.play("undo.yml")
@@ -52,13 +52,13 @@ def test_a_rehearsal_that_is_required_is_never_left_out(cloud):
     assert lost.status != 0 and "ovsdb-client failed" in lost.text and "PLAY [Configure networks]" not in lost.text, lost.text
     gone = [cloud.variables["ovn_instances"][0], {**cloud.variables["ovn_instances"][1], "state": "absent"}]
     short = cloud.play("instances.yml", "-e", json.dumps({**required, "ovn_instances": gone, "ovn_only": "c1"}))
-    assert short.status != 0 and "'c1' is no instance" in short.text and not short.on("nics"), short.text
+    assert short.status != 0 and "'c1' is not a known" in short.text and not short.on("nics"), short.text
 
 
 def test_a_question_is_answered(cloud):
     run = cloud.play("explain.yml", "-e", "ovn_from=c0", "-e", "ovn_to=c1", "-e", "ovn_port=80")
     assert run.status == 0 and "does not reach c1 eth0 (10.10.0.3): c0 eth0 is down: nothing is attached to its port." in run.text, run.text
-    assert "h0 has no link of port overlay-net0-instance-c0-eth0. Run the playbook site for h0." in run.text, run.text
+    assert "h0 has no interface for port overlay-net0-instance-c0-eth0." in run.text, run.text
     assert cloud.play("explain.yml", "-e", "ovn_from=c0").status != 0
 
 

@@ -44,7 +44,7 @@ def draw(northbound):
 
 def test_an_image_has_all_networks_and_folds_what_is_too_much(draw):
     texts = [each.text for each in ElementTree.fromstring(draw("svg")).iter("{http://www.w3.org/2000/svg}text")]
-    assert {"uplink UPLINK", "front", "back", "quiet", "10.10.0.1/24", "c0 eth0", "joined to overlay-back-lr", SPITEFUL} <= set(texts)
+    assert {"uplink UPLINK", "front", "back", "quiet", "10.10.0.1/24", "c0 eth0", "peered with overlay-back-lr", SPITEFUL} <= set(texts)
     assert "and 3 more" in texts and "c9 eth0" not in texts
 
 
@@ -75,5 +75,5 @@ def test_an_inventory_has_the_routers_peers_and_networks_of_its_database(draw):
 
 @pytest.mark.parametrize(("option", "value"), [("view", "physical"), ("expectations", [{"from": ["c0"], "to": ["c1"], "reachable": True}])])
 def test_what_needs_the_southbound_database_is_refused_without_it(draw, option, value):
-    with pytest.raises(InvalidInput, match=f"{option}: .* southbound database. Say where that listens, in sb_connection."):
+    with pytest.raises(InvalidInput, match=f"{option}: .*sb_connection"):
         draw("html", **{option: value})

@@ -62,6 +62,6 @@ def test_what_a_router_has_learnt_wrongly_is_told(site):
     told = drift_info.run_drift_info(params(drift_info.ARGUMENTS, nb_connection=asked["nb_connection"], sb_connection=asked["sb_connection"]), False)
     (learnt,) = site.southbound.session().read([op.select("MAC_Binding", [["ip", "==", back["uplink_ipv4_address"]]], ["_uuid"])])[0]
     router, nic = told["differences"]
-    assert router == (f"router port {outer} has learnt {other} for {back['uplink_ipv4_address']}, which is at {back['hwaddr']}. "
-                      f"See that nobody else uses that address, then: ovn-sbctl destroy MAC_Binding {learnt['_uuid']}")
-    assert nic.startswith(f"router port {inner} has learnt {other} for 10.10.1.10, which is at ")
+    assert router == (f"router port {outer} has learned {other} for {back['uplink_ipv4_address']} instead of {back['hwaddr']}. "
+                      f"Check that no other device uses that address, then run: ovn-sbctl destroy MAC_Binding {learnt['_uuid']}")
+    assert nic.startswith(f"router port {inner} has learned {other} for 10.10.1.10 ")

@@ -37,7 +37,7 @@ def test_a_change_that_breaks_an_expectation_is_refused(site):
         site.networks(**CLOSED, expectations=[SERVED])
     text = str(caught.value)
     assert "expectations[0]: c1 reaches www (tcp port 443): c1 eth0 (10.10.1.10) does not reach www eth0 (10.10.1.20)" in text
-    assert text.endswith("Without this change it is met. Nothing was changed.")
+    assert text.endswith("This change breaks the expectation. Nothing was changed.")
     assert site.dump() == before
 
 
@@ -89,7 +89,7 @@ def test_nothing_remains_of_a_task_that_is_killed(site, tmp_path_factory, monkey
 
 
 def test_a_change_that_leaves_nobody_to_be_reached_is_refused(site):
-    with pytest.raises(InvalidInput, match="there is no NIC in acl web. Without this change it is met"):
+    with pytest.raises(InvalidInput, match="there is no NIC in acl web. This change breaks the expectation"):
         site.networks(network_nics=[{**SITE["network_nics"][1], "security_acls": []}], expectations=[{**SERVED, "to": ["acl web"]}])
 
 
@@ -106,3 +106,8 @@ def test_a_picture_marks_what_would_change_and_nothing_else(site):
 
     assert marked(MIXED) == {"~ www eth0", "~ apart", "- empty", "- overlay-empty-lr", "+ db2 eth0", "- c3 eth0", "- 203.0.113.6 tcp/443"}
     assert not marked(SITE)
+
+
+def test_a_graph_labels_listeners_and_acls(site):
+    graph = site.networks(check=True, graph="svg")["graph"]
+    assert all(f">{label}" in graph for label in ("forward to 10.10.1.20 port 443<", "load balancer to 10.10.1.10", "ACL web<"))

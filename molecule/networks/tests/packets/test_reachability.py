@@ -47,7 +47,7 @@ def reached(pairs: list[Pair], result: dict) -> set[Pair]:
 
 
 def expected(pairs: list[Pair], open_ones: Collection[Pair]) -> list[dict]:
-    return [{"from": address(who, 6 if ":" in there else 4) if who == OUTSIDE else who, "to": there, "port": port,
+    return [{"from": address(who, 6 if ":" in there else 4) if who == OUTSIDE else who, "to": there, "port": port, "direct": True,
              "reachable": (who, there, port) in open_ones} for who, there, port in pairs]
 
 

@@ -25,7 +25,7 @@ def test_a_link_that_is_down_is_explained() -> None:
         run = playbook("explain.yml", "--inventory", str(FOLDER / "inventory"), "-e", "ovn_from=q1 ovn_to=q2 ovn_backup_dir=/tmp/kept")
     finally:
         host("host3").check_output(f"ip link set {link} up")
-    for words in (f"Link {link} on host3 is down.", "to host3 at 198.18.0.13: BFD up; packets:", "network quiet: dns_mode: none", "by somebody: acl tried"):
+    for words in (f"Interface {link} on host3 is down.", "to host3 at 198.18.0.13: BFD up; packets:", "network quiet: dns_mode: none", "user: acl tried"):
         assert run.rc == 0 and words in run.text, run.text[-4000:]
 
 
