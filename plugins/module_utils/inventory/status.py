@@ -143,7 +143,7 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
 
 def _by_network(nics: Iterable[dict]) -> dict[str, list[dict]]:
     found: dict[str, list[dict]] = {}
-    for nic in nics:
+    for nic in sorted(nics, key=_identity):
         found.setdefault(nic["network"], []).append(nic)
     return found
 
