@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the server does by itself when a plan is written, for who wants to take that back: no plan shows it."""
+"""Find the server's implicit changes that accompany a plan, so that they can be rolled back too."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from .state.size import PASSES
 
 
 def aside(plan: Plan, have: Have, database: Database) -> list[RowChange]:
-    """References to rows that go leave those that stay, and rows that live by references alone go with the last one."""
+    """Return the weak references that the server will clear and the rows that it may garbage-collect."""
     return [*_let_go(plan, have, database), *_described(plan.changes, have, database)]
 
 
 def _let_go(plan: Plan, have: Have, database: Database) -> Iterator[RowChange]:
-    """Rows that refer to others which go. Those of other systems are for these to mend."""
+    """Yield an update for each remaining row that references a deleted row, except rows of other systems."""
     going = {change.uuid: change for change in plan.changes if change.action == "delete"}
     weak = {name: weak_columns(have.schema, name) for name in have.schema.tables}
 
@@ -40,12 +40,12 @@ def _let_go(plan: Plan, have: Have, database: Database) -> Iterator[RowChange]:
             yield RowChange("update", each.table, each.uuid, each.label, lost, implied=True)
 
 
-def _without(held, going: Iterable[str]) -> ColumnChange:
+def _without(held: object, going: Iterable[str]) -> ColumnChange:
     return ColumnChange(held, held.difference(going) if isinstance(held, frozenset) else None)
 
 
 def _described(changes: Iterable[RowChange], have: Have, database: Database) -> Iterator[RowChange]:
-    """What rows describe of others now, and will not: whether anybody else does, only the server knows."""
+    """Yield a deletion for each inline row that loses a reference. Only the server knows whether it was the last one."""
     places = {each.old: option.refers for change in changes for option in have.tables[change.table].options
               if option.inline and (each := change.columns.get(option.target)) and each.old}
     queries = [op.select(table, [op.by_uuid(uuid)], [*have.schema[table].columns]) for uuid, table in places.items()]

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The way back of a plan: the topology that makes rows again what they were before it. Pure."""
+"""Compute the topology that rolls back a plan. No I/O."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from .state.have import Have
 
 
 def way_back(plan: Plan, have: Have, beyond: list[RowChange]) -> dict[str, list[dict]]:
-    """C(beyond) is what becomes of rows with the plan and is not in it.
+    """Return the rollback topology for C(plan) and the server's implicit changes (C(beyond)).
 
-    Rows that come go, by their UUIDs; of rows that change, only what did is given; rows that go stand where they hung, whole.
+    Created rows are deleted by UUID, updated rows list only the changed values, and deleted rows are recreated under their parents.
     """
     return _Back(plan, have, beyond).topology()
 
@@ -51,14 +51,14 @@ class _Back:
         return self.have.tables[change.table]
 
     def _entry(self, table: str, uuid: str) -> dict:
-        """The entry of a row that is there."""
+        """Return the rollback entry of an existing row, adding it if necessary."""
         if uuid not in self.entries:
             self.entries[uuid] = {"uuid": uuid}
             self.result.setdefault(table, []).append(self.entries[uuid])
         return self.entries[uuid]
 
     def _remove(self, change: RowChange) -> None:
-        """A row goes that was made, unless it goes with the one at which it hangs, or with the last reference to it."""
+        """Delete a created row, unless it disappears with its parent or its last reference."""
         lives_by_itself = self.have.schema[change.table].is_root
         if lives_by_itself or change.holder and change.holder[1] not in self.made:
             self._entry(change.table, change.uuid)["state"] = "absent"
@@ -69,7 +69,7 @@ class _Back:
             self._entry(change.table, change.uuid).update(values)
 
     def _remake(self, change: RowChange) -> None:
-        """A row comes back that went, unless the one brings it at which it hung."""
+        """Recreate a deleted row, unless it is recreated as part of its parent."""
         table = self._table(change)
         if self.have.schema[change.table].is_root:
             self.result.setdefault(table.plural, []).append(self._whole(change))
@@ -82,7 +82,7 @@ class _Back:
                 entry[column] = self._whole(change)
 
     def _whole(self, change: RowChange) -> dict:
-        """A row as it was, with all that hung there."""
+        """Return the entry that recreates a deleted row and its children."""
         table, schema = self._table(change), self.have.schema[change.table]
         # What a row cannot be made without is given, though it be 0.
         zeros = {option.name: 0 for option in table.options if option.needed and schema.defaults.get(option.target) == 0}
@@ -97,7 +97,7 @@ class _Back:
         return entry
 
     def _values(self, change: RowChange) -> dict:
-        """The options that lead from what a row became to what it was."""
+        """Return the options that restore a row's previous values."""
         table = self._table(change)
         values = {option.name: self._value(table, option, each) for option in table.options
                   if (each := change.columns.get(option.target)) and _is_meant(change, option)}
@@ -106,8 +106,8 @@ class _Back:
                 self._follow(values, change, column, was_filled=change.columns[source].old is not None)
         return {name: value for name, value in values.items() if value != {}}
 
-    def _value(self, table: Table, option: Option, each: ColumnChange):
-        """Of a map, and of a list that can be added to, only what came or went."""
+    def _value(self, table: Table, option: Option, each: ColumnChange) -> object:
+        """Return an option's previous value. For maps and appendable lists, return only the changed items."""
         old, new = each.old, each.new
         if option.inline:
             return self._whole(self.described[old]) if old in self.described else ""
@@ -120,7 +120,7 @@ class _Back:
         return "" if old is None else old
 
     def _follow(self, values: dict, change: RowChange, column: str, *, was_filled: bool) -> None:
-        """What OVN had filled in it fills in again; else it may have done so since, and that goes."""
+        """Handle a column that OVN copies from another: let OVN fill it again, or restore its previous value."""
         if was_filled:
             values.pop(column, None)
         elif change.action == "update":
@@ -129,5 +129,5 @@ class _Back:
 
 
 def _is_meant(change: RowChange, option: Option) -> bool:
-    """Any plan takes out references that lead nowhere. Those do not come back."""
+    """Return false for the cleanup of a dangling reference, which is not rolled back."""
     return change.action != "update" or change.implied or not option.refers or change.row is not None and option.target in change.row.columns

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What routers have learnt of NICs and of each other (ovn-sb(5), MAC_Binding), where the northbound database says otherwise."""
+"""Find learned MAC bindings (ovn-sb(5), MAC_Binding) that contradict the northbound database."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ..ovsdb import operations as op
 
 
 def wrong_mac_bindings(connection: Connection, document: Document) -> list[dict]:
-    """These rows, each with the Ethernet address that is C(expected). None without a southbound database."""
+    """Return the wrong bindings, each with the C(expected) MAC address. The list is empty without a southbound connection."""
     if not connection.sb:
         return []
     with connection.southbound() as session:
@@ -28,7 +28,7 @@ def wrong_mac_bindings(connection: Connection, document: Document) -> list[dict]
 
 
 def _neighbours(document: Document) -> Iterator[tuple[str, dict[str, str]]]:
-    """Each port of a router, with the Ethernet address of each address beside it. Those on one uplink share theirs."""
+    """Yield each router port with the MAC addresses of its neighbours, by IP address. Ports on one uplink share a map."""
     uplinks: dict[str, dict[str, str]] = {}
     for name, network in document.networks.items():
         nics = document.nics_of(name)

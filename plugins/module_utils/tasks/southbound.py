@@ -1,11 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The tasks for what the southbound database says of itself: where it listens, and with which files."""
+"""Manage the listeners and TLS files of the southbound database."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import Any
 
 from ..arguments import REPLACE, SOUTHBOUND, STATE, merge
 from ..connect import Connection
@@ -24,7 +25,7 @@ def southbound_arguments(table: Table) -> dict:
 
 
 def southbound_work(table: Table) -> Callable[[dict, bool], dict]:
-    """What makes, changes or removes one row of a table that hangs at SB_Global."""
+    """Return the task function that creates, updates or deletes one child row of SB_Global."""
 
     def work(params: dict, check_mode: bool) -> dict:
         key = tuple(params[name] for name in table.key)
@@ -42,7 +43,7 @@ def _columns(table: Table, params: dict) -> dict:
     return {column: _wish(kind, value, params["replace"]) for column, (kind, value) in given.items() if column not in table.key}
 
 
-def _wish(kind: str, value, replace: bool):
+def _wish(kind: str, value: Any, replace: bool) -> object:
     if kind != "dict":
         return value
     return Replace(value, OUR_KEYS) if replace else Merge(value)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Rows that somebody else has hung into networks of ours."""
+"""Find unmanaged rows in managed switches, routers and port groups."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ PLACES = (nb.LOGICAL_SWITCH, nb.LOGICAL_ROUTER, nb.PORT_GROUP)
 
 
 def strangers(session: Session) -> list[dict]:
-    """Each with the place where it hangs, and whose it is as far as its marks tell. All is read in one request."""
+    """Return each unmanaged row with its parent and, if recognisable, the system that created it. Uses one request."""
     schema = session.schema
     held = {place.name: [column for column in children_of(place) if column in schema[place.name].columns] for place in PLACES}
     children = {children_of(place)[column][0].name for place in PLACES for column in held[place.name]}

@@ -63,7 +63,7 @@ def test_a_name_that_is_taken_is_refused(site, clash):
     with pytest.raises(InvalidInput) as caught:
         site.apply(comes)
     assert str(caught.value) == (
-        f"{kind}[0].{option}: '{name}' would be the name of {what} of this and of {holder} (in the database). "
+        f"{kind}[0].{option}: this resource needs {what} named '{name}', but that name belongs to {holder} (in the database). "
         "Choose another name for one of them. Nothing was changed.")
     assert site.rows() == before
 
@@ -84,21 +84,21 @@ def test_names_that_only_look_alike_are_no_clash(site):
 
 LEAVING = {
     "an ACL": ({"network_acls": [acl("web")]}, {"network_acls": [acl("other", base_name="overlay_acl_web")]},
-               "base_name (ACL other)", "'overlay_acl_web_ip4' would be the name of an address set", "ACL web"),
+               "base_name (ACL other)", "this resource needs an address set named 'overlay_acl_web_ip4'", "ACL web"),
     "an address set": (
         {"network_address_sets": [{"name": "office", "addresses": ["10.0.0.1"]}]},
         {"network_address_sets": [{"name": "shop", "addresses": ["10.0.0.2"], "base_name": "overlay_set_office"}]},
-        "base_name (address set shop)", "'overlay_set_office_ip4' would be the name of an address set", "address set office"),
+        "base_name (address set shop)", "this resource needs an address set named 'overlay_set_office_ip4'", "address set office"),
     "a NIC": (
         {"networks": [network("a", 1), network("a-instance-b", 2)], "network_nics": [nic("b-instance-c", 11, "net1", network="a")]},
         {"network_nics": [nic("c", 11, "net2", network="a-instance-b")]},
-        "instance (NIC a-instance-b c eth0)", "'overlay-a-instance-b-instance-c-eth0' would be the name of a switch port",
+        "instance (NIC a-instance-b c eth0)", "this resource needs a switch port named 'overlay-a-instance-b-instance-c-eth0'",
         "NIC a b-instance-c eth0"),
     "a peer": (
         {"networks": [network("a", 1), network("b", 2), network("c", 3, base_name="lxd-b")],
          "network_peers": [{"network": "a", "target_network": "b"}]},
         {"network_peers": [{"network": "a", "target_network": "c"}]},
-        "target_network (peer a c)", "'overlay-a-lr-lrp-peer-b' would be the name of a router port", "peer a b"),
+        "target_network (peer a c)", "this resource needs a router port named 'overlay-a-lr-lrp-peer-b'", "peer a b"),
 }
 
 
@@ -113,7 +113,7 @@ def test_a_name_of_what_the_same_task_removes_is_refused(site, kind, purge):
     gone = [] if purge else [{**entry, "state": "absent"} for entry in there[name]]
     with pytest.raises(InvalidInput) as caught:
         site.apply({**stays, name: [*comes[name], *gone]}, purge=purge)
-    assert str(caught.value).startswith(f"{name}[0].{option}: {words} of this, and is that of {holder}, which the same task removes. ")
+    assert str(caught.value).startswith(f"{name}[0].{option}: {words}, but that name belongs to {holder}, which the same task deletes. ")
     assert site.rows() == before
 
 
@@ -122,7 +122,7 @@ def test_a_network_that_would_have_the_rows_of_one_that_goes_is_refused(site, pu
     site.apply({"networks": [{**network("alpha", 1), "network": "none", "ipv4_nat": False, "ipv6_nat": False}]})
     before = site.rows()
     beta = {"name": "beta", "base_name": "overlay-alpha", "ipv4_address": "10.10.1.1/24", "ipv6_address": "none"}
-    with pytest.raises(InvalidInput, match=r"networks\[0\].base_name .network beta.: 'overlay-alpha' names the rows of network alpha, which the same "
-                                           "task removes.*renamed_from: alpha"):
+    with pytest.raises(InvalidInput, match=r"networks\[0\].base_name .network beta.: 'overlay-alpha' is the base name of network alpha, which the same "
+                                           "task deletes.*renamed_from: alpha"):
         site.apply({"networks": [beta, *([] if purge else [{"name": "alpha", "state": "absent"}])]}, purge=purge)
     assert site.rows() == before

@@ -43,9 +43,10 @@ def check_leaving(touched: Iterable[Address], removed: Iterable[Address], readin
         taken = next((each for each in names if each in leaving), None)
         if taken:
             (what, name), (kind, identity) = taken, leaving[taken]
-            readings[address].fault(_option(address, readings[address]), f"{name!r} would be the name of {what} of this, and is that of "
-                                    f"{KINDS[kind].title} {' '.join(identity)}, which the same task removes. Remove that in a task before, or "
-                                    "choose another name.")
+            readings[address].fault(_option(address, readings[address]), (
+                f"this resource needs {what} named {name!r}, but that name belongs to {KINDS[kind].title} {' '.join(identity)}, which the "
+                "same task deletes. Delete it in an earlier task, or choose another name."
+            ))
 
 
 def check_names(touched: Iterable[Address], readings: dict[Address, Reading], document: Document) -> None:
@@ -59,8 +60,10 @@ def check_names(touched: Iterable[Address], readings: dict[Address, Reading], do
             other = next((each for each in holders[what, name] if each != address), None)
             if other:
                 reading = readings[address]
-                reading.fault(_option(address, reading), f"{name!r} would be the name of {what} of this and of {readings[other].path}. Choose another "
-                              "name for one of them.")
+                reading.fault(_option(address, reading), (
+                    f"this resource needs {what} named {name!r}, but that name belongs to {readings[other].path}. "
+                    "Choose another name for one of them."
+                ))
                 break
 
 
@@ -79,12 +82,16 @@ def check_bases(given: Iterable[Address], removed: Iterable[Address], readings: 
             continue
         former, base = _former_network(address, document), document.entries["networks"][address[1]].names.base
         if former and former.names.base != base:
-            readings[address].fault("base_name", f"network {former.name} is there as {former.names.base!r}, and its rows cannot be renamed to "
-                                    f"{base!r}. Remove the network first, or keep base_name {former.names.base!r}.")
+            readings[address].fault("base_name", (
+                f"network {former.name} has the base name {former.names.base!r}, and its rows cannot be renamed to {base!r}. "
+                f"Remove the network first, or keep base_name {former.names.base!r}."
+            ))
         elif not former and base in leaving:
             old = leaving[base]
-            readings[address].fault("base_name", f"{base!r} names the rows of network {old}, which the same task removes. Let it become this one, "
-                                    f"with its rows (renamed_from: {old}), remove it in a task before, or choose another base_name.")
+            readings[address].fault("base_name", (
+                f"{base!r} is the base name of network {old}, which the same task deletes. "
+                f"Rename that network instead (renamed_from: {old}), delete it in an earlier task, or choose another base_name."
+            ))
 
 
 def _former_network(address: Address, document: Document) -> Settings | None:

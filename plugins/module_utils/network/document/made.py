@@ -1,8 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What was made of entries. A task meets most of them several times: in each step of its compilation, as they shall be, and as they
-were. Pure."""
+"""Cache parsed resources. A task needs most of them in every compilation step, in both their old and new state."""
 
 from __future__ import annotations
 
@@ -14,13 +13,16 @@ from ..state.kind import Kind
 
 
 class Made:
-    """The same entry is made of the same options once, as long as what it is read with is the same."""
+    """Parses each resource once for the same options and dependencies."""
 
     def __init__(self) -> None:
         self._known: dict[tuple, tuple[object, tuple[Fault, ...], tuple[Fault, ...]]] = {}
 
     def of(self, kind: Kind, reading: Reading, entries: Mapping[str, Mapping]) -> object:
-        """The entry of a Reading, which gets its faults. Who gives an entry comes before who remembers the same: more is judged of it."""
+        """Return the parsed resource, and add its errors and warnings to C(reading).
+
+        Task input must be parsed before an identical stored resource, because more checks apply to it.
+        """
         around = kind.around(reading, entries)
         key = kind.plural, reading.text, around
         if around is not None and key in self._known:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Rows as they will be when a plan is written."""
+"""Predict the contents of rows after a plan is committed."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from ..state.have import Have, members
 
 
 class After:
-    """What a plan makes of rows, those included that only get or lose others which hang there."""
+    """The rows after a plan, including parents that only gain or lose children."""
 
     def __init__(self, plan: Plan, have: Have):
         self.have = have
@@ -21,11 +21,11 @@ class After:
                        if change.row and change.matters and change.row.ref.table.has_rules and change.uuid not in plan.partial]
 
     def of(self, change: RowChange) -> dict:
-        """A new row, or one of which all columns are known (C(Have.full_rows))."""
+        """Return all columns of a created row, or of an updated row that is in C(Have.full_rows)."""
         return self.apply(change.uuid, self.have.full_rows[change.uuid] if change.action == "update" else self.have.schema[change.table].defaults)
 
     def apply(self, uuid: str, before: dict) -> dict:
-        """A row, or some columns of it, given as they are before."""
+        """Return the columns in C(before) with the plan's changes applied."""
         after, change = dict(before), self.changes.get(uuid)
         for name, each in change.columns.items() if change else ():
             after[name] = each.new
@@ -36,7 +36,7 @@ class After:
 
 
 def _children(plan: Plan) -> dict[str, dict[str, Moves]]:
-    """What comes and goes at rows, by their UUIDs and columns."""
+    """Return the added and removed children, by parent UUID and column."""
     result: dict[str, dict[str, Moves]] = {}
     for (_table, holder, column), moves in plan.moves().items():
         result.setdefault(holder, {})[column] = moves

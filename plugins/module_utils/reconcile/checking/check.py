@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""All that is asked of a plan before it is written."""
+"""Validate a plan before it is committed."""
 
 from __future__ import annotations
 
@@ -26,8 +26,10 @@ from .written import Written
 
 
 def check_plan(plan: Plan, want: Want, left: Want, have: Have, database: Database, *, owner: str, strict: bool) -> Callable[[], list[Fault]]:
-    """Raises InvalidInput with all that is wrong, and notes in the plan what it rests on. Returns what looks for doubts, which can wait
-    unless the task is C(strict). C(left) is what was planned of C(want)."""
+    """Raise InvalidInput with all validation errors, and add transaction preconditions to the plan.
+
+    Return a function that computes the warnings; with C(strict) they are errors. C(left) is C(want) without its unchanged rows.
+    """
     names, after = Names(plan, have, database), After(plan, have)
     faults = Written(names, left).faults() + Taken(names, left).faults() + check_relations(left, names, after)
     faults += check_edited(plan, want, have, owner) + check_emptied(plan, database)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether rows that come or change have what another row beside them has too, and each should have for itself."""
+"""Warn about values that should be unique among sibling rows, such as the IP addresses of a switch's ports."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from .after import After
 
 @dataclass(frozen=True, eq=False)
 class _Owner:
-    """A row as it will be, and what it has for itself."""
+    """A planned row and its values that should be unique."""
 
     change: RowChange
     texts: frozenset[str]
@@ -36,8 +36,7 @@ class _Owner:
 
 
 def note_doubles(want: Want, plan: Plan, after: After, have: Have, database: Database, *, strict: bool) -> None:
-    """What rows share with those that are there is a doubt of the plan. These are gone by where that costs little, and where the task is
-    strict."""
+    """Add warnings for values shared with existing rows. Those rows are read only if that is cheap, or with C(strict)."""
     if want.closed:
         return
     changes = [change for change in plan.changes if change.row and change.row.ref.table.own and have.holder_of(change.row)]
@@ -47,7 +46,7 @@ def note_doubles(want: Want, plan: Plan, after: After, have: Have, database: Dat
 
 
 def doubles(plan: Plan, after: After) -> Iterator[Fault]:
-    """What the rows of a plan share with each other."""
+    """Yield warnings for values that planned rows share with each other."""
     first: dict[tuple[Link, str], _Owner] = {}
     for each in _owners(plan.changes, after):
         for text in sorted(each.texts):
@@ -64,7 +63,7 @@ def _owners(changes: Iterable[RowChange], after: After) -> Iterator[_Owner]:
 
 
 def _with_others(owners: list[_Owner], after: After, have: Have, database: Database) -> Iterator[Fault]:
-    """Rows that are there already, and stay as they are."""
+    """Yield warnings for values shared with existing siblings."""
     planned = {uuid for uuid, change in after.changes.items() if change.action == "delete"} | {each.change.uuid for each in owners}
     places: dict[Link, list[_Owner]] = {}
     for each in owners:
@@ -79,7 +78,7 @@ def _with_others(owners: list[_Owner], after: After, have: Have, database: Datab
 
 
 def _rows(uuids: dict[str, RowChange], have: Have, database: Database) -> list[dict]:
-    """The rows with these UUIDs, each of the table of a change: a look for each, or one pass for many."""
+    """Read rows by UUID, with one table scan if there are many. Each value of C(uuids) identifies the table."""
     tables = {change.table: change.wanted.ref.table for change in uuids.values()}
     columns = {name: ["_uuid", "name", *sorted(have.schema[name].columns.keys() & sure(table.own).columns)] for name, table in tables.items()}
     looks = [op.select(change.table, [op.by_uuid(uuid)], columns[change.table]) for uuid, change in sorted(uuids.items())]

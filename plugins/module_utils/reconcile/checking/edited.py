@@ -1,8 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Rows that are found by what they hold: whether one that comes is another that was edited, which stays; and that none comes twice
-under two ids."""
+"""Check rows that are identified by content, such as ACLs, for duplicates and for old versions left behind by an edit."""
 
 from __future__ import annotations
 
@@ -19,7 +18,7 @@ from ..state.size import MANY
 
 
 def check_edited(plan: Plan, want: Want, have: Have, owner: str) -> list[Fault]:
-    """What is wrong; what looks like a row left behind is a doubt of the plan. It goes by what was read to find the rows."""
+    """Return errors for duplicates, and add warnings for old versions to the plan. Uses only rows that are already read."""
     places: dict[Link, list[RowChange]] = {}
     for change in () if want.closed else plan.changes:
         if _is_new_somehow(change):
@@ -39,7 +38,7 @@ def check_edited(plan: Plan, want: Want, have: Have, owner: str) -> list[Fault]:
 
 
 def _is_new_somehow(change: RowChange) -> bool:
-    """Whether a row comes, or gets another key or an id."""
+    """Return whether the row is created, or its key or id may change."""
     row = change.row
     if not (row and row.link and row.ref.table.edited) or row.ref.pinned or change.action == "delete":
         return False
@@ -47,7 +46,7 @@ def _is_new_somehow(change: RowChange) -> bool:
 
 
 def _duplicates(changes: list[RowChange], others: Iterable[Existing]) -> Iterator[Fault]:
-    """Two ids do not stand for one and the same row."""
+    """Yield an error for each row that would exist twice with different ids."""
     if not any(change.wanted.ref.id for change in changes):
         return
     table = changes[0].wanted.ref.table
@@ -74,7 +73,7 @@ def _left_behind(changes: list[RowChange], others: list[Existing]) -> Iterator[F
 
 
 def _is_plainly(existing: Existing, owner: str) -> bool:
-    """Whether a row is of this owner and nothing else is known of it: it has no id, and belongs to no network."""
+    """Return whether a row belongs to C(owner), has no id and is not part of a network."""
     marks = {key: value for key, value in existing.columns["external_ids"].items() if key.startswith(OUR_KEYS)}
     return marks == {OWNER_MARK: owner}
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether the last rows leave a place that must hold some, as a meter must hold bands: the server would refuse that."""
+"""Reject deleting the last child of a row that the schema requires to have one, such as a meter's last band."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether the rows that a plan makes or changes make sense as they will be: the rules and the doubts of their tables."""
+"""Apply each table's validation rules to the rows that a plan creates or updates."""
 
 from __future__ import annotations
 
@@ -18,20 +18,20 @@ from .doubles import doubles
 
 
 def check_rules(after: After, faults: list[Fault]) -> None:
-    """Raises InvalidInput with what is wrong already, and every rule that a row will break."""
+    """Raise InvalidInput if there are earlier errors (C(faults)) or a planned row violates a rule."""
     wrong = list(dict.fromkeys([*faults, *_said(after, attrgetter("rules"), Keys.faults)]))
     if wrong:
         raise InvalidInput(wrong)
 
 
 def doubts(want: Want, plan: Plan, after: After) -> list[Fault]:
-    """What may not be meant: what was noted in the plan before, what its rows share, and every doubt of their tables."""
+    """Return all warnings: those already in the plan, duplicate values, and those that the tables define."""
     shared = () if want.closed else doubles(plan, after)
     return list(dict.fromkeys([*plan.doubts, *shared, *_said(after, attrgetter("doubts"), Keys.doubts)]))
 
 
 def _said(after: After, rules: Callable[[Table], Iterable[Callable]], keys: Callable[[Keys, dict, dict], Iterable[str]]) -> Iterator[Fault]:
-    """What C(rules) of tables say of the rows that are judged, and C(keys) of maps that come or change of which OVN reads certain keys."""
+    """Yield the results of C(rules) for each planned row, and of C(keys) for each changed map with known keys."""
     for change in after.judged:
         row, table = after.of(change), change.wanted.ref.table
         for rule in rules(table):

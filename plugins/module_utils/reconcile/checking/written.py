@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether the rows are there that new and changed rows name by a text."""
+"""Check that rows which are referenced by name, for example in a match expression, exist."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from .sight import Sight
 
 
 class Written:
-    """What new and changed rows name."""
+    """Validates the name references of created and updated rows."""
 
     def __init__(self, names: Names, want: Want):
         self.names = names
@@ -34,7 +34,7 @@ class Written:
         return [fault for each in named for fault in self._judged(*each, found)]
 
     def _fresh(self, change: RowChange) -> list[tuple[RowChange, Mentions, Mention]]:
-        """What a row names that it has not named before, but for what plainly comes with it."""
+        """Return a row's new references, except non-vital ones to rows that the same plan creates."""
         result = []
         for mentions in self._counted(change.wanted.ref.table):
             if not mentions.columns.isdisjoint(change.columns) and (written := self._named(change, mentions, "new")):
@@ -45,19 +45,19 @@ class Written:
         return result
 
     def _counted(self, table: Table) -> list[Mentions]:
-        """What this server's rows of a table can name, as far as it is to be looked for."""
+        """Return the table's reference types that this server supports and that need checking."""
         if table.name not in self.counted:
             self.counted[table.name] = [mentions for mentions in table.mentions if (mentions.vital or not self.want.closed)
                                         and self.names.can_name(table.name, mentions)]
         return self.counted[table.name]
 
     def _named(self, change: RowChange, mentions: Mentions, when: str) -> Iterable[Mention]:
-        """What a row names as it will be (new), or as it is (old)."""
+        """Return a row's references before (C(when) is "old") or after ("new") the change."""
         if mentions.only and self._value(change, mentions.only[0], when) != mentions.only[1]:
             return ()
         return mentions.read(self._value(change, mentions.column, when))
 
-    def _value(self, change: RowChange, name: str, when: str):
+    def _value(self, change: RowChange, name: str, when: str) -> object:
         if name in change.columns:
             return getattr(change.columns[name], when)
         held = self.names.have.full_rows.get(change.uuid, {})

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reading before it is asked, for a large task that runs again. It only spares work: what it does not bring is read as if it had not been."""
+"""Read rows ahead of time when a large task runs again. This is only an optimisation: missed rows are read normally."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from .unchanged import Sieve, may_be_plain
 
 
 class Early:
-    """What was read so: prefetch.py does it for a topology, sift.py for what is compiled."""
+    """Base class of Prefetch (for topologies) and Sift (for compiled networks)."""
 
     def __init__(self, database: Database, tables: Tables):
         self._database = database
@@ -32,18 +32,18 @@ class Early:
         self.columns: dict[str, list[str]] = {}
 
     def left(self, want: Want, have: Have) -> tuple[Want, Have]:
-        """What is left of C(want) without the rows that are unchanged, and C(have) with them."""
+        """Return C(want) without its unchanged rows, and C(have) with them."""
         raise NotImplementedError
 
     def _readable(self, table: Table, columns: Iterable[str]) -> list[str]:
         return readable(self._schema, self._tables, table.name, {*MARKS, *columns})
 
     def _known(self, places: Iterable[Link]) -> list[Link]:
-        """Those that this server has columns for."""
+        """Return the parent columns that exist in this server's schema."""
         return [link for link in places if self._schema.column(link.parent.table.name, link.column)]
 
     def _plain(self, want: Want) -> dict[Table, list[Row]]:
-        """The rows at which a look can be enough."""
+        """Return the rows that qualify for the quick comparison, by table."""
         found: dict[Table, list[Row]] = {}
         for row in filter(may_be_plain, want.rows):
             found.setdefault(row.ref.table, []).append(row)
@@ -56,7 +56,7 @@ class Early:
         self.hanging |= {link: members(rows[0][link.column]) for link, rows in zip(places, answers) if rows}
 
     def _sift(self, table: Table, rows: list[Row], sieve: Sieve) -> None:
-        """Ask for these rows, and look at each while the server says the next."""
+        """Read rows in batches, comparing one batch while the server sends the next."""
         name, named = table.name, set().union(*(row.columns for row in rows))
         _uuid, *columns = self.columns[name] = self._readable(table, named.union(column for column, _name in table.key_parts))
         pieces = (rows[start:start + PIECE] for start in range(0, len(rows), PIECE))
@@ -70,5 +70,5 @@ class Early:
 
 
 def what_hangs(link: Link) -> dict:
-    """The question for what hangs at a place, if its row is there under the UUID that follows from its name."""
+    """Return the query for a parent's children, assuming that the parent has the UUID derived from its name."""
     return op.select(link.parent.table.name, [op.by_uuid(link.parent.uuid)], [link.column])

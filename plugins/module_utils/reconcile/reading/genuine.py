@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether a schema is one of OVN's, or of another database, or was spoilt on its way."""
+"""Detect a schema that is corrupt or does not belong to OVN or Open vSwitch."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ ATOMS = {"str": "string", "path": "string", "int": "integer", "bool": "boolean"}
 
 
 def require_genuine(schema: Schema, tables: Tables) -> None:
-    """Every option is a column of its own form, in all releases. Raises Refused.
+    """Raise Refused unless every option has a column of the expected type.
 
-    It looks at the schema as it came: to read all tables of it would cost more than most tasks do.
+    The raw schema is inspected, because parsing all its tables would take longer than most tasks.
     """
     whole = _version(schema) >= OLDEST.get(schema.name, ())
     for name, table in tables.items():
@@ -47,8 +47,8 @@ def _first_wrong(schema: Schema, table: Table, whole: bool) -> str | None:
     return None
 
 
-def _fits(schema: Schema, option: Option, column) -> bool:
-    """Whether a column is a map, a set or one value as its option is, of texts, numbers or references to rows that live by themselves."""
+def _fits(schema: Schema, option: Option, column: dict) -> bool:
+    """Return whether a column's shape (map, set or scalar) and element type match the option."""
     try:
         form = column["type"] if isinstance(column["type"], dict) else {"key": column["type"]}
         key = form["key"] if isinstance(form["key"], dict) else {"type": form["key"]}

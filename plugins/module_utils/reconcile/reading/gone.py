@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Rows that a task knows by their UUIDs alone: those that are there get their place, and what has gone since is passed over."""
+"""Resolve rows that a rollback identifies only by UUID: find their parents, and skip those that no longer exist."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ..state.have import Existing, Have
 
 
 def without_gone(want: Want, have: Have) -> tuple[Want, Have]:
-    """What is left to plan: no rows that have gone, nor what would hang there, or name them as members."""
+    """Return C(want) and C(have) without missing rows, their children and memberships."""
     gone: set[Ref] = set()
     for row in want.rows:
         if row.link and row.link.parent in gone or _is_gone(row, have):
@@ -33,13 +33,13 @@ def without_gone(want: Want, have: Have) -> tuple[Want, Have]:
 
 
 def _is_gone(row: Row, have: Have) -> bool:
-    """Whether a row is meant that was there; of a table that has one row it may be another now."""
+    """Return whether the row with the pinned UUID is missing. A single-row table may hold a different row by now."""
     existing = have.get(row.ref)
     return row.state != "present" and bool(row.ref.pinned) and (existing is None or existing.uuid != row.ref.pinned)
 
 
-def _left(value, have: Have, coming: set[str]):
-    """An edit of members without those whose rows have gone."""
+def _left(value: object, have: Have, coming: set[str]) -> object:
+    """Return C(value) without additions of members that no longer exist."""
     if not isinstance(value, Members):
         return value
     return replace(value, add=frozenset(
@@ -47,7 +47,7 @@ def _left(value, have: Have, coming: set[str]):
 
 
 def _placed(row: Row, links: dict[str, Link]) -> Row:
-    """A row that is there as one that is wanted where it hangs."""
+    """Turn a reference to an existing row into a desired row under its current parent."""
     return replace(row, state="present", link=links.get(row.ref.uuid, row.link)) if row.state == EXISTING else row
 
 

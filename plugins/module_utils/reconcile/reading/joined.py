@@ -1,8 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Sets that a task puts a few members into, or takes them out of: it asks for these, however many others there are. All NICs of a cloud
-may be in one group."""
+"""Read only the set members that a task adds or removes. A port group may contain every NIC of a site."""
 
 from __future__ import annotations
 
@@ -16,7 +15,7 @@ from ..state.size import MANY, is_large_task
 
 
 def joined_columns(want: Want, schema: Schema) -> dict[str, set[str]]:
-    """Their columns, by table. Of rows that may go, and of what a topology names, all is read."""
+    """Return the columns to read this way, by table. Topologies and rows that may be deleted are read in full."""
     if not want.closed or is_large_task(len(want.rows)):
         return {}
     whole = {scope.table.name for scope in want.scopes} | {row.ref.table.name for row in want.rows if row.state == "absent"}
@@ -41,7 +40,7 @@ def _refers(schema: Schema, table: str, name: str) -> bool:
 
 
 def read_joined(want: Want, have: Have, database: Database) -> None:
-    """Which of the members that are spoken of are there."""
+    """Record in C(have) which of the edited members are currently in their sets."""
     asked = []
     for row in want.rows if have.joined else ():
         existing = have.get(row.ref)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What may go with a task, what would go or suffer with that, and where it hangs."""
+"""Find the rows that a task may delete, their parents, and the rows that depend on them."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from .scoped import scoped
 
 
 class Leftovers:
-    """Finds what a task's scopes and exact places hold, and all that depends on what is not wanted there."""
+    """Reads the rows in a task's scopes and exact child lists, and the dependents of the unwanted ones."""
 
     def __init__(self, rows: Rows, finder: Finder, want: Want, have: Have):
         self.rows = rows
@@ -63,13 +63,13 @@ class Leftovers:
         return existing is not None and not self.want.spared.marks.isdisjoint(existing.columns.get("external_ids", ()))
 
     def _spare(self) -> None:
-        """What is spared for the row at which it hangs."""
+        """Exclude rows that are protected from deletion by their parent."""
         if self.want.spared.tables:
             self.scoped = [(table, each) for table, each in self.scoped if table not in self.want.spared.tables
                            or not self._is_spared(self.holders.get(each.uuid, (None, ""))[0])]
 
     def _unwanted(self) -> list[tuple[Table, Existing]]:
-        """What the task's scopes hold and its rows do not name."""
+        """Return the rows in the task's scopes that the task does not list."""
         return [(table, each) for table, each in self.scoped if each.uuid not in self._wanted]
 
     def _doomed(self) -> list[tuple[Table, Existing]]:
@@ -81,7 +81,7 @@ class Leftovers:
         return self.have.wanted(self.want)
 
     def _refuse_torn(self) -> None:
-        """What is wanted, was not there when it was looked for and is there now has come in between: no leftover."""
+        """Raise Conflict if a desired row was created between two reads; it must not be deleted as unwanted."""
         if not self.scoped:
             return
         missing = [row.ref for row in self.want.rows if row.state == "present" and not self.have.found.get(row.ref)
@@ -93,7 +93,7 @@ class Leftovers:
                 raise Conflict(f"{table} {existing.uuid} was created concurrently")
 
     def _holders(self) -> None:
-        """Where rows hang that are not where the task wants them, or that go without the task saying where they hang."""
+        """Find the parents of misplaced rows, and of rows that are deleted without a given parent."""
         there = [(row, hit.uuid) for row in self.want.rows if row.ref.table.parents and (hit := self.have.get(row.ref))]
         in_place = self.finder.hang_in_place([(row.link, uuid) for row, uuid in there if row.link])
         lost = [(row.ref.table, uuid) for row, uuid in there if uuid not in in_place]
@@ -106,8 +106,11 @@ class Leftovers:
         self.holders = {uuid: (holders[at], column) for uuid, (_table, at, column) in found if at in holders}
 
     def _holders_at_hand(self, lost: set[str]) -> dict[str, Place]:
-        """Of a few rows that go, those that hang at a row which the task names. Should one hang elsewhere too, the server refuses to remove
-        it; unless that place goes too. And of a row without an owner its place says whether it goes at all."""
+        """Look for the parents of a few deleted rows among the rows that the task lists, to avoid a table scan.
+
+        If a row has a second parent, the server rejects the deletion, unless that parent is deleted too. That case is excluded, as are
+        rows without an owner, whose parent decides whether they are deleted.
+        """
         doomed = list({each.uuid: (table, each) for table, each in self._doomed()}.values())
         tables = {parent.table for table, _each in doomed for parent in table.parents}
         named = [each for some in self.have.found.values() for each in some if each.table in tables]
@@ -133,7 +136,7 @@ class Leftovers:
                 for row in rows for uuid in members(row[column]) & wanted]
 
     def _refuse_torn_places(self) -> None:
-        """A row that hangs where it is wanted after all came there while it was read."""
+        """Raise Conflict if a row was attached to its desired parent between two reads."""
         for row in self.want.rows if self.holders else ():
             hit = self.have.get(row.ref) if row.link else None
             holder, column = self.holders.get(hit.uuid, (None, None)) if hit else (None, None)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reading ahead: the server puts the rows of a large topology into words while the task still reads the topology."""
+"""Request the rows of a large topology early, so that the server serialises them while the task parses its input."""
 
 from __future__ import annotations
 
@@ -24,8 +24,7 @@ SAMPLE = 5
 
 
 class Prefetch(Early):
-    """Asks for the rows of the tables of which an outline has many entries, or for those of C(owner) in them; and where
-    there are such, for the few that it names in other tables."""
+    """Scans the tables in which the topology has many rows (all rows, or those of C(owner)), and reads its other rows by UUID."""
 
     def __init__(self, database: Database, tables: Tables, hints: dict[Table, Hint], owner: str):
         super().__init__(database, tables)
@@ -70,7 +69,7 @@ class Prefetch(Early):
             self._answers = self._database.read_each([*(list(map(what_hangs, places)) for places in self._unread), *self._requests])
 
     def _few(self) -> list[dict]:
-        """Of tables with few entries, those rows that are named."""
+        """Return queries by UUID for the tables in which the topology has few rows."""
         few = [table for table, some in self._hints.items() if not is_many(some.count) and table.name in self._schema.tables]
         return [op.select(table.name, [op.by_uuid(ref.uuid)], columns)
                 for table in few for columns in [self._columns(table)] for ref in self._hints[table].refs]
@@ -93,7 +92,7 @@ class Prefetch(Early):
         return self._known(self._hints[table].places)
 
     def _passes(self) -> dict[Table, list]:
-        """The tables that have rows of the task and are worth a pass, each with its condition."""
+        """Return the tables that are worth scanning, each with its query condition."""
         roots = [table for table in self._many if not self._hints[table].places]
         sizes = sizes_of(self._database, [table.name for table in roots], self._marked)
         found = {table: sizes[table.name] for table in roots if sizes[table.name].marked}

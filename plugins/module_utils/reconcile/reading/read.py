@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reading what a plan needs, and no more, in a handful of requests."""
+"""Read the rows that a plan needs, in few requests."""
 
 from __future__ import annotations
 
@@ -26,9 +26,9 @@ from .unchanged import is_borne_out
 
 
 def read(database: Database, tables: Tables, want: Want, *, owner: str, adopt: bool, optimistic: bool, early: Early | None) -> tuple[Want, Have]:
-    """What is left to plan of C(want), and what the database has of it. C(owner) is for whom, C(optimistic) is Finder's.
+    """Return the part of C(want) that needs planning, and its current state. See Finder for C(optimistic).
 
-    What is read C(early) may show that rows are as they are wanted, but not with C(adopt), whether they have the mark.
+    Rows that C(early) shows to be unchanged are skipped, except with C(adopt), which must also check their owner.
     """
     require_genuine(database.schema, tables)
     nothing = Have(database.schema, tables, joined=joined_columns(want, database.schema))
@@ -58,7 +58,7 @@ def _read(database: Database, want: Want, have: Have, early: Early | None, owner
 
 
 def with_full_rows(have: Have, changed: list[tuple[str, str]], database: Database) -> Have:
-    """With all columns of rows that the plan changes, for the rules of their tables."""
+    """Return C(have) with all columns of the C(changed) rows, which validation needs."""
     queries = [op.select(table, [op.by_uuid(uuid)], ["_uuid", *have.schema[table].columns]) for table, uuid in changed]
     found = {row["_uuid"]: row for rows in database.read_in_pieces(queries) for row in rows}
     for table, uuid in changed:

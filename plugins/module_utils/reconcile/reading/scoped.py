@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The rows that a task's scopes hold.
+"""Find the rows in a task's scopes.
 
-A scope is a pass over its table, unless it says where its rows hang. Where a task has many of one table, the table is gone through once
-for all of them: the server says which rows there are, and of those that were not read yet, which marks they bear.
+A scope costs a table scan unless it names the parents of its rows. Many scopes of one table share a single scan, which reads the
+external_ids of the rows that are not yet known.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ Bearers = dict[tuple[str, tuple[str, str]], set[str]]
 
 
 def scoped(finder: Finder, scopes: list[Scope]) -> list[tuple[Table, Existing]]:
-    """All rows that the scopes hold, with their tables. One that several hold may come more than once."""
+    """Return the rows in the scopes, with their tables. A row in several scopes may be repeated."""
     unplaced = [scope for scope in scopes if scope.at is None]
     found = _anywhere(finder.rows, unplaced)
     bearers = _bearers(unplaced, found)
@@ -37,7 +37,7 @@ def scoped(finder: Finder, scopes: list[Scope]) -> list[tuple[Table, Existing]]:
 
 
 def _bearers(scopes: list[Scope], found: list[tuple[Table, Existing]]) -> Bearers:
-    """Of the scopes that have one mark."""
+    """Return the row UUIDs of each scope that has exactly one external_ids item."""
     bearers: Bearers = {(scope.table.name, scope.marks[0]): set() for scope in scopes if len(scope.marks) == 1}
     for table, existing in found:
         for mark in existing.columns["external_ids"].items():
@@ -47,8 +47,10 @@ def _bearers(scopes: list[Scope], found: list[tuple[Table, Existing]]) -> Bearer
 
 
 def _has_other_places(scope: Scope, finder: Finder, bearers: Bearers) -> bool:
-    """Whether a row that it does not name as a place bears its mark. Or one that it names has a twin; or is missing, and may have another
-    name by now without being found by that mark."""
+    """Return whether the scope's rows may have parents that it does not list.
+
+    That is so if an unlisted parent has the scope's external_ids item, or a listed parent is ambiguous or may have been renamed.
+    """
     have, mark = finder.have, scope.marks[0]
     named: set[str] = set()
     for link in scope.at or ():
@@ -98,7 +100,7 @@ def _in_one_pass(rows: Rows, table: str, scopes: list[Scope]) -> list[Existing]:
 
 
 def _holding(scopes: list[Scope]) -> Callable[[dict[str, str]], bool]:
-    """What tells by a row's external_ids whether it bears all the marks of one of these scopes."""
+    """Return a predicate that tests whether external_ids match any of the scopes."""
     by_first: dict[tuple[str, str], list[set]] = {}
     for scope in scopes:
         by_first.setdefault(scope.marks[0], []).append(set(scope.marks))

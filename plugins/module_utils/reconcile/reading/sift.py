@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reading a large compiled document that is there already: each row under its own UUID."""
+"""Read the rows of a large, already applied network configuration by UUID."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from .unchanged import Sieve
 
 
 class Sift(Early):
-    """Asks for the rows that may be plain, if most of a sample are there."""
+    """Reads the rows for the quick comparison, if most of a sample of them exist."""
 
     def left(self, want: Want, have: Have) -> tuple[Want, Have]:
         if not self._is_mostly_there(want.rows):

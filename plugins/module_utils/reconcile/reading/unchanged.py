@@ -1,18 +1,17 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The rows of a task that are plainly as it wants them: when it runs again, nearly all.
+"""Quickly identify the rows that are already in the desired state, so that they need no lookup, validation or planning.
 
-A row is unchanged that is there under the UUID that follows from its identity, hangs where it is wanted, has its key and
-holds what is wanted in every column. Nothing is left to find, to check or to plan of it. What takes more than a look is
-for those who do that: a row may be passed over here, but none may be taken for unchanged that they would change or refuse.
-That the rows at which it hangs and to which it refers are those which their names mean, and stay, is seen afterwards (is_borne_out).
+A row is unchanged if it has its derived UUID, the desired parent, its key and all desired values. The test may miss an unchanged row,
+but must never accept one that the planner would change or reject. is_borne_out() later verifies the parents and referenced rows.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
+from typing import Any
 
 from ...model.edits import Members, Merge, Replace
 from ...model.keys import has_key
@@ -21,13 +20,13 @@ from ..state.have import Existing, Have
 
 
 def may_be_plain(row: Row) -> bool:
-    """Whether a look at it alone can be enough."""
+    """Return whether the row can be compared without considering other rows."""
     ref = row.ref
     return row.state == "present" and not (ref.table.ambiguous or ref.table.conflicts or ref.pinned or row.note)
 
 
 class Sieve:
-    """Tells the rows that are unchanged from the rest. C(hanging) is what hangs at places."""
+    """Separates unchanged rows from the rest. C(hanging) maps parent columns to child UUIDs."""
 
     def __init__(self, hanging: Mapping[Link, frozenset]):
         self._hanging = hanging
@@ -38,7 +37,7 @@ class Sieve:
         self._naming: dict[str, Ref] = {}
 
     def look(self, row: Row, existing: Existing) -> None:
-        """Note a row if it is as it is wanted. Of one that is given twice, the second is not."""
+        """Record the row if it is unchanged. A duplicate of a recorded row is left to the planner."""
         self._naming.clear()
         if existing.uuid not in self._unchanged and self._is_plain(row, existing):
             self._named |= self._naming
@@ -46,7 +45,7 @@ class Sieve:
             self._unchanged[existing.uuid] = row
 
     def left(self, want: Want, have: Have) -> tuple[Want, Have]:
-        """What is left of C(want) without the rows that are unchanged, and C(have) with them."""
+        """Return C(want) without its unchanged rows, and C(have) with them."""
         unchanged = self._unchanged
         if not unchanged:
             return want, have
@@ -64,8 +63,8 @@ class Sieve:
                 return False
         return has_key(row.ref.table, held, row.ref.key)
 
-    def _holds(self, old, value) -> bool:
-        """Whether a column holds what is wanted of it."""
+    def _holds(self, old: Any, value: Any) -> bool:
+        """Return whether a column's current value satisfies the desired value or edit."""
         kind = type(value)
         if kind is type(old) and value == old:
             return True
@@ -79,7 +78,7 @@ class Sieve:
             return not value.remove and self._members(value.add) <= old
         return kind is Replace and value.apply(old) == old
 
-    def _members(self, values) -> frozenset:
+    def _members(self, values: list | frozenset) -> frozenset:
         return frozenset(map(self._uuid, values) if Ref in map(type, values) else values)
 
     def _uuid(self, value: Ref | str) -> str:
@@ -91,7 +90,7 @@ class Sieve:
 
 
 def is_borne_out(have: Have) -> bool:
-    """Whether what was taken for granted of unchanged rows is so, now that all else is read."""
+    """Return whether the rows that unchanged rows depend on have the assumed UUIDs, and none of them is being deleted."""
     going = {*have.descendants, *(each.uuid for below in have.descendants.values() for each in below)}
     return (all([each.uuid for each in have.found.get(ref, ())] == [uuid] for uuid, ref in have.named.items())
             and not any(uuid in have.named or uuid in have.unchanged for uuid in going))

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a plan holds: the rows that come, change and go, and what must still hold when they do."""
+"""The parts of a plan: row changes and transaction preconditions."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ Moves = tuple[list[str], list[str]]
 
 @dataclass(**SLOTS)
 class ColumnChange:
-    """A column's value before and after; for an edit of members, only these come and go."""
+    """A column's old and new value. If C(members) is set, the column is mutated instead of overwritten."""
 
     old: Any
     new: Any
@@ -31,7 +31,7 @@ class ColumnChange:
 
 @dataclass(**SLOTS)
 class RowChange:
-    """One row that comes, changes or goes. What is C(implied) the server does by itself: a row vanishes with the one that holds it."""
+    """The creation, update or deletion of one row. The server makes an C(implied) change itself, such as deleting a child row."""
 
     action: str
     table: str
@@ -47,23 +47,23 @@ class RowChange:
 
     @property
     def wanted(self) -> Row:
-        """The row of a change that the task asks for: all that come are such."""
+        """Return the desired row behind this change. Every creation has one."""
         return sure(self.row)
 
     @property
     def label(self) -> str:
-        """What an operator knows it by."""
+        """Return the row's name for messages."""
         return str(self.who)
 
     @property
     def matters(self) -> bool:
-        """Whether more than notes on the row changes."""
+        """Return whether anything other than external_ids changes."""
         return self.action == "create" or bool(self.columns.keys() - {"external_ids"})
 
 
 @dataclass(frozen=True)
 class Hole:
-    """References C(refs) in a column that lead to rows of the table C(target) which are not there; C(held) is all it holds."""
+    """Dangling references (C(refs)) to table C(target). C(held) is the full value of their column."""
 
     table: str
     uuid: str
@@ -76,7 +76,7 @@ class Hole:
 
 @dataclass
 class Plan:
-    """What to write so that the database holds what is wanted, and what it was planned on."""
+    """The changes that bring the database to the desired state, and their preconditions."""
 
     changes: list[RowChange] = field(default_factory=list)
     guards: list[Guard] = field(default_factory=list)
@@ -95,11 +95,11 @@ class Plan:
         return bool(self.changes)
 
     def lack(self, fault: Fault) -> None:
-        """Note that a row speaks of one that is not there."""
+        """Record a warning about a reference to a missing row."""
         (self.doubts if self.foreseen is None else self.foreseen).append(fault)
 
     def moves(self) -> dict[Place, Moves]:
-        """What comes and goes where rows hang."""
+        """Return the added and removed children of each parent column."""
         found: dict[Place, Moves] = defaultdict(lambda: ([], []))
         for change in self.changes:
             if change.holder:
@@ -107,7 +107,7 @@ class Plan:
         return found
 
     def hung(self) -> dict[str, dict[str, list[str]]]:
-        """The rows that come, and the others that hang at them from the start, by column: some could not be without."""
+        """Return the initial children of each created row, by column. Some rows cannot be inserted without children."""
         found: dict[str, dict[str, list[str]]] = {change.uuid: {} for change in self.changes if change.action == "create"}
         for (_table, uuid, column), (coming, _going) in self.moves().items():
             if uuid in found:
@@ -115,6 +115,6 @@ class Plan:
         return found
 
     def to_check(self) -> list[tuple[str, str]]:
-        """Table and UUID of the rows that change and whose tables have rules or doubts."""
+        """Return the table and UUID of each updated row whose table has validation rules."""
         changed = [each for each in self.changes if each.action == "update" and each.matters]
         return [(each.table, each.uuid) for each in changed if each.wanted.ref.table.has_rules]
