@@ -14,12 +14,14 @@
         tasks_from: selected
       vars:
         common_needs_root: false
-        common_offline: "{{ ovn_graph_source | default('databases') != 'databases' }}"
+        common_offline: &offline "{{ ovn_graph_source | default('databases') != 'databases' }}"
 
 - name: Draw the network topology
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: "{{ ovn_graph_source | default('databases') == 'databases' }}"
   gather_subset: ["!all", min, network]
+  vars:
+    common_offline: *offline
   tasks:
     - name: Create the graph file
       ansible.builtin.import_role:

@@ -22,16 +22,16 @@ STEPS = re.split(r"^\d\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), 
 LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2}]}"
 # What is said to commands that the tutorial's site has nothing for.
 REFUSED = {
-    "central_recover": "there is nothing to recover", "central_remove -e ovn_hosts=host3": "host3 is no central host",
-    "central_restore -e ovn_restore=last": "To do it: -e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "no change is selected",
+    "central_recover": "there is nothing to recover", "central_remove -e ovn_hosts=host3": "host3 is neither",
+    "central_restore -e ovn_restore=last": "-e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "no change is selected",
     "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is no instance", "instances -e ovn_only=web": "ovn_instances: web",
 }
 # What check runs say where there is no OVN yet; the others succeed.
 ON_BARE_HOSTS = {
     **dict.fromkeys(("decommission", "drift", "explain", "graph", "instances", "restore", "return_to_service", "status"),
                     "cannot reach the OVN_"),
-    "backup": "No server of OVN_Northbound runs", "central_recover": "nothing to recover", "central_remove": "host2 is no central host",
-    "central_restore": "no backup is named", "dns": "ovn_dns", "evacuate": "Install python3-ovsdbapp", "rotate": "Run the playbook site first",
+    "backup": "OVN_Northbound server is not running", "central_recover": "nothing to recover", "central_remove": "host2 is neither",
+    "central_restore": "ovn_restore_backup:", "dns": "ovn_dns", "evacuate": "Install python3-ovsdbapp", "rotate": "Run the playbook site first",
     "undo": "the undo history in",
 }
 LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="some twenty runs: make test-long")

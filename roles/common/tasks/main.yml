@@ -4,5 +4,8 @@
 # Every role depends on this one, so playbooks that only list roles detect the site too.
 - name: Detect the configuration of an existing site
   ansible.builtin.include_tasks: detect_site.yml
-  when: not __common_site and __common_central_hosts | length > 0 and (common_configures_hosts | default(false) or not __common_external)
+  when:
+    - not __common_site
+    - __common_central_hosts | length > 0 and not common_offline | default(false)
+    - common_configures_hosts | default(false) or not __common_external
   run_once: true

@@ -20,6 +20,11 @@ def test_no_daemon_is_root_or_can_sign(name: str) -> None:
     assert not host(name).run("find /etc/overlay-ovn ! -user root").stdout
 
 
+def test_systemd_restarts_ovn_northd_after_it_is_killed() -> None:
+    host("host1").check_output("kill -KILL $(cat /run/ovn/ovn-northd.pid)")
+    assert comes_true(lambda: host("host1").run("ovn-appctl -t ovn-northd status").rc == 0)
+
+
 def test_daemons_can_read_new_keys() -> None:
     run = play("rotate.yml")
     assert run.rc == 0, run.text[-4000:]
