@@ -181,7 +181,7 @@ def test_drift_tells_what_was_done_to_hosts_and_nothing_else() -> None:
         host("host3").check_output(f"ip link set {link} mtu 1442")
     told = json.loads(re.findall(r'"msg": (\[.*?\])\n', run.text, re.DOTALL)[-1])
     assert [line.partition(". ")[0] for line in told] == [
-        "host2 does not have uplink UPLINK as it was made", "host3 has links that are not as they were made"], told
+        "host2: uplink UPLINK differs from the inventory", "host3 has interfaces that differ from the inventory"], told
     assert not any(run.changed.values())
 
 

@@ -168,7 +168,7 @@ class Judge:
         resolved = {trace.resolved for trace in traces if not trace.question}
         for trace in traces:
             if not trace.question:
-                yield trace
+                yield self._with_snat(trace, pair.source) if trace.ends_before_snat else trace
                 continue
             so_far = trace.question.so_far
             # ovn-trace does not print which backend it picked, so continue with each one that no other branch accounts for.
@@ -177,6 +177,12 @@ class Judge:
                 service = replace(pair.service, port=port or pair.service.port)
                 rest = handed_on(trace.question, _as_seen(pair.source, so_far), address, service, self.wiring, is_answer=is_answer)
                 yield from map(replace(so_far, resolved=str(address)).then, tracer.follow(rest)) if rest else [trace]
+
+    def _with_snat(self, trace: Trace, sender: Spot) -> Trace:
+        """Apply the gateway's SNAT rules to a trace that ended before them, as it does in OVN 23.03."""
+        doors = self.wiring.doors_on(tuple(self.wiring.names.get(each, each) for each in trace.path))
+        source = doors[-1].router.snat_address(sender.address) if doors else sender.address
+        return trace if source == sender.address else replace(trace, source=str(source), is_changed=True)
 
     def _first_packets(self, pair: Pair, tracer: Tracer) -> Iterator[Trace]:
         """Trace all branches of the first packet. ovn-trace cannot hairpin, so a sender that is its own backend sends to itself."""

@@ -78,6 +78,8 @@ class Trace:
     question: Question | None = None
     next_hop: str = ""
     resolved: str = ""
+    # Only the ARP or ND request was traced to the uplink, so the trace does not show SNAT.
+    ends_before_snat: bool = False
 
     def then(self, rest: Trace) -> Trace:
         """Return this trace continued by C(rest)."""
@@ -98,10 +100,11 @@ def read_trace(text: str) -> Trace:
     details, _heading, summary = rest.partition(SUMMARY)
     details = REFUSAL.split(details, 1)[0]  # what follows is the way of the refusal
     # In OVN 23.03 a packet waits in ovn-controller for the Ethernet address of the next hop, and is followed no further.
-    outputs = tuple(_outputs(summary)) or tuple((port, kind) for port, kind in _outputs(summary, QUESTIONS) if kind == LOCALNET)
+    delivered = tuple(_outputs(summary))
+    outputs = delivered or tuple((port, kind) for port, kind in _outputs(summary, QUESTIONS) if kind == LOCALNET)
     asking = None if outputs else ASKING.search(details)
     question = Question(asking["port"], _way(details[:asking.start()])) if asking else None
-    return replace(_way(details), outputs=outputs, question=question)
+    return replace(_way(details), outputs=outputs, question=question, ends_before_snat=bool(outputs) and not delivered)
 
 
 def _way(details: str) -> Trace:

@@ -95,6 +95,12 @@ class Router:
     # Static routes as (prefix, next hop).
     routes: tuple[tuple[Prefix, Address], ...] = field(default=(), compare=False)
     listeners: tuple[Listener, ...] = field(default=(), compare=False)
+    # The rules that translate source addresses, as (logical prefix, external address).
+    snats: tuple[tuple[Prefix, Address], ...] = field(default=(), compare=False)
+
+    def snat_address(self, address: Address) -> Address:
+        """Return a source address after the most specific SNAT rule that matches it."""
+        return max(((prefix.prefixlen, outer) for prefix, outer in self.snats if address in prefix), default=(0, address))[1]
 
     def hides(self, address: Address) -> bool:
         return any(address in each for each in self.hidden)
@@ -383,7 +389,9 @@ def _routers(tables: Mapping[str, list[dict]], ports: Mapping[str, RouterPort], 
         answers |= {each.address for each in listeners}
         hidden = tuple(_read(ipaddress.ip_network, (nat["logical_ip"] for nat in translations if nat["type"] == "snat")))
         static = _routes(routes[each] for each in sorted(row["static_routes"]) if each in routes)
-        found.append(Router(row["name"], tuple(own), frozenset(answers), hidden, static, listeners))
+        snats = tuple((prefix, outer) for nat in translations if nat["type"] != "dnat"
+                      for prefix in _read(_prefix, [nat["logical_ip"]]) for outer in _read(ipaddress.ip_address, [nat["external_ip"]]))
+        found.append(Router(row["name"], tuple(own), frozenset(answers), hidden, static, listeners, snats))
     return found
 
 

@@ -62,7 +62,7 @@ def tenants(flavor: str, l3only: bool) -> dict:
     }
 
 
-@pytest.mark.parametrize(("flavor", "l3only"), [("lxd", False), ("incus", False), ("lxd", True)])
+@pytest.mark.parametrize(("flavor", "l3only"), [("lxd", False), ("incus", False), pytest.param("lxd", True, marks=pytest.mark.long)])
 def test_negative_expectations_name_every_open_path(site, flavor, l3only):
     site.networks(wait="sb", **tenants(flavor, l3only))
     expected = {

@@ -82,13 +82,13 @@ def test_networks_may_have_the_same_addresses(site):
 
 
 def test_forwards_are_judged_as_packets_have_shown(site):
-    """One within a network is not for the outside, nor for peers; and an instance comes to itself by its own, whatever it may send else."""
+    """An internal forward serves its network and its peers only. A target reaches itself through its forward, whatever its egress rules."""
     site.networks(
         network_forwards=[{"network": "front", "listen_address": "10.10.1.200", "target_address": "10.10.1.10"}],
         network_acls=[{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "443"}]}],
         network_nics=[{"network": "back", "instance": "peer", "ipv4_address": "10.10.2.20"}], wait="sb")
-    result = site.expect({"from": "outside,lonely,peer", "to": "10.10.1.200", "port": 80, "reachable": False},
-                         {"from": "c3", "to": "10.10.1.200", "port": 80}, {"from": "www", "to": "203.0.113.5", "port": 80})
+    result = site.expect({"from": "outside,lonely", "to": "10.10.1.200", "port": 80, "reachable": False},
+                         {"from": "c3,peer", "to": "10.10.1.200", "port": 80}, {"from": "www", "to": "203.0.113.5", "port": 80})
     assert "failed" not in result, result["msg"]
 
 
