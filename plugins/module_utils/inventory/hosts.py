@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Mapping
+from typing import Any
 
 # What templates come to that speak of what nobody knows: a value, or an exception.
 NOTHING: tuple = ()
@@ -24,7 +25,7 @@ else:
 ADDRESS = re.compile(r"\d+\.\d+\.\d+\.\d+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")
 
 
-def told(variables: Mapping, name: str, default=None):
+def told(variables: Mapping, name: str, default: Any = None) -> Any:
     """Return a host variable, or `default` if it is unset.
 
     Return an empty string if the value depends on facts that were not gathered, as for an unreachable or excluded host.
@@ -36,7 +37,7 @@ def told(variables: Mapping, name: str, default=None):
         return ""
 
 
-def _is_open(value) -> bool:
+def _is_open(value: object) -> bool:
     """Return whether a value contains an unresolved template, which ansible-core before 2.19 leaves as text."""
     if isinstance(value, (Mapping, list)):
         return any(map(_is_open, value.values() if isinstance(value, Mapping) else value))

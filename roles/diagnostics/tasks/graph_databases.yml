@@ -5,7 +5,7 @@
   overlay.ovn.topology_graph:
     format: "{{ __diagnostics_graph_format }}"
     view: "{{ ovn_graph_view }}"
-    expectations: "{{ ovn_expectations | default(omit) }}"
+    expectations: "{{ ovn_expectations | default(omit, true) }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
   register: __diagnostics_drawn

@@ -27,7 +27,7 @@
 
 - name: Check the reachability expectations
   ansible.builtin.include_tasks: reached.yml
-  when: ovn_expectations | default([]) | length > 0 and 'networks' in __diagnostics_status
+  when: ovn_expectations | default([], true) | length > 0 and 'networks' in __diagnostics_status
 
 - name: Plan the test pings for all hosts
   ansible.builtin.set_fact:

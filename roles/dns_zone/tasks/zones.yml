@@ -10,7 +10,7 @@
 - name: Write the DNS zone files
   overlay.ovn.network_zone:
     name: "{{ item.name }}"
-    path: "{{ __dns_zone_folder }}/{{ item.name }}.zone"
+    path: "{{ __dns_zone_folder }}/{{ item.name | replace('/', '_') }}.zone"
     dns_nameservers: "{{ item.dns_nameservers }}"
     dns_contact: "{{ item.dns_contact | default(omit) }}"
     network_nat: "{{ item.network_nat | default(omit) }}"
@@ -47,7 +47,7 @@
   loop: "{{ __dns_zone_found.files }}"
   loop_control:
     label: "{{ item.path }}"
-  when: item.path | basename not in __dns_zone_files | map(attribute='name') | map('regex_replace', '$', '.zone')
+  when: item.path | basename not in __dns_zone_files | map(attribute='name') | map('replace', '/', '_') | map('regex_replace', '$', '.zone')
 
 - name: Start NSD
   ansible.builtin.systemd_service:

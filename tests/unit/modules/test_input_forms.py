@@ -106,6 +106,18 @@ def test_host_modules_use_the_same_rules(run_module):
     assert [fault["path"] for fault in result["faults"]] == ["nics[0].hwaddr"]
 
 
+def test_large_port_ranges(database, run_action):
+    def apply(ports: str) -> dict:
+        rule = {"protocol": "tcp", "listen_port": ports, "target_address": "10.1.0.5"}
+        forward = {"network": "7", "listen_address": "10.1.0.50", "ports": [rule], "origin": "test"}
+        return run_action("networks", check=True, **CLEAN, network_forwards=[forward], nb_connection=[database.server.endpoint])
+
+    path = "network_forwards[0].ports[0].listen_port"
+    assert path not in str(apply("1-1024").get("warnings"))
+    assert path in str(apply("1-1025").get("warnings"))
+    assert [fault["path"] for fault in apply("1-65535," * 1000)["faults"]] == [path]
+
+
 def test_list_size_limit():
     with pytest.raises(InvalidInput) as caught:
         normalize(DOCUMENT, {"networks": [{}] * (MAX_ITEMS + 1)})

@@ -139,14 +139,18 @@ def test_a_change_is_taken_back_where_it_is_kept(tmp_path, asked, keeper):
     assert values(tmp_path, hosts, "network", "__network_keeper") == {"__network_keeper": keeper}
 
 
+def reads_instances(text: str) -> bool:
+    return "ovn_instances" in text or "__common_input_instances" in text
+
+
 def test_no_host_goes_through_all_instances_for_itself():
     once = {"common/tasks/assigned.yml", "common/tasks/only.yml", "preflight/tasks/main.yml", "diagnostics/tasks/status.yml",
-            "common/tasks/extra.yml", "common/vars/main/inventory.yml"}
+            "common/tasks/extra.yml", "common/vars/main/inventory.yml", "common/vars/main/input.yml"}
     files = [*PLACE.glob("roles/*/tasks/*.yml"), *PLACE.glob("roles/*/vars/**/*.yml")]
-    found = {str(path.relative_to(PLACE / "roles")) for path in files if "ovn_instances" in path.read_text()}
+    found = {str(path.relative_to(PLACE / "roles")) for path in files if reads_instances(path.read_text())}
     assert found == once | {"instance_nic/tasks/report_unserved.yml"}, "100 hosts with 1,000 instances would take minutes: see assigned.yml"
     tasks = [task for name in ("common/tasks/assigned", "diagnostics/tasks/status") for task in yaml.safe_load((PLACE / f"roles/{name}.yml").read_text())]
-    assert all(task.get("run_once") for task in tasks if "ovn_instances" in str(task))
+    assert all(task.get("run_once") for task in tasks if reads_instances(str(task)))
 
 
 @pytest.mark.parametrize("name", ["site", "teardown"])

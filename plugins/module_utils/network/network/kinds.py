@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Uplinks, networks and peers as kinds of entries: what they speak of, and who follows them."""
+"""The uplink, network and peering resource types: what they reference, and which resources are recomputed when they change."""
 
 from __future__ import annotations
 
@@ -27,14 +27,14 @@ from .uplink_rows import uplink_absent, uplink_home, uplink_rows, uplink_scopes
 
 
 def _uplink_around(reading: Reading, entries: Mapping) -> Hashable:
-    """The uplink itself: each is made once, and kept."""
+    """Return a cache key for a network's uplink. Uplink objects are cached, so their identity is enough."""
     name = uplink_of(reading)
     uplink = entries["uplinks"].get((name,)) if name else ()
     return uplink if uplink is None else id(uplink)
 
 
 def _of_uplink(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """The networks on it, and what is in them."""
+    """Return the networks on a changed uplink, and the resources in those networks."""
     if _only_tells(identity, document, former):
         return []
     networks = [name for side in (document, former) for name, in side.using("networks", ("uplinks", identity))]
@@ -46,12 +46,12 @@ def _told_by_uplink(identity: tuple, document: Document, former: Document) -> li
 
 
 def _only_tells(identity: tuple, document: Document, former: Document) -> bool:
-    """Whether an uplink at most has other name servers, of which its networks tell their instances."""
+    """Return whether a change to an uplink affects at most the DNS servers that its networks announce."""
     return is_same("uplinks", identity, document, former, lambda uplink: (uplink.sides, uplink.ingress_mode, uplink.is_unattached))
 
 
 def _of_network(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """Everything that is in a network follows from it."""
+    """Return the resources to recompute when a network changes, which include all resources in it."""
     inside = [(plural, each) for plural in document.inside for side in (document, former) for each in side.using(plural, ("networks", identity))]
     peers = [] if is_same("networks", identity, document, former, _path_to_peers) else [each.name for _peering, each in document.peers_of(identity[0])]
     return [*inside, *network_followers(identity[0], document, former), *listeners_in(peers, document)]

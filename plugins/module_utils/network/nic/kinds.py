@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""NICs as a kind of entry: what they speak of, and who follows them."""
+"""The NIC resource type: what a NIC references, and which resources are recomputed when it changes."""
 
 from __future__ import annotations
 
@@ -33,8 +33,11 @@ def _network_around(reading: Reading, entries: Mapping) -> Hashable:
 
 
 def _of_nic(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """The network, where an ACL comes into force on it or goes out of it, or it gets its first NIC with a prefix outside or loses
-    its last; the peers that have routes to what is behind the NIC."""
+    """Return the resources to recompute when a NIC changes.
+
+    They include the network, if its active ACLs change or it gains its first or loses its last external route, the peerings that route to
+    the NIC, and the load balancers whose backends are derived from NICs.
+    """
     nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
     network = identity[0]
     names = {acl for nic in nics if nic for acl in nic.acls}
@@ -59,7 +62,7 @@ def _nic_around(nic: Nic) -> list[tuple]:
 
 
 def _sources_of(kind: str) -> Callable[[Any, Document], list[tuple]]:
-    """The listeners whose addresses a NIC's connections come from."""
+    """Return a function that finds the forwards or load balancers whose listen addresses a NIC uses for SNAT."""
     return lambda nic, document: [
         each.identity for each in (listeners(nic.network, document) if nic.egress else ())
         if each.kind == kind and listen_address(each, document) in nic.egress.values()

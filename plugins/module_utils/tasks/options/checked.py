@@ -27,7 +27,7 @@ class Checker:
         return dict(checked.validated_parameters), checked.error_messages
 
 
-def _is_right(spec: dict, value) -> bool:
+def _is_right(spec: dict, value: object) -> bool:
     """Return whether Ansible would accept a value unchanged."""
     if value is None:
         return not (spec.get("required") or "default" in spec or "choices" in spec)

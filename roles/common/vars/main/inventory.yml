@@ -41,7 +41,7 @@ __common_new_site_tls: >-
 __common_become_hint: "Run the playbook with --become (-b), or set ansible_become: true in the inventory. Nothing was changed."
 
 # Whether the databases that this collection sets up speak TLS, and where the role "pki" keeps the files for that.
-__common_tls: "{{ ovn_tls | bool if ovn_tls is defined else __common_site.tls | default(__common_new_site_tls) }}"
+__common_tls: "{{ ovn_tls | bool if ovn_tls | default(none) is not none else __common_site.tls | default(__common_new_site_tls) }}"
 __common_pki: /etc/ovn/pki
 # Whether chassis connect with its certificates, and may change what is their own only.
 __common_rbac: "{{ __common_tls and 'ssl:' in ovn_southbound_connection | default('ssl:') | string }}"
@@ -78,8 +78,8 @@ __common_northbound_lacks: "{{ (hostvars | overlay.ovn.northbound_hosts(__common
 
 # The networks whose rows have names of their own.
 __common_base_names: >-
-  {{ ovn_networks | default([]) | selectattr('base_name', 'defined') | list
-     + ovn_networks | default([]) | selectattr('renamed_from', 'defined') | list }}
+  {{ __common_input_networks | selectattr('base_name', 'defined') | list
+     + __common_input_networks | selectattr('renamed_from', 'defined') | list }}
 
 # What this host is called as a chassis.
 __common_system_id: "{{ ovn_system_id | default(inventory_hostname) | string }}"
@@ -90,9 +90,9 @@ __common_system_ids: "{{ hostvars | overlay.ovn.system_ids(__common_chassis_host
 __common_identities: "{{ hostvars | overlay.ovn.chassis_identities(__common_chassis_hosts, ansible_play_hosts) }}"
 
 # The uplinks as the networks know them, and the names of those that go.
-__common_uplinks: "{{ ovn_uplinks | default([]) | overlay.ovn.without_key('state') }}"
+__common_uplinks: "{{ __common_input_uplinks | overlay.ovn.without_key('state') }}"
 __common_uplinks_gone: >-
-  {{ ovn_uplinks | default([]) | selectattr('state', 'defined') | selectattr('state', 'eq', 'absent') | map(attribute='name') }}
+  {{ __common_input_uplinks | selectattr('state', 'defined') | selectattr('state', 'eq', 'absent') | map(attribute='name') }}
 
 # The chassis of the inventory that the networks have as gateways, though their hosts are none any more.
 __common_gateways_left: >-
@@ -104,13 +104,13 @@ __common_run_tags: "{{ ['all'] if ansible_run_tags | intersect(['all', 'tagged']
 # Whether this run gives instances their NICs. With the networks alone, none leaves its network for another one: it would have neither.
 __common_nics_come: "{{ 'nics' in __common_run_tags or 'networks' not in __common_run_tags }}"
 # The chassis that ports ask for by now, by port.
-__common_nic_places: "{{ __common_remembered | default({}) | overlay.ovn.nic_places(ovn_networks | default([])) }}"
+__common_nic_places: "{{ __common_remembered | default({}) | overlay.ovn.nic_places(__common_input_networks) }}"
 
 # The hosts whose NICs get ports.
 __common_nic_hosts: "{{ ansible_play_hosts }}"
 # The hosts that let go of what is marked absent: those of this run, and those that are no chassis of the inventory any more.
 __common_nic_leavers: >-
-  {{ ansible_play_hosts + ovn_instances | default([]) | map(attribute='host') | unique | difference(__common_chassis_hosts) }}
+  {{ ansible_play_hosts + __common_input_instances | map(attribute='host') | unique | difference(__common_chassis_hosts) }}
 # The NICs as the module networks takes them.
 __common_nic_entries: >-
   {{ __common_assigned.nics
@@ -125,7 +125,7 @@ __common_who: >-
      ~ (', job ' ~ awx_job_id if awx_job_id is defined else '') }}
 
 __common_rehearsing: >-
-  {{ ovn_expectations | default([]) | length > 0 and ovn_state | default('present') == 'present'
+  {{ ovn_expectations | default([], true) | length > 0 and ovn_state | default('present') == 'present'
      and ovn_simulate | default(ovn_rehearse) | default('warn') != 'never' }}
 __common_rehearsal_required: "{{ __common_rehearsing and ovn_simulate | default(ovn_rehearse) | default('warn') == 'required' }}"
 # Whether the task that writes has to see to it, as nobody has before.
