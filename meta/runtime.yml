@@ -8,6 +8,7 @@ action_groups:
     - metadata:
         extend_group: [northbound, southbound, open_vswitch, central, pki]
     - package_facts
+    - survey
     - undo_history
   # Options of the connection to OVN's databases, once for all:
   #   module_defaults:

@@ -14,11 +14,14 @@
         name: overlay.ovn.common
         tasks_from: selected
 
-# Of several central hosts one may be down.
-- name: Gather facts from the central hosts
+- name: Find the addresses of the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
+  tasks:
+    - name: Gather facts if the inventory does not give all addresses
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: central_facts
 
 - name: Validate the playbook variables
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
@@ -39,13 +42,14 @@
 - name: Configure instance NICs
   vars:
     __common_origin: "{{ ovn_origin | default('inventory', true) }}"
+    __common_document_is_current: true
   hosts: ovn_touched
   gather_facts: false
   tasks:
-    - name: Read the list of evacuated chassis
-      ansible.builtin.import_role:
-        name: overlay.ovn.common
-        tasks_from: evacuated
+    - name: Report the evacuated hosts that this run skips
+      ansible.builtin.debug:
+        msg: "Skipping evacuated host {{ item }}. To end its evacuation, run overlay.ovn.return_to_service with -e ovn_hosts={{ item }}."
+      loop: "{{ __common_evacuated | select('in', ansible_play_hosts) | list }}"
       run_once: true
 
     - name: Skip evacuated hosts

@@ -25,11 +25,12 @@
         common_tags: [central, chassis, uplinks, networks, nics]
         common_limit: true
 
-- name: Validate hosts and inventory variables
+# The chassis come first, so that the resource lists are read from the same host as in the plays that apply them.
+- name: Validate the inventory and survey the hosts
   vars:
     __common_origin: "{{ ovn_origin | default('inventory', true) }}"
   hosts: &certified >-
-    {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
+    {{ [ovn_chassis_group | default('ovn_chassis'), ovn_central_group | default('ovn_central')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   tags: [central, chassis, uplinks, networks, nics]
   gather_facts: true
@@ -45,15 +46,16 @@
         name: overlay.ovn.preflight
       run_once: true
 
-    # Here the long lists are checked against the roles' specifications, once; the same check by each host would cost more than all else.
-    - name: Validate the network and NIC configuration
+    - name: Compare the hosts and the databases with the inventory
       ansible.builtin.import_role:
-        name: overlay.ovn.network
-        tasks_from: judge
-      run_once: true
+        name: overlay.ovn.survey
 
+# A play in which the survey found no work has no hosts. Otherwise it has its whole group, because Ansible ends the playbook when all
+# hosts of a play fail, and one failed host must not stop the others.
 - name: Verify that chassis will keep their database connection
-  hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: >-
+    {{ '!all' if hostvars.localhost.__survey_plan.idle.central | default(false)
+       else [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')] }}
   tags: [central]
   gather_facts: false
   any_errors_fatal: true
@@ -67,7 +69,10 @@
       when: inventory_hostname in groups[ovn_central_group | default('ovn_central')] and ovn_manage_services | default(true) | bool
 
 - name: Configure TLS certificates
-  hosts: *certified
+  hosts: >-
+    {{ '!all' if hostvars.localhost.__survey_plan.idle.pki | default(false)
+       else [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
+            + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   tags: [central, chassis]
   gather_facts: false
   any_errors_fatal: true
@@ -78,7 +83,7 @@
         tasks_from: issue_certificates
 
 - name: Configure the OVN databases and ovn-northd
-  hosts: "{{ ovn_central_group | default('ovn_central') }}"
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.central | default(false) else ovn_central_group | default('ovn_central') }}"
   tags: [central]
   gather_facts: false
   any_errors_fatal: true
@@ -86,7 +91,7 @@
     - role: overlay.ovn.central
 
 - name: Find evacuated hosts
-  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.membership | default(false) else ovn_chassis_group | default('ovn_chassis') }}"
   tags: [chassis, uplinks, networks, nics]
   gather_facts: false
   tasks:
@@ -97,35 +102,40 @@
       run_once: true
 
 - name: Configure Open vSwitch and ovn-controller
-  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.chassis | default(false) else ovn_chassis_group | default('ovn_chassis') }}"
   serial: "{{ ovn_serial | default('100%') }}"
   tags: [chassis]
   gather_facts: false
-  pre_tasks:
+  tasks:
     - name: Skip evacuated hosts
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
-  roles:
-    - role: overlay.ovn.chassis
+
+    - name: Configure the chassis that need changes
+      ansible.builtin.include_role:
+        name: overlay.ovn.chassis
+      when: inventory_hostname in hostvars.localhost.__survey_plan.hosts.chassis
 
 - name: Configure uplinks on gateway hosts
-  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.uplink | default(false) else ovn_chassis_group | default('ovn_chassis') }}"
   serial: "{{ ovn_serial | default('100%') }}"
   tags: [uplinks]
   gather_facts: false
-  pre_tasks:
-    - name: Skip evacuated hosts and hosts that are not gateways
+  tasks:
+    - name: Skip evacuated hosts
       ansible.builtin.meta: end_host
-      when: >-
-        inventory_hostname in __common_evacuated
-        or not __uplink_is_gateway | default(true) and ovn_state | default('present') == 'present'
-  roles:
-    - role: overlay.ovn.uplink
+      when: inventory_hostname in __common_evacuated
+
+    - name: Configure the gateways that need changes
+      ansible.builtin.include_role:
+        name: overlay.ovn.uplink
+      when: inventory_hostname in hostvars.localhost.__survey_plan.hosts.uplink
 
 - name: Configure networks
   vars:
+    __common_document_is_current: "{{ hostvars.localhost.__survey_plan.idle.membership and hostvars.localhost.__survey_plan.idle.chassis }}"
     __common_origin: "{{ ovn_origin | default('inventory', true) }}"
-  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.network | default(false) else ovn_chassis_group | default('ovn_chassis') }}"
   tags: [networks]
   gather_facts: false
   tasks:
@@ -164,7 +174,9 @@
 - name: Configure instance NICs
   vars:
     __common_origin: "{{ ovn_origin | default('inventory', true) }}"
-  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: >-
+    {{ '!all' if hostvars.localhost.__survey_plan.idle.instance_nic | default(false)
+       else ovn_chassis_group | default('ovn_chassis') }}
   tags: [nics]
   gather_facts: false
   pre_tasks:
@@ -178,9 +190,10 @@
         rolespec_validate: false
       vars:
         __instance_nic_told_later: true
+        __instance_nic_hosts: "{{ hostvars.localhost.__survey_plan.hosts.instance_nic }}"
 
 - name: Remove former gateways and deleted uplinks
-  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.removal | default(false) else ovn_chassis_group | default('ovn_chassis') }}"
   tags: [uplinks, networks]
   gather_facts: false
   tasks:
@@ -208,7 +221,9 @@
           when: __instance_nic_settled is defined
 
 - name: Report NIC attachment failures
-  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: >-
+    {{ '!all' if hostvars.localhost.__survey_plan.idle.instance_nic | default(false)
+       else ovn_chassis_group | default('ovn_chassis') }}
   tags: [nics]
   gather_facts: false
   tasks:
@@ -231,7 +246,7 @@
     - name: Publish the change summary as the workflow artifact ovn_plan
       ansible.builtin.set_stats:
         data:
-          ovn_plan: "{{ hostvars | overlay.ovn.run_plan(ansible_play_hosts_all) }}"
+          ovn_plan: "{{ hostvars | overlay.ovn.run_plan(ansible_play_hosts_all, hostvars.localhost.__survey_plan.networks_unchanged) }}"
       register: handed
       run_once: true
 
@@ -242,7 +257,9 @@
 
 # After the summary, because a failed expectation ends the run although the changes were applied.
 - name: Verify network reachability
-  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  hosts: >-
+    {{ '!all' if hostvars.localhost.__survey_plan.idle.expectations | default(false)
+       else ovn_chassis_group | default('ovn_chassis') }}
   tags: [networks, nics]
   gather_facts: false
   tasks:

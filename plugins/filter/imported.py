@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Detect whether a playbook was imported by another playbook."""
+"""Filters that inspect how a playbook was started."""
 
 from __future__ import annotations
 
 import os
 
 from ansible import context
+
+from ansible_collections.overlay.ovn.plugins.plugin_utils.invocation import invocation_error
 
 OURS = "overlay.ovn."
 
@@ -27,4 +29,4 @@ class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return {"is_imported": is_imported}
+        return {"is_imported": is_imported, "_invocation_error": invocation_error}

@@ -10,7 +10,7 @@ DOCUMENTATION:
     - The playbook C(site) shows it at its end, and hands it to workflows as C(ovn_plan).
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: hosts
+  positional: hosts, networks_unchanged
   options:
     _input:
       description:
@@ -23,6 +23,11 @@ DOCUMENTATION:
       type: list
       elements: str
       required: true
+    networks_unchanged:
+      description:
+        - Report the networks as unchanged if no task applied them, because the survey found no difference.
+      type: bool
+      default: false
 
 EXAMPLES: |
   - name: Say what this run changed

@@ -37,11 +37,11 @@ KEPT = {
 }
 
 
-def run_plan(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict:
+def run_plan(hostvars: Mapping[str, Mapping], hosts: Iterable[str], networks_unchanged: bool = False) -> dict:
     """One line for the networks, and one for each host on which something changes (C(lines)); whether anything does, and the numbers of
     these lines added up."""
     known = {host: hostvars[host] for host in hosts if host in hostvars}
-    shared = next((plan for variables in known.values() if (plan := _plan(variables, SHARED))), None)
+    shared = next((plan for variables in known.values() if (plan := _plan(variables, SHARED))), NOTHING if networks_unchanged else None)
     plans = {host: plan for host, variables in known.items() if (plan := _plan(variables, OF_HOST))}
     others = {text: [host for host, variables in known.items() if (variables.get(name) or {}).get("changed")] for name, text in OTHERS.items()}
     each = [plan for plan in (shared, *plans.values()) if plan]

@@ -384,6 +384,10 @@ replaced:
   type: list
   elements: str
   sample: []
+registered:
+  description: Whether the task found the chassis, with its tunnel addresses, in the southbound database.
+  returned: when O(state=present)
+  type: bool
 stale:
   description: With O(rbac), the chassis that M(overlay.ovn.chassis_removal) has to remove before this one can register as it is now.
   returned: when O(state=present)

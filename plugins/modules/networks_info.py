@@ -41,6 +41,11 @@ options:
       - With O(sb_connection) also for Ethernet addresses that routers have learnt, and that are not true.
     type: bool
     default: false
+  membership:
+    description:
+      - Also return the chassis and their gateway memberships in RV(membership). This requires O(sb_connection).
+    type: bool
+    default: false
   document_only:
     description:
       - Whether to return RV(document) and nothing else. No rows are compared then, which is most of what the task costs.
@@ -78,6 +83,17 @@ document:
   sample:
     networks:
       - {name: db, network: internet, ipv4_address: 10.1.2.1/24, ipv6_address: none, ipv4_nat: true}
+membership:
+  description: The return values C(chassis), C(gateways) and C(evacuated) of M(overlay.ovn.chassis_membership_info).
+  returned: when O(membership=true)
+  type: dict
+pending:
+  description:
+    - The parts of OVN that have not yet processed the last change that a task waited for.
+    - V(sb) stands for ovn-northd, and V(hv) for at least one chassis.
+  returned: when O(document_only=true)
+  type: list
+  elements: str
 drift:
   description:
     - What applying O(ignore:document) would change, in the form of a diff. Empty when the database is as it was made.

@@ -12,6 +12,10 @@ from .nics import ABSENT
 
 # What all hosts share of an uplink. LXD's types speak of the gateway's address; what the parent is, each host sees for itself.
 SHARED = ("name", "parent", "vlan", "gvrp", "mtu")
+# Only a change in these tables can leave a router without the MAC address of its upstream gateway.
+ROUTING_TABLES = frozenset({
+    "Logical_Router", "Logical_Router_Port", "Logical_Router_Static_Route", "Static_MAC_Binding", "HA_Chassis_Group", "HA_Chassis",
+})
 
 
 def uplink_wishes(uplinks: Iterable[dict], parents: Mapping[str, str | Mapping] | None, all_go: bool) -> list[dict]:
@@ -70,7 +74,8 @@ def _done(wired: Mapping) -> list[Mapping]:
 
 def uplink_lessons(wired: Mapping, made: Mapping) -> list[dict]:
     """Return the router addresses to ping, with their interfaces, to warm up neighbour caches after an uplink or network change."""
-    return list(_lessons(wired, made)) if wired.get("changed") or made.get("changed") else []
+    tables = made.get("plan", {}).get("kinds", ROUTING_TABLES) if made.get("changed") else ()
+    return list(_lessons(wired, made)) if wired.get("changed") or ROUTING_TABLES.intersection(tables) else []
 
 
 def _lessons(wired: Mapping, made: Mapping) -> Iterator[dict]:

@@ -26,6 +26,7 @@ from ..ovsdb.session import Session
 from ..reconcile.engine import reconcile
 from ..run import uncollected
 from .document.recollection import read_memory, read_whole
+from .gateway.chassis_membership import read_membership
 from .mac_bindings import wrong_mac_bindings
 from .strangers import strangers
 from .whose import origins
@@ -37,6 +38,7 @@ ARGUMENTS = merge(
         "owner": {"type": "str"},
         "strangers": {"type": "bool", "default": False},
         "document_only": {"type": "bool", "default": False},
+        "membership": {"type": "bool", "default": False},
         "sb_connection": endpoints("OVN_SB_DB", None),
     },
     CONNECTION,
@@ -47,13 +49,18 @@ ARGUMENTS = merge(
 @read_only
 def run_networks_info(params: dict, connection: Connection) -> dict:
     """The result of the module."""
-    if not params["document_only"]:
-        return _all(params, connection)
+    result = _stored(params, connection) if params["document_only"] else _all(params, connection)
+    return {**result, "membership": read_membership(connection)} if params["membership"] else result
+
+
+def _stored(params: dict, connection: Connection) -> dict:
     if params["strangers"]:
         raise InvalidInput([Fault("strangers", "cannot be combined with document_only: true. Omit one of the two options.")])
     with connection.northbound() as session:
         memory = read_memory(session)
-    return {"changed": False, "document": _document([each for each in memory if _is_chosen(each, params)])}
+        counters = session.read([op.select("NB_Global", [], ["nb_cfg", "sb_cfg", "hv_cfg"])])[0]
+    pending = [stage for row in counters for stage in ("sb", "hv") if row[f"{stage}_cfg"] < row["nb_cfg"]]
+    return {"changed": False, "pending": pending, "document": _document([each for each in memory if _is_chosen(each, params)])}
 
 
 def _all(params: dict, connection: Connection) -> dict:

@@ -19,9 +19,7 @@
 # Without this file the unit of ovn-northd stops the databases, too, whenever it ends.
 - name: Write the database endpoints for ovn-northd
   ansible.builtin.copy:
-    content: >
-      --ovnnb-db={{ __common_central.admin.northbound | join(',') }}
-      --ovnsb-db={{ __common_central.admin.southbound | join(',') }}
+    content: "{{ __central_northd_arguments }}"
     dest: "{{ __central_northd_file }}"
     mode: "0644"
   when: __common_central.admin.northbound | length > 0

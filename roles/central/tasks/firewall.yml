@@ -18,24 +18,25 @@
     force: "{{ __central_plan.moves or __central_looked.results | selectattr('unreachable', 'defined') | length == 0 }}"
   register: __central_rules
 
+- name: Create the systemd drop-in directories
+  ansible.builtin.file:
+    path: "{{ item | dirname }}"
+    state: directory
+    mode: "0755"
+  loop: "{{ __central_firewall_units }}"
+
+- name: Install systemd drop-ins that load the firewall rules
+  ansible.builtin.template:
+    src: "{{ item | basename }}.j2"
+    dest: "{{ item }}"
+    mode: "0644"
+  loop: "{{ __central_firewall_units }}"
+  register: __central_drop_ins
+
 # The kernel comes last: a run that ends before has not been done.
 - name: Activate the firewall rules
-  when: __central_rules is changed or not __central_here.guarded
+  when: __central_rules is changed or __central_drop_ins is changed or not __central_here.guarded
   block:
-    - name: Create the systemd drop-in directories
-      ansible.builtin.file:
-        path: "{{ item | dirname }}"
-        state: directory
-        mode: "0755"
-      loop: "{{ __central_firewall_units }}"
-
-    - name: Install systemd drop-ins that load the firewall rules
-      ansible.builtin.template:
-        src: "{{ item | basename }}.j2"
-        dest: "{{ item }}"
-        mode: "0644"
-      loop: "{{ __central_firewall_units }}"
-
     - name: Reload systemd
       ansible.builtin.systemd_service:
         daemon_reload: true

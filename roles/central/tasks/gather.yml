@@ -11,10 +11,10 @@
 
 - name: Read the database state of all central hosts
   overlay.ovn.cluster_info:
-    options_file: "{{ __central_options_file }}"
-    rows: "{{ __central_several }}"
+    options_file: "{{ __central_info_arguments.options_file }}"
+    rows: "{{ __central_info_arguments.rows }}"
     logs: "{{ central_logs | default(false) }}"
-    peers: "{{ __common_central_addresses.values() | list }}"
+    peers: "{{ __central_info_arguments.peers }}"
     wait_for: "{{ central_wait_for | default('leader') if item in ansible_play_hosts else 'leader' }}"
     wait_timeout: "{{ 60 if central_wait_for is defined and item in ansible_play_hosts else 10 }}"
   loop: "{{ __common_central_hosts }}"

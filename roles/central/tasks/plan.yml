@@ -6,10 +6,7 @@
 
 - name: Plan the cluster changes for each central host
   ansible.builtin.set_fact:
-    __central_plan: >-
-      {{ __central_looked.results | overlay.ovn.cluster_plan(
-           __common_central.places, ansible_play_hosts, __common_tls, ovn_central_inactivity_probe | default(60000) | int,
-           rbac=ovn_rbac | default(true) | bool, keep_transport=ovn_tls is not defined) }}
+    __central_plan: "{{ __central_looked.results | overlay.ovn.cluster_plan(**__central_plan_arguments) }}"
   run_once: true
 
 - name: Fail if the databases cannot safely form one cluster

@@ -57,3 +57,40 @@ __central_arguments: >-
   {{ __central_listen | overlay.ovn.central_arguments(
        __central_others | map('extract', __common_central.places), __central_certificates, __common_tls)
      + ovn_central_options | default([]) }}
+__central_northd_arguments: >
+  --ovnnb-db={{ __common_central.admin.northbound | join(',') }}
+  --ovnsb-db={{ __common_central.admin.southbound | join(',') }}
+
+# The arguments of the cluster_info module and of the cluster_plan filter.
+__central_info_arguments:
+  options_file: "{{ __central_options_file }}"
+  rows: "{{ __central_several }}"
+  peers: "{{ __common_central_addresses.values() | list }}"
+__central_plan_arguments: >-
+  {{ {
+    'addresses': __common_central.places, 'running': ansible_play_hosts, 'tls': __common_tls,
+    'probe': ovn_central_inactivity_probe | default(60000) | int, 'rbac': ovn_rbac | default(true) | bool,
+    'keep_transport': ovn_tls is not defined,
+  } }}
+
+# The desired state that the survey role compares. The site playbook skips this role if it matches on all central hosts.
+__central_checks: >-
+  {{ ([{'names': __central_packages}] if __common_manages_packages else []) | overlay.ovn._checks('packages')
+     + __central_desired_files | overlay.ovn._checks('file', mode='0644')
+     + [{'units': __central_services}] | overlay.ovn._checks('services')
+     + __central_desired_ports | overlay.ovn._checks('port', host=__central_address) }}
+__central_desired_files: >-
+  {%- set templates = [(__central_options_file, 'ovn-central.j2', none)] -%}
+  {%- for path in [__central_firewall] + __central_firewall_units if __central_guarded -%}
+  {%- set _ = templates.append((path, path | basename ~ '.j2', none)) -%}
+  {%- endfor -%}
+  {%- for unit in __central_added_units if __central_adds_units -%}
+  {%- set _ = templates.append(('/etc/systemd/system/' ~ unit.path, unit.template, unit)) -%}
+  {%- endfor -%}
+  {%- set files = [{'path': __central_northd_file, 'content': __central_northd_arguments}] -%}
+  {%- for path, name, unit in templates -%}
+  {%- set content = lookup('ansible.builtin.template', role_path ~ '/../central/templates/' ~ name, template_vars={'item': unit}) -%}
+  {%- set _ = files.append({'path': path, 'content': content}) -%}
+  {%- endfor -%}
+  {{ files }}
+__central_desired_ports: "{{ __central_listeners | map('dict2items') | map('selectattr', 'key', 'eq', 'port') | map('list') | map('items2dict') }}"

@@ -32,30 +32,14 @@
     - not __chassis_unsigned
   register: __chassis_ssl
 
-# Where the databases were not named, the module warns of one that does not answer, and goes on.
 - name: Register the chassis in the southbound database
   overlay.ovn.chassis:
-    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
-    system_id: "{{ __common_system_id }}"
-    remote: "{{ __common_southbound }}"
-    encap_type: "{{ [ovn_encap_type | default('geneve')] | flatten }}"
-    encap_ip: "{{ __chassis_encap_ips }}"
-    integration_bridge: "{{ ovn_integration_bridge | default('br-int') }}"
-    datapath_type: "{{ ovn_bridge_datapath_type | default('', true) or omit }}"
-    force: "{{ ovn_chassis_force | default(omit) }}"
-    sb_connection: "{{ omit if __common_northbound_missing or __chassis_unsigned else __common_southbound }}"
-    rbac: "{{ __common_rbac }}"
     wait: true
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
-    ca_cert: "{{ __chassis_ssl_files.ca_cert | default(omit) }}"
-    certificate: "{{ __chassis_ssl_files.certificate | default(omit) }}"
-    private_key: "{{ __chassis_ssl_files.private_key | default(omit) }}"
-    verify_host: "{{ ovn_verify_host | default(omit) }}"
     # The role "instance_nic" looks in check mode whether its bridge is among them.
     report_rows: 100
-  # All of them in one: a template for each would cost every host more than the rest of the task.
   module_defaults:
-    overlay.ovn.chassis: "{{ __chassis_settings }}"
+    overlay.ovn.chassis: "{{ __chassis_arguments }}"
   register: __chassis_registered
 
 - name: Remove stale chassis records

@@ -22,3 +22,37 @@ __chassis_encap_ips: >-
   {{ ({inventory_hostname: {
        'ovn_encap_ip': ovn_encap_ip | default(none), 'ansible_host': ansible_host | default(none), 'ansible_facts': ansible_facts,
      } } | overlay.ovn.chassis_identities([inventory_hostname]) | first).encap_ips }}
+
+# The arguments of the chassis module. Without sb_connection, the module only warns if the southbound database does not answer.
+__chassis_arguments: >-
+  {%- set southbound, ssl = __common_southbound, __chassis_ssl_files -%}
+  {{ __chassis_settings | combine({
+    'ovs_connection': ovn_ovs_connection | default(none),
+    'system_id': __common_system_id,
+    'remote': southbound,
+    'encap_type': [ovn_encap_type | default('geneve')] | flatten,
+    'encap_ip': __chassis_encap_ips,
+    'integration_bridge': ovn_integration_bridge | default('br-int'),
+    'datapath_type': ovn_bridge_datapath_type | default(none, true),
+    'force': ovn_chassis_force | default(none),
+    'sb_connection': none if __common_northbound_missing or __chassis_unsigned else southbound,
+    'rbac': __common_rbac,
+    'ca_cert': ssl.ca_cert | default(none),
+    'certificate': ssl.certificate | default(none),
+    'private_key': ssl.private_key | default(none),
+    'verify_host': ovn_verify_host | default(none),
+  } | overlay.ovn._without_nulls) }}
+
+# The desired state that the survey role compares. The site playbook skips this role on a host where it matches.
+__chassis_checks: >-
+  {%- set ovs = {'ovs_connection': ovn_ovs_connection | default(none)} -%}
+  {{ ([{'names': __common_chassis_packages}] if __common_manages_packages else []) | overlay.ovn._checks('packages')
+     + ([{'units': __chassis_services}] if __common_manages_services else []) | overlay.ovn._checks('services')
+     + ([{'path': __chassis_certificates.private_key}] if __common_rbac and __common_service_user != 'root' else [])
+       | overlay.ovn._checks('file', owner=__common_service_user)
+     + [__chassis_ssl_files] | select | overlay.ovn._checks('ovs_ssl', **ovs)
+     + [__chassis_arguments] | overlay.ovn._checks('chassis')
+     + ovn_ovs_bridges | default([], true) | overlay.ovn._checks('ovs_bridge', **ovs)
+     + ovn_ovs_bonds | default([], true) | overlay.ovn._checks('ovs_bond', **ovs)
+     + ovn_ovs_patches | default([], true) | overlay.ovn._checks('ovs_patch', **ovs)
+     + ovn_ovs_managers | default([], true) | overlay.ovn._checks('ovs_manager', **ovs) }}

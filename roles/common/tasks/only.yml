@@ -17,16 +17,8 @@
   vars:
     __common_unknown: "{{ __common_only | difference(__common_input_instances | map(attribute='name')) }}"
 
-- name: List the NICs of the selected instances
-  ansible.builtin.import_tasks: assigned.yml
-
 - name: Read the current location of the selected NICs
-  ansible.builtin.import_tasks: read_document.yml
-  vars:
-    common_networks: "{{ __common_assigned.nics | map(attribute='named.network') | unique }}"
-
-- name: Find the NICs that move between networks
-  ansible.builtin.import_tasks: assigned.yml
+  ansible.builtin.import_tasks: read_site.yml
 
 - name: Select the hosts of the instances listed in ovn_only
   ansible.builtin.add_host:
@@ -34,3 +26,11 @@
     groups: ovn_touched
   loop: "{{ __common_assigned.nics | overlay.ovn.hosts_of_nics(__common_nic_places, __common_identities) }}"
   changed_when: false
+
+- name: Pass the stored network configuration to the selected hosts
+  ansible.builtin.set_fact:
+    __common_remembered: "{{ __common_remembered }}"
+    __common_evacuated: "{{ __common_evacuated }}"
+  loop: "{{ groups.ovn_touched }}"
+  delegate_to: "{{ item }}"
+  delegate_facts: true

@@ -1,14 +1,15 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# common_networks: the networks that are asked about, if not all.
 # common_patience: for how many seconds, where the database need not be there yet. The result has no document then.
-- name: Read what the northbound database remembers
+# common_membership: whether to read the gateway memberships too.
+- name: Read the network configuration stored in the northbound database
   overlay.ovn.networks_info:
-    names: "{{ common_networks | default(omit) }}"
     instances: "{{ __common_only or omit }}"
     document_only: true
+    membership: "{{ common_membership | default(false) }}"
     nb_connection: "{{ __common_northbound }}"
+    sb_connection: "{{ __common_southbound if common_membership | default(false) else omit }}"
     timeout: "{{ common_patience | default(omit) }}"
   register: __common_remembered
   failed_when: __common_remembered is failed and common_patience is not defined

@@ -11,56 +11,20 @@
     - playbook_dir | overlay.ovn.is_imported
     - ansible_play_hosts_all | intersect(__common_central_hosts + __common_chassis_hosts) | length == 0
 
-- name: Validate --tags
-  ansible.builtin.assert:
-    that: __common_tags_unknown | length == 0
-    fail_msg: >-
-      Unknown tag {{ __common_tags_unknown | join(', ') }}. {{ 'This playbook supports the tags ' ~ (common_tags | join(', '))
-      if common_tags is defined else 'This playbook has no tags, so run it without --tags' }}. Nothing was changed.
-    quiet: true
+- name: Validate --tags, --limit and the inventory groups
+  ansible.builtin.fail:
+    msg: "{{ __common_error }}"
+  when: __common_error | length > 0
   run_once: true
   vars:
-    __common_tags_known: "{{ ['all'] + (common_tags + ['tagged'] if common_tags is defined else []) }}"
-    __common_tags_unknown: >-
-      {{ [] if playbook_dir | overlay.ovn.is_imported
-         else ansible_run_tags | difference(__common_tags_known + (['always'] if ansible_run_tags | length > 1 else [])) }}
-
-# A play that serves several parts would be left out with one of them. Other tags are others' affair: molecule always skips some.
-- name: Validate --skip-tags
-  ansible.builtin.assert:
-    that: __common_tags_skipped | length == 0
-    fail_msg: >-
-      --skip-tags {{ __common_tags_skipped | join(',') }} would skip tasks that other stages need. Select the stages to run instead:
-      --tags {{ common_tags | default([]) | reject('in', __common_tags_skipped) | join(',') }}. Nothing was changed.
-    quiet: true
-  run_once: true
-  vars:
-    __common_tags_skipped: "{{ ansible_skip_tags | intersect(common_tags | default([])) }}"
-
-- name: Check that the inventory has central and chassis hosts
-  ansible.builtin.assert:
-    that: groups[item] | default([]) | length > 0
-    fail_msg: >-
-      The inventory has no host in the group {{ item }}. Add hosts to it, select another inventory with -i,
-      or select another group with -e {{ 'ovn_central_group' if item == ovn_central_group | default('ovn_central')
-      else 'ovn_chassis_group' }}=NAME. Nothing was changed.
-    quiet: true
-  loop:
-    - "{{ ovn_central_group | default('ovn_central') }}"
-    - "{{ ovn_chassis_group | default('ovn_chassis') }}"
-  run_once: true
-
-# The roles' own check would answer with the whole text, and speak of JSON.
-- name: Check that list variables are not strings
-  ansible.builtin.assert:
-    that: __common_texts | length == 0
-    fail_msg: >-
-      {{ __common_texts | first | default('') }} must be a list, not a string. Pass it with -e @FILE or as JSON.
-      To pass YAML from an AWX survey, use ovn_extra. Nothing was changed.
-    quiet: true
-  run_once: true
-  vars:
-    __common_texts: "{{ hostvars | overlay.ovn.texts_for_lists(inventory_hostname) }}"
+    __common_error: >-
+      {{ {
+        'supported_tags': common_tags | default([]), 'supports_limit': common_limit | default(false),
+        'imported': playbook_dir | overlay.ovn.is_imported, 'tags': ansible_run_tags, 'skip_tags': ansible_skip_tags,
+        'limit': ansible_limit | default(''), 'hosts': ansible_play_hosts_all, 'groups': groups,
+        'central_group': ovn_central_group | default('ovn_central'), 'chassis_group': ovn_chassis_group | default('ovn_chassis'),
+        'strings': hostvars | overlay.ovn.texts_for_lists(inventory_hostname),
+      } | overlay.ovn._invocation_error }}
 
 # The filter also warns about misspelt variable names. The loop is empty unless a setting such as "ovn_wait: HV" needs correcting.
 - name: Normalize the values of ovn_* variables
@@ -73,23 +37,17 @@
   no_log: true
 
 - name: Add the resources from ovn_extra
-  ansible.builtin.import_tasks: extra.yml
+  ansible.builtin.include_tasks:
+    file: extra.yml
+    apply:
+      run_once: true
   when: ovn_extra | default('', true) != ''
   run_once: true
 
-# Who runs playbooks for others may always say one: ansible-rulebook does.
-- name: Validate --limit
-  ansible.builtin.assert:
-    that: __common_left | length > 0 if common_limit | default(false) else __common_left_out | length == 0
-    fail_msg: >-
-      {{ '--limit ' ~ ansible_limit ~ ' matches no ' ~ __common_wanted if common_limit | default(false)
-      else 'This playbook selects its own hosts. Run it without --limit ' ~ ansible_limit }}. Nothing was changed.
-    quiet: true
-  when: ansible_limit is defined
+# common_needs_root: false for playbooks that only connect to the databases. common_offline: true if no host may be contacted.
+- name: Detect the configuration of an existing site
+  ansible.builtin.include_tasks: detect_site.yml
+  when: not common_offline | default(false) and (common_root or not __common_external)
   run_once: true
   vars:
-    __common_for_chassis: "{{ ansible_run_tags | difference(common_tags | default([]) | reject('eq', 'central')) | length == 0 }}"
-    __common_wanted: "{{ 'chassis host, which the selected tags require' if __common_for_chassis else 'central or chassis host' }}"
-    __common_left: >-
-      {{ ansible_play_hosts_all | intersect(__common_chassis_hosts + ([] if __common_for_chassis else __common_central_hosts)) }}
-    __common_left_out: "{{ groups['all'] | difference(ansible_play_hosts_all) }}"
+    common_root: "{{ common_needs_root | default(true) }}"

@@ -10,6 +10,7 @@
 - name: Attach the NICs to their instances
   ansible.builtin.include_tasks: host.yml
   when:
+    - inventory_hostname in __instance_nic_hosts | default([inventory_hostname])
     - not __common_host_missing
     - not __instance_nic_bridge_coming
 

@@ -14,6 +14,7 @@
     name: overlay.ovn.common
     tasks_from: read_document
   when:
+    - not __common_document_is_current | default(false)
     - not __instance_nic_by_network
     - not __common_northbound_missing
   run_once: true

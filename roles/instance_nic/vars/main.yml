@@ -49,3 +49,10 @@ __instance_nic_missing: >-
   {{ 'The northbound database is not set up yet' if __common_northbound_missing
   else inventory_hostname ~ ' has no integration bridge yet' if __instance_nic_bridge_coming
   else 'Open vSwitch is not installed on ' ~ inventory_hostname ~ ' yet' }}
+
+# The desired state that the survey role compares. The site playbook attaches no NICs on a host where it matches.
+__instance_nic_checks: >-
+  {{ (([{'nics': __instance_nic_half.absent}] if __instance_nic_half.absent else [])
+      + ([{'nics': __instance_nic_here, 'integration_bridge': ovn_integration_bridge | default(none), 'partial': true}]
+         if __common_assigned.present else []))
+     | overlay.ovn._checks('nics', ovs_connection=ovn_ovs_connection | default(none)) }}

@@ -13,6 +13,7 @@
     tasks_from: read_document
   when:
     - not __network_judging
+    - not __common_document_is_current | default(false)
     - not __common_northbound_missing
     # Whether there are NICs is known where this was judged before.
     - __common_assigned is not defined or __common_assigned.nics | length > 0 or ovn_state | default('present') == 'absent'
@@ -26,4 +27,14 @@
 - name: Apply the network configuration
   ansible.builtin.include_tasks: networks.yml
   when: not __common_northbound_missing
+  run_once: true
+
+- name: Replicate the undo history to all central hosts
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: replicate_history
+  when: >-
+    __network_made.backup_file is defined
+    or __common_backup and not ansible_check_mode and not __network_judging
+    and hostvars | overlay.ovn.host_values(__common_central_hosts, '__central_joined', 'changed') | length > 0
   run_once: true

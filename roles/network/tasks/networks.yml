@@ -6,7 +6,7 @@
     __network_prune: "{{ hostvars | overlay.ovn._prune_scope(__network_run) if __network_finds_orphans else {} }}"
   run_once: true
 
-- name: Apply networks, ACLs, forwards, load balancers, peerings and NIC ports
+- name: Reconcile networks, ACLs, forwards, load balancers, peerings and NIC ports
   overlay.ovn.networks:
     uplinks: >-
       {{ (__network_uplinks if ovn_state | default('present') == 'present' else __network_free_uplinks)
@@ -44,7 +44,7 @@
     # Judging waits for nothing, and the library that waiting needs may only come with the real run.
     wait: "{{ 'none' if __network_judging or ansible_check_mode and __network_library_comes else ovn_wait | default('sb') }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
-    timeout: "{{ __network_patience | default(omit) }}"
+    timeout: "{{ 1 if __network_judging and __common_remembered.document is not defined else omit }}"
   check_mode: "{{ ansible_check_mode or __network_judging }}"
   changed_when: __network_made is changed and not __network_judging
   # A database that is not there yet, or is busy, is told when it is time.
@@ -63,14 +63,4 @@
 - name: Report the results of simulating the network change
   ansible.builtin.include_tasks: rehearsal.yml
   when: __network_rehearsed or __network_drawn
-  run_once: true
-
-- name: Replicate the undo history to all central hosts
-  ansible.builtin.include_role:
-    name: overlay.ovn.common
-    tasks_from: replicate_history
-  when: >-
-    __network_made.backup_file is defined
-    or __common_backup and not ansible_check_mode and not __network_judging
-    and hostvars | overlay.ovn.host_values(__common_central_hosts, '__central_joined', 'changed') | length > 0
   run_once: true

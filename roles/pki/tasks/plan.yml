@@ -14,8 +14,7 @@
 
 - name: Select the CA host
   ansible.builtin.set_fact:
-    __pki_plan: >-
-      {{ __pki_seen.results | overlay.ovn.pki_plan(__common_central_hosts, ovn_pki_host | default(''), __pki_missed, __pki_force) }}
+    __pki_plan: "{{ __pki_seen.results | overlay.ovn.pki_plan(*__pki_plan_arguments) }}"
   run_once: true
 
 - name: Fail if the CAs are unavailable or unsafe to use

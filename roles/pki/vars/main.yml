@@ -30,3 +30,23 @@ __pki_identities: >-
 
 # What all hosts of this run ask for.
 __pki_requests: "{{ hostvars | overlay.ovn.host_values(ansible_play_hosts, '__pki_looked', 'results') | overlay.ovn.pki_requests }}"
+
+__pki_plan_arguments: "{{ [__common_central_hosts, ovn_pki_host | default(''), __pki_missed, __pki_force] }}"
+
+# The arguments of pki_certificate for each identity of this host. Without a CA host, a certificate is used until it expires.
+__pki_certificates: >-
+  {%- set trusted = pki_trusted | default(__pki_plan.trusted) -%}
+  {%- set certificates = {} -%}
+  {%- for identity in __pki_identities -%}
+  {%- set _ = certificates.update({identity.name: {
+        'folder': __common_pki ~ '/' ~ identity.name, 'common_name': identity.common_name, 'names': identity.names,
+        'authority': trusted[identity.name], 'ca_certs': identity.trusts | map('extract', trusted) | list,
+        'certificate_file': ovn_pki_files[identity.name].certificate | default(none),
+        'private_key_file': ovn_pki_files[identity.name].private_key | default(none),
+        'renew_days': none if __pki_plan.keeper else 0,
+      } | overlay.ovn._without_nulls}) -%}
+  {%- endfor -%}
+  {{ certificates }}
+
+# The desired state that the survey role compares. The site playbook skips this role if it matches on all hosts.
+__pki_checks: "{{ __pki_certificates.values() | overlay.ovn._checks('pki_certificate') }}"

@@ -14,3 +14,13 @@ __uplink_pruned: >-
 
 # What to ping from here so that routers learn the way outside.
 __uplink_lessons: "{{ __uplink_wired | default({}) | overlay.ovn.uplink_lessons(__network_made | default({})) }}"
+
+# The desired state that the survey role compares. The site playbook skips this role on a host where it matches.
+__uplink_checks: >-
+  {%- set ovs = {'ovs_connection': ovn_ovs_connection | default(none)} -%}
+  {%- set detached = [] -%}
+  {%- for name in __common_input_uplinks | map(attribute='name') | difference(__uplink_wishes | map(attribute='name')) -%}
+  {%- set _ = detached.append({'name': name}) -%}
+  {%- endfor -%}
+  {{ __uplink_wishes | overlay.ovn._checks('uplink', datapath_type=ovn_bridge_datapath_type | default(none, true), **ovs)
+     + detached | overlay.ovn._checks('uplink', state='absent', force=true, **ovs) if __uplink_is_gateway else [] }}

@@ -47,7 +47,7 @@ ANSWERS = {
                  "trusted": {name: [pem] for name, pem in AUTHORITIES.items()}, "retired": [], "findings": []},
     "pki_certificate": {"request": None, "differs": False, "usable": True, "reason": "", "common_name": ""},
     "chassis_info": {"ports": [], "tunnels": [], "bridge_mappings": []},
-    "chassis": {"diff": [], "replaced": [], "stale": []},
+    "chassis": {"diff": [], "replaced": [], "stale": [], "registered": True},
 }
 
 
@@ -71,6 +71,16 @@ def answer(module: str, arguments: dict) -> dict:
     return {**same, **ANSWERS.get(name, {"diff": [], "rc": 0, "stdout": "Status: active"})}
 
 
+def survey(checks: list[dict], converged: list[str]) -> dict:
+    """Return the survey of a host on which only the roles in C(converged), the variable scale_converged, have nothing to do."""
+    reports = []
+    for check in checks:
+        matches = check.get("stage") in (None, *converged)
+        result = {**answer(check["type"], check["args"]), "changed": not matches}
+        reports.append({"type": check["type"], "stage": check.get("stage"), "item": check["item"], "converged": matches, "result": result})
+    return {"changed": False, "checks": reports}
+
+
 _execute = ActionBase._execute_module
 
 
@@ -82,6 +92,8 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
     write(module=name, host=(task_vars or {}).get("inventory_hostname"), within=self._task.get_name(), options=sorted(given))
     if self._task.delegate_to == "localhost":
         return _execute(self, module_name=module_name, module_args=module_args, task_vars=task_vars, **more)
+    if name.endswith(".survey"):
+        return survey(given["checks"], task_vars.get("scale_converged", []))
     return answer(name, given)
 
 

@@ -17,7 +17,7 @@ import ansible_collections.overlay.ovn as collection
 
 ROOT = Path(next(iter(collection.__path__)))
 # They judge or draw what they read, and so are no _info modules.
-ONLY_READ = {"reachability", "topology_graph"}
+ONLY_READ = {"reachability", "survey", "topology_graph"}
 
 
 def test_ansible_doc_tells_what_each_module_supports(tmp_path):

@@ -128,7 +128,7 @@ def wait_for_chassis(connection: Connection, name: str, ips: tuple[str, ...], ti
     """Wait until ovn-controller has registered the chassis with its tunnel addresses. Raises NotReached."""
     try:
         with connection.southbound() as session:
-            if not _registered(_read(session), name, ips) and not _watch(session, name, ips, timeout):
+            if not is_registered(_read(session), name, ips) and not _watch(session, name, ips, timeout):
                 raise NotReached(_not_registered(session, name, ips, timeout) + (_other_northd(session) if matches_northd else ""))
     except NotReached:
         raise
@@ -138,7 +138,7 @@ def wait_for_chassis(connection: Connection, name: str, ips: tuple[str, ...], ti
         ) from exc
 
 
-def _registered(known: list[Known], name: str, ips: tuple[str, ...]) -> bool:
+def is_registered(known: list[Known], name: str, ips: tuple[str, ...]) -> bool:
     return any(each.name == name and set(ips) <= set(each.ips) for each in known)
 
 

@@ -114,10 +114,14 @@ def _read(connection: Connection, registered: frozenset[str]) -> Gateways:
 @read_only
 def run_chassis_membership_info(params: dict, connection: Connection) -> dict:
     """The result of the info module."""
+    return {"changed": False, **read_membership(connection)}
+
+
+def read_membership(connection: Connection) -> dict:
+    """Return all chassis, the gateways of each router port, and the evacuated chassis."""
     registered, active, remote = read_southbound(connection)
     gateways = _read(connection, registered)
     return {
-        "changed": False,
         "chassis": [{**_chassis(name, gateways, active), "remote": name in remote} for name in gateways.known()],
         "gateways": [_gateway(place, port, active) for place in gateways.places for port in place.ports],
         "evacuated": sorted(gateways.evacuated),

@@ -19,6 +19,7 @@ from ...host.chassis.southbound import (
     Known,
     at_a_glance,
     by_remote,
+    is_registered,
     known_chassis,
     remove_chassis,
     require_endpoints,
@@ -100,16 +101,17 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
             "The chassis settings were applied, but the southbound database still has other chassis with the same name or address."
         ):
             result = joined(result, remove_chassis(south, params["owner"], check_mode, lambda all_known: rivals(chassis, now, all_known)))
+    registered = is_registered(known or [], chassis.system_id, chassis.encap_ip)
     if params["wait"] and not check_mode and not stale:
         wait_for_chassis(south, chassis.system_id, chassis.encap_ip, params["wait_timeout"], matches_northd=params["match_northd_version"])
-        unasked = []
+        unasked, registered = [], True
     restart = _restart_warnings(chassis, row["other_config"])
     warnings = unasked + release_warnings(params, version) + shadow_warnings(params, now, chassis.system_id) + restart
     warnings += host_warnings(chassis) + mapping_warnings(session) + chassis_keys.unknown_key_warnings(params, chassis.system_id)
     encap_types = Merge(chassis.external_ids).apply(now).get("ovn-encap-type", "")
     warnings += firewalld_warnings(chassis.encap_ip, [port for name, port in TUNNEL_PORTS.items() if name in encap_types])
     told = {"system_id": chassis.system_id, "replaced": sorted(replaced), "ovn_version": version, "restart_needed": bool(restart)}
-    return {**result, **told, "stale": sorted(stale), "uplinks": _uplinks(now), "warnings": warnings}
+    return {**result, **told, "registered": registered, "stale": sorted(stale), "uplinks": _uplinks(now), "warnings": warnings}
 
 
 def _uplinks(now: dict) -> list[str]:

@@ -85,7 +85,7 @@ def _run(entries: list[tuple[str, dict]], params: dict, check_mode: bool) -> dic
                 session, params, check_mode, lambda database: nics_want(database, bridge, nics, view.names_of_ours),
                 before=[step for _nic, step in plan.before], after=plan.after + units, reopened=plan.anew & set(view.attached.marks),
             )
-        lost = [] if check_mode else _finish(session, there, params)
+        lost = [] if check_mode and result["changed"] else _finish(session, there, {**params, "wait": params["wait"] and not check_mode})
     without = {fault.about for fault in lost}
     return {
         **result, "warnings": foreign_warnings(view) + address_warnings(view) + absence_warnings(view), "left_out": reasons(lost),

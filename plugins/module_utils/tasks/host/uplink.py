@@ -67,7 +67,7 @@ def _present(session: Session, links: Links, uplink: Uplink, params: dict, check
         notes=_notes(uplink, wiring, wire),
         reopened=[wire.port] if wire.anew and wire.port in wiring.own_ports(uplink) else [],
     )
-    if wire.port and not check_mode:
+    if wire.port and not (check_mode and result["changed"]):
         require_interface(session, wire.port)
     warnings = mapping_warnings(session) + (native_warnings(links, uplink, sure(parent.link)) if parent.kind == NATIVE else [])
     if parent.kind == PHYSICAL and parent.link and parent.link.alias != uplink.alias:

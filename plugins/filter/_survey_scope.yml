@@ -1,0 +1,28 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+DOCUMENTATION:
+  name: _survey_scope
+  short_description: Select the roles to survey on each host (internal)
+  version_added: 0.1.0
+  description:
+    - This filter is internal to the roles of this collection and may change without notice.
+  author:
+    - overlay.ovn contributors (@overlay-ovn)
+  options:
+    _input:
+      description:
+        - The hosts and tags of the run, and the state of the database cluster and the CAs.
+      type: dict
+      required: true
+
+EXAMPLES: |
+  - name: Select the roles to survey on each host
+    ansible.builtin.debug:
+      msg: "{{ site | overlay.ovn._survey_scope }}"
+
+RETURN:
+  _value:
+    description:
+      - The C(hosts) that each role applies to, and the C(stages) to survey on each host.
+    type: dict

@@ -1,0 +1,54 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The checks that a survey can run. Each group is imported on first use, because compiling it takes longer than running it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from ..run import Task
+
+
+def _system() -> dict[str, Task]:
+    from .system import TASKS
+
+    return TASKS
+
+
+def _certificates() -> dict[str, Task]:
+    from ..pki import identity, info
+
+    return {
+        "pki_info": Task(info.ARGUMENTS, info.run_pki_info),
+        "pki_certificate": Task(identity.ARGUMENTS, identity.run_pki_certificate, identity.RULES),
+    }
+
+
+def _cluster() -> dict[str, Task]:
+    from ..cluster import info
+
+    return {"cluster_info": Task(info.ARGUMENTS, info.run_cluster_info)}
+
+
+def _chassis() -> dict[str, Task]:
+    from ..tasks.host import bonds, bridges, chassis, managers, nics, patches, uplink
+
+    return {
+        "ovs_ssl": Task(managers.SSL_ARGUMENTS, managers.run_ssl),
+        "chassis": Task(chassis.ARGUMENTS, chassis.run_chassis),
+        "ovs_bridge": Task(bridges.BRIDGE_ARGUMENTS, bridges.run_bridge),
+        "ovs_bond": Task(bonds.ARGUMENTS, bonds.run_bond, bonds.RULES),
+        "ovs_patch": Task(patches.ARGUMENTS, patches.run_patch),
+        "ovs_manager": Task(managers.MANAGER_ARGUMENTS, managers.run_manager),
+        "uplink": Task(uplink.ARGUMENTS, uplink.run_uplink, uplink.RULES),
+        "nics": Task(nics.NICS_ARGUMENTS, nics.run_nics),
+    }
+
+
+LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
+    **dict.fromkeys(("packages", "services", "file", "port"), _system),
+    **dict.fromkeys(("pki_info", "pki_certificate"), _certificates),
+    "cluster_info": _cluster,
+    **dict.fromkeys(("ovs_ssl", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"), _chassis),
+}

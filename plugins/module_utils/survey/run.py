@@ -1,0 +1,54 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Run many checks in one module process. A check is one of the collection's host tasks, always in check mode."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+
+from ..errors import OvnError
+from ..normalize import normalize
+from ..run import perform
+from .registry import LOADERS
+
+ARGUMENTS = {
+    "checks": {
+        "type": "list", "elements": "dict", "required": True,
+        "options": {
+            "type": {"type": "str", "required": True, "choices": list(LOADERS)},
+            "args": {"type": "raw"},
+            "stage": {"type": "str"},
+            "item": {"type": "raw"},
+        },
+    },
+    "timeout": {"type": "int", "default": 10},
+}
+
+
+def run_survey(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+    """Return one report per check. Checks after the first difference are skipped, because they may depend on what differs."""
+    reports, warnings, converged = [], [], True
+    for check in params["checks"]:
+        result = _run_check(check["type"], check["args"] or {}, params["timeout"]) if converged else {"skipped": True}
+        converged = converged and not (result.get("changed") or result.get("failed"))
+        # The task that repairs a difference reports its own warnings.
+        own_warnings = result.pop("warnings", [])
+        warnings += own_warnings if converged else []
+        reports.append({"type": check["type"], "stage": check["stage"], "item": check["item"], "converged": converged, "result": result})
+    return {"changed": False, "checks": reports, "warnings": warnings}
+
+
+def _run_check(name: str, args: dict[str, Any], timeout: int) -> dict[str, Any]:
+    """Return what the task reports in check mode, or its error."""
+    task = LOADERS[name]()[name]
+    overrides = {option: value for option, value in (("timeout", timeout), ("report_rows", 0)) if option in task.argument_spec}
+    try:
+        validation = ArgumentSpecValidator(task.argument_spec, **task.rules).validate(normalize(task.argument_spec, {**args, **overrides}))
+        if validation.error_messages:
+            return {"failed": True, "msg": validation.error_messages[0]}
+        return perform(task, validation.validated_parameters, check_mode=True)
+    except OvnError as exc:
+        return {"failed": True, "msg": str(exc)}

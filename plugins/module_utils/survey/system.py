@@ -1,0 +1,74 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Compare the packages, services, files and listening ports of a host with their desired state. Nothing is modified."""
+
+from __future__ import annotations
+
+import socket
+import stat
+import subprocess
+from pathlib import Path
+from typing import Any
+
+from ..run import Task
+from ..tasks.packages import ARGUMENTS as PACKAGE_ARGUMENTS
+from ..tasks.packages import run_package_facts
+
+TIMEOUT = {"timeout": {"type": "int", "default": 30}}
+
+
+def _result(differences: list[str]) -> dict[str, Any]:
+    return {"changed": bool(differences), "msg": "; ".join(differences)}
+
+
+def _packages(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
+    installed = run_package_facts(params, check_mode)["ansible_facts"]["ovn_installed_packages"]
+    return _result([f"package {name} is not installed" for name in params["names"] if name not in installed])
+
+
+def _services(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+    command = ["systemctl", "show", "--property=ActiveState,UnitFileState", "--", *(unit["name"] for unit in params["units"])]
+    try:
+        output = subprocess.run(command, capture_output=True, text=True, check=True, timeout=params["timeout"]).stdout
+    except (OSError, subprocess.SubprocessError) as exc:
+        return _result([f"cannot query systemd: {exc}"])
+    differences = []
+    for unit, block in zip(params["units"], output.split("\n\n")):
+        properties = set(block.split())
+        if "ActiveState=active" not in properties:
+            differences.append(f"service {unit['name']} is not running")
+        elif unit.get("enabled") and not properties & {"UnitFileState=enabled", "UnitFileState=static"}:
+            differences.append(f"service {unit['name']} is not enabled")
+    return _result(differences)
+
+
+def _file(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+    path = Path(params["path"])
+    try:
+        differs = {
+            "content": params["content"] is not None and path.read_bytes() != params["content"].encode(),
+            "mode": params["mode"] is not None and stat.S_IMODE(path.stat().st_mode) != int(params["mode"], 8),
+            "owner": params["owner"] is not None and path.owner() != params["owner"],
+        }
+    except (OSError, KeyError) as exc:
+        return _result([f"cannot inspect {path}: {getattr(exc, 'strerror', exc)}"])
+    return _result([f"the {name} of {path} differs" for name, is_different in differs.items() if is_different])
+
+
+def _port(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+    try:
+        socket.create_connection((params["host"], params["port"]), params["timeout"]).close()
+    except OSError as exc:
+        return _result([f"cannot connect to {params['host']} port {params['port']}: {exc}"])
+    return _result([])
+
+
+TASKS = {
+    "packages": Task(PACKAGE_ARGUMENTS, _packages),
+    "services": Task({"units": {"type": "list", "elements": "dict", "required": True}, **TIMEOUT}, _services),
+    "file": Task(
+        {"path": {"type": "path", "required": True}, "content": {"type": "raw"}, "mode": {"type": "str"}, "owner": {"type": "str"}}, _file,
+    ),
+    "port": Task({"host": {"type": "str", "required": True}, "port": {"type": "int", "required": True}, **TIMEOUT}, _port),
+}

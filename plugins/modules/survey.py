@@ -1,0 +1,113 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: survey
+short_description: Compare a host with its desired state in one module run
+version_added: 0.1.0
+description:
+  - Runs a list of read-only checks on a host and reports which of them match the desired state. The module never modifies the host.
+  - The C(site) playbook uses the result to run roles only on hosts that need changes.
+  - The checks run in order. After the first difference or error, the remaining checks are skipped, because they may depend on a package
+    or service that is missing. A difference or an error in a check does not fail the task.
+author:
+  - overlay.ovn contributors (@overlay-ovn)
+extends_documentation_fragment:
+  - overlay.ovn.attributes.info
+attributes:
+  action_group:
+    description: Use C(group/overlay.ovn.ovn) in C(module_defaults) to set O(timeout) once.
+    support: full
+    membership:
+      - overlay.ovn.ovn
+options:
+  checks:
+    description:
+      - The checks to run, in order.
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      type:
+        description:
+          - The kind of check. The name of a module of this collection runs that module in check mode.
+          - V(packages) checks that the packages in the argument C(names) are installed.
+          - V(services) checks that the systemd units in the argument C(units) are running. Each unit has a C(name), and C(enabled) if it
+            must start at boot.
+          - V(file) compares the file at C(path) with the optional arguments C(content), C(mode) and C(owner).
+          - V(port) checks that the address C(host) accepts TCP connections on C(port).
+        type: str
+        required: true
+        choices: [packages, services, file, port, pki_info, pki_certificate, cluster_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
+                  ovs_patch, ovs_manager, uplink, nics]
+      args:
+        description:
+          - A dictionary with the arguments of the check. For a module, these are the module's options.
+        type: raw
+      stage:
+        description:
+          - A label that is copied to the report of the check, for grouping the reports.
+        type: str
+      item:
+        description:
+          - A value that is copied to the report of the check, to identify what was checked.
+        type: raw
+  timeout:
+    description:
+      - Maximum number of seconds that a check waits for each command or database request.
+    type: int
+    default: 10
+seealso:
+  - module: overlay.ovn.chassis_info
+"""
+
+EXAMPLES = r"""
+- name: Check whether Open vSwitch is installed, running and has a bridge
+  overlay.ovn.survey:
+    checks:
+      - {type: packages, args: {names: [openvswitch-switch]}}
+      - {type: services, args: {units: [{name: openvswitch-switch, enabled: true}]}}
+      - {type: ovs_bridge, args: {name: br-ex}}
+  register: survey
+"""
+
+RETURN = r"""
+checks:
+  description: One report for each item of O(checks), in the same order.
+  returned: success
+  type: list
+  elements: dict
+  contains:
+    type:
+      description: The kind of check, as given in O(checks[].type).
+      type: str
+    stage:
+      description: The label of the check, as given in O(checks[].stage).
+      type: str
+    item:
+      description: The value of O(checks[].item).
+      type: raw
+    converged:
+      description: Whether the check ran and found the host in the desired state.
+      type: bool
+    result:
+      description: The return values of the check. C(failed) and C(msg) describe an error, and C(skipped) marks a check that did not run.
+      type: dict
+"""
+
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
+from ansible_collections.overlay.ovn.plugins.module_utils.survey.run import ARGUMENTS, run_survey
+
+TASK = Task(ARGUMENTS, run_survey)
+
+
+def main() -> None:
+    run_module(TASK)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,164 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Decide which plays of the site playbook must run, and on which hosts.
+
+Only this run's survey can exempt a host from a stage. A host that was not surveyed, for whatever reason, has work.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics, uplinks
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told
+
+from .survey import HostVars
+
+# The tags of the site playbook that select each stage, in the order in which the stages run.
+STAGE_TAGS = {
+    "pki": {"central", "chassis"},
+    "central": {"central"},
+    "chassis": {"chassis"},
+    "uplink": {"uplinks"},
+    # The networks play detaches deleted NICs.
+    "instance_nic": {"nics", "networks"},
+}
+ALL_TAGS = set().union(*STAGE_TAGS.values())
+CLUSTER_WORK = ("faults", "moves", "restarts", "rejoins", "failing", "listeners")
+MOST_REASONS = 20
+EVACUATED = "Skipping evacuated host {0}. To end its evacuation, run overlay.ovn.return_to_service with -e ovn_hosts={0}."
+
+
+@dataclass(frozen=True)
+class Site:
+    """The hosts of this run, and the state of the control plane. A plan is empty if a central or CA host could not be read."""
+
+    tags: Sequence[str]
+    hosts: Sequence[str]
+    central: Sequence[str]
+    chassis: Sequence[str]
+    evacuated: Sequence[str]
+    tls: bool
+    pki_plan: Mapping[str, Any]
+    cluster_plan: Mapping[str, Any]
+    members: Sequence[Mapping[str, Any]]
+    firewall: bool
+    northbound_read: bool
+
+    @property
+    def selected_tags(self) -> set[str]:
+        # A tag of a playbook that imports the site playbook may select all of its plays.
+        return set(self.tags) if set(self.tags) - {"always"} <= ALL_TAGS else ALL_TAGS
+
+    def stage_hosts(self) -> dict[str, list[str]]:
+        """Return the hosts of this run that each stage applies to."""
+        active = set(self.chassis) - set(self.evacuated)
+        members = {"pki": set(self.hosts if self.tls else ()), "central": set(self.central)}
+        return {stage: [host for host in self.hosts if host in members.get(stage, active)] if tags & self.selected_tags else []
+                for stage, tags in STAGE_TAGS.items()}
+
+    def has_cas(self) -> bool:
+        return bool(self.pki_plan) and not self.pki_plan["faults"] and not self.pki_plan["missing"]
+
+    def has_settled_cluster(self) -> bool:
+        healthy = all(member["ready"] and member["guarded"] is (True if self.firewall else None) for member in self.members)
+        return bool(self.cluster_plan) and healthy and not any(self.cluster_plan[key] for key in CLUSTER_WORK)
+
+
+@dataclass(frozen=True)
+class Networks:
+    """What validating the network configuration in check mode found."""
+
+    result: Mapping[str, Any]
+    # The gateways of each uplink that the validation assumed.
+    assumed_gateways: Mapping[str, list[str]]
+    gateway_hosts: Sequence[str]
+    nics: list[dict[str, Any]]
+    nic_places: dict[str, str]
+    # The network role must run even without changes: to wait for OVN, to simulate expectations or to draw the plan.
+    required: bool
+    # Chassis must leave HA chassis groups, or uplinks must be deleted.
+    removals: bool
+    expectations: bool
+
+    @property
+    def differ(self) -> bool:
+        plan = self.result.get("plan")
+        return not plan or any(plan[verb] for verb in ("add", "change", "destroy"))
+
+    @property
+    def prunes(self) -> bool:
+        return any(orphan["status"] == "deleted" for orphan in self.result.get("orphans", ()))
+
+
+def survey_scope(state: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the C(hosts) of each stage, the C(stages) worth surveying on each host, and what else site_plan needs of the site."""
+    site = Site(**state)
+    hosts = site.stage_hosts()
+    central_pending = bool(hosts["central"]) and not (site.has_settled_cluster() and (site.has_cas() or not site.tls))
+    # The pki role must also run to report that previous CAs are still trusted.
+    worthwhile = {"pki": site.has_cas() and site.pki_plan["trusted"] == site.pki_plan["signing"], "central": not central_pending}
+    stages: dict[str, list[str]] = {host: [] for host in site.hosts}
+    for stage, of_stage in hosts.items():
+        for host in of_stage if worthwhile.get(stage, site.northbound_read and not central_pending) else ():
+            stages[host].append(stage)
+    return {"hosts": hosts, "stages": stages, "northbound_read": site.northbound_read,
+            "networks_selected": bool({"all", "networks"} & set(site.tags)) and bool(hosts["instance_nic"]),
+            "evacuated": [host for host in site.hosts if host in site.evacuated]}
+
+
+def assumed_gateways(hostvars: HostVars, hosts: Iterable[str], wanted: list[dict[str, Any]], membership: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Return the gateways that each uplink has if all registered gateway hosts are attached to their uplinks."""
+    in_service = {chassis["name"] for chassis in membership.get("chassis", ()) if chassis["registered"] and not chassis["evacuated"]}
+    gateways: dict[str, list[str]] = {}
+    for host in hosts:
+        variables = hostvars[host]
+        if (name := system_id(host, variables)) in in_service:
+            for uplink in uplinks.uplink_wishes(wanted, told(variables, "ovn_uplink_parents"), all_go=False):
+                gateways.setdefault(uplink["name"], []).append(name)
+    return gateways
+
+
+def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the C(hosts) with work in each stage, the plays that are C(idle), and C(lines) that explain the plan."""
+    networks = Networks(**validation)
+    variables = {host: hostvars[host] for host in scope["stages"]}
+    states = {host: its.get("__survey_state") or {"converged": [], "reason": ""} for host, its in variables.items()}
+    work = {stage: [host for host in hosts if stage not in states[host]["converged"]] for stage, hosts in scope["hosts"].items()}
+    # Restarting or rebuilding the databases invalidates what the survey saw on the chassis.
+    invalid = ("chassis", "uplink", "instance_nic") if work["central"] else ("instance_nic",) if networks.prunes else ()
+    work.update({stage: list(scope["hosts"][stage]) for stage in invalid})
+
+    moves = nics.nics_that_moved(networks.nics, nics.attached_nics(variables, scope["hosts"]["instance_nic"]), networks.nic_places)
+    nic_work = any((work["instance_nic"], moves["moving"], moves["left"], *moves["hosts"].values(), *moves["busy"].values()))
+    host_work = nic_work or any(work[stage] for stage in ("central", "chassis", "uplink"))
+    gateways = uplinks.wired_gateways(variables, [host for host in networks.gateway_hosts if host in variables])
+    network_work = networks.differ or networks.required or gateways != networks.assumed_gateways
+    stray_uplinks = any((its.get("__chassis_registered") or {}).get("uplinks") for host, its in variables.items()
+                        if host not in networks.gateway_hosts)
+    runs = {
+        **{stage: bool(work[stage]) for stage in ("pki", "central", "chassis", "uplink")},
+        "membership": bool(work["central"]) or not scope["northbound_read"],
+        "network": host_work or network_work,
+        # Without the networks play, the instance_nic role writes the logical ports.
+        "instance_nic": nic_work or network_work and not scope["networks_selected"],
+        "removal": host_work or networks.removals or networks.prunes or stray_uplinks,
+        "expectations": networks.expectations,
+    }
+    return {
+        "hosts": work,
+        "idle": {play: not needed for play, needed in runs.items()},
+        "networks_unchanged": scope["networks_selected"] and not runs["network"],
+        "lines": [*map(EVACUATED.format, scope["evacuated"]), *_lines(work, states)],
+    }
+
+
+def _lines(work: Mapping[str, list[str]], states: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
+    yield from [f"{host}: {state['reason']}." for host, state in states.items() if state["reason"]][:MOST_REASONS]
+    yield from (f"The {stage} role must check or update {first_few(hosts)}." for stage, hosts in work.items() if hosts)
+    if not any(work.values()):
+        yield "The configuration of all surveyed hosts matches the inventory."

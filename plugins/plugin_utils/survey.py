@@ -1,0 +1,74 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Build the input of the survey module from the roles' desired state, and interpret its reports.
+
+A stage is the name of a role. Each role lists its desired state on a host in the variable __ROLE_checks.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+Check = dict[str, Any]
+HostVars = Mapping[str, Mapping[str, Any]]
+
+
+def without_nulls(arguments: Mapping[str, Any]) -> dict[str, Any]:
+    """Return module arguments without those that are null, so that the module's defaults apply."""
+    return {name: value for name, value in arguments.items() if value is not None}
+
+
+def checks(items: Iterable[Any], kind: str, /, **shared: Any) -> list[Check]:
+    """Return one check per item. An item holds the check's arguments, and C(shared) those that all items have in common."""
+    # An invalid item fails its check. The role then runs and reports the error with the name of the variable.
+    arguments = [without_nulls({**shared, **item}) if isinstance(item, Mapping) else {"invalid": item} for item in items]
+    return [{"type": kind, "args": args, "item": {key: args[key] for key in ("name", "state") if key in args}} for args in arguments]
+
+
+def staged_checks(lists: Iterable[Iterable[Check]], stages: Iterable[str]) -> list[Check]:
+    """Concatenate the check lists of several roles, labelling each check with its stage."""
+    return [{**check, "stage": stage} for stage, of_stage in zip(stages, lists) for check in of_stage]
+
+
+def central_results(hostvars: HostVars, hosts: Iterable[str], kind: str) -> list[dict[str, Any]]:
+    """Return the results of one type of check in the form of a loop over C(hosts), or an empty list if a host has none."""
+    results = []
+    for host in hosts:
+        reports = (hostvars[host].get("__survey_central") or {}).get("checks", ()) if host in hostvars else ()
+        result = next((report["result"] for report in reports if report["type"] == kind and report["converged"]), None)
+        if result is None:
+            return []
+        results.append({**result, "item": host})
+    return results
+
+
+def host_state(survey: Mapping[str, Any], stages: Sequence[str]) -> dict[str, Any]:
+    """Return the C(converged) stages of one host, the C(reason) why the next stage is not, and their C(results) by type of check."""
+    state: dict[str, Any] = {"converged": [], "reason": "", "results": {}}
+    if "checks" not in survey:
+        return state
+    for stage in stages:
+        reports = [report for report in survey["checks"] if report["stage"] == stage]
+        state["reason"] = next(filter(None, map(_difference, reports)), "")
+        if state["reason"]:
+            break
+        state["converged"].append(stage)
+        for report in reports:
+            state["results"].setdefault(report["type"], []).append({**report["result"], "item": report["item"]})
+    return state
+
+
+def _difference(report: Mapping[str, Any]) -> str:
+    """Return why a role must run because of this check, or an empty string. Roles also wait for what is configured but not working."""
+    kind, result = report["type"], report["result"]
+    if result.get("failed"):
+        return f"the {kind} check could not be completed"
+    if not report["converged"]:
+        return result.get("msg") or f"the {kind} configuration differs"
+    if kind == "chassis" and (result["stale"] or result["replaced"] or not result["registered"]):
+        return "the chassis is not registered correctly in the southbound database"
+    if kind == "nics" and (result["down"] or result["left_out"]):
+        return "a NIC is down or cannot be attached"
+    return ""

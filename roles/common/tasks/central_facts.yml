@@ -1,0 +1,10 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Where detection found no configured host, the facts also show which central hosts are reachable.
+- name: Gather facts from central hosts whose addresses are not in the inventory
+  ansible.builtin.setup:
+    gather_subset: ["!all", min, network]
+  when: >-
+    not __common_site.host | default('') or not __common_central_addresses[inventory_hostname]
+    or inventory_hostname in __common_chassis_hosts and not (hostvars | overlay.ovn.chassis_identities([inventory_hostname]))[0].encap_ips

@@ -1,0 +1,75 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Nothing here modifies a host or a database. The central hosts come first, because the desired certificates and firewall rules of
+# all hosts depend on their state.
+- name: Read the cluster and CA state of the central hosts
+  overlay.ovn.survey:
+    checks: >-
+      {{ ([{'authorities_folder': __common_authorities}] if __common_tls else []) | overlay.ovn._checks('pki_info')
+         + ([__central_info_arguments] if inventory_hostname in __common_central_hosts and __common_manages_services else [])
+           | overlay.ovn._checks('cluster_info') }}
+  register: __survey_central
+  when:
+    - inventory_hostname in __pki_keepers
+    - __common_run_tags | difference(['uplinks', 'networks', 'nics']) | length > 0
+
+- name: Validate the network and NIC configuration
+  ansible.builtin.import_role:
+    name: overlay.ovn.network
+    tasks_from: judge
+  run_once: true
+  vars:
+    __network_assumed_gateways: "{{ __survey_gateways }}"
+
+# The variables belong to the surveyed roles, whose desired state is derived from them.
+- name: Derive the desired cluster, CA and NIC state  # noqa: var-naming[no-role-prefix]
+  ansible.builtin.set_fact:
+    __central_looked:
+      results: "{{ __survey_members }}"
+    __central_plan: "{{ __survey_members | overlay.ovn.cluster_plan(**__central_plan_arguments) if __survey_members else {} }}"
+    __pki_plan: "{{ __survey_ca_hosts | overlay.ovn.pki_plan(*__pki_plan_arguments) if __survey_ca_hosts else {} }}"
+    __instance_nic_wanted: "{{ __common_assigned.nics | overlay.ovn.nics_to_attach(__network_validated.network_nics | default([]), false) }}"
+  run_once: true
+
+- name: Select the checks for each host
+  ansible.builtin.set_fact:
+    __survey_scope: "{{ __survey_site | overlay.ovn._survey_scope }}"
+  run_once: true
+
+- name: Compare packages, services, files, certificates and interfaces with the inventory
+  overlay.ovn.survey:
+    checks: >-
+      {{ query('ansible.builtin.vars', *__survey_stages | map('regex_replace', '(.+)', '__\1_checks'))
+         | overlay.ovn._staged_checks(__survey_stages) }}
+  register: __survey_host
+  when: __survey_stages | length > 0
+
+# Later tasks read what the roles register. For a role that this host skips, they get the same results from the survey.
+- name: Record the survey results of the host  # noqa: var-naming[no-role-prefix]
+  ansible.builtin.set_fact:
+    __survey_state: "{{ __survey_found | dict2items | rejectattr('key', 'eq', 'results') | items2dict }}"
+    __pki_looked:
+      results: []
+    __chassis_registered: "{{ __survey_found.results.chassis[0] | default({}) }}"
+    __uplink_wired:
+      results: "{{ __survey_found.results.uplink | default([]) | selectattr('item.state', 'undefined') }}"
+    __instance_nic_attached: "{{ __survey_found.results.nics[-1] | default({}) }}"
+  vars:
+    __survey_found: "{{ __survey_host | overlay.ovn._host_state(__survey_stages) }}"
+
+# The host pattern of a play can read only the variables of a fixed host.
+- name: Plan which roles must run on which hosts
+  ansible.builtin.set_fact:
+    __survey_plan: "{{ hostvars | overlay.ovn._site_plan(__survey_scope, __survey_networks) }}"
+  delegate_to: localhost
+  delegate_facts: true
+  become: false
+  run_once: true
+  vars:
+    ansible_become: false
+
+- name: Show which hosts need changes
+  ansible.builtin.debug:
+    msg: "{{ hostvars.localhost.__survey_plan.lines }}"
+  run_once: true

@@ -1,0 +1,1 @@
+../../../central/vars/main.yml

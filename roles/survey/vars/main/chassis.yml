@@ -1,0 +1,1 @@
+../../../chassis/vars/main.yml

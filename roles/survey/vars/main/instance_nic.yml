@@ -1,0 +1,1 @@
+../../../instance_nic/vars/main.yml

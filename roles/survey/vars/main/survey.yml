@@ -1,0 +1,45 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The other files in this directory are links to the variables of the surveyed roles, which define the desired state.
+
+__survey_members: "{{ hostvars | overlay.ovn._central_results(__common_central_hosts, 'cluster_info') }}"
+__survey_ca_hosts: "{{ hostvars | overlay.ovn._central_results(__pki_keepers, 'pki_info') }}"
+
+# The fields of Site in plugins/plugin_utils/site_plan.py.
+__survey_site:
+  tags: "{{ __common_run_tags }}"
+  hosts: "{{ ansible_play_hosts }}"
+  central: >-
+    {{ __common_central_hosts
+       if __common_central_hosts | map('extract', hostvars) | map(attribute='ovn_manage_services', default=true) | map('bool') is any
+       else [] }}
+  chassis: "{{ __common_chassis_hosts }}"
+  evacuated: "{{ __common_evacuated_hosts }}"
+  tls: "{{ __common_tls }}"
+  pki_plan: "{{ __pki_plan }}"
+  cluster_plan: "{{ __central_plan }}"
+  members: "{{ __central_looked.results }}"
+  firewall: "{{ __central_guarded }}"
+  northbound_read: "{{ __common_remembered.document is defined and __network_validated.network_nics is defined }}"
+
+# The stages that are surveyed on this host.
+__survey_stages: "{{ __survey_scope.stages[inventory_hostname] if ovn_state | default('present') == 'present' else [] }}"
+
+__survey_gateways: >-
+  {{ hostvars | overlay.ovn._assumed_gateways(
+       __common_gateway_hosts | select('in', ansible_play_hosts) if __common_run_tags | intersect(['all', 'uplinks']) else [],
+       __common_input_uplinks, __common_membership) }}
+
+# The fields of Networks in plugins/plugin_utils/site_plan.py.
+__survey_networks:
+  result: "{{ {'plan': __network_validated.plan | default({}), 'orphans': __network_validated.orphans | default([])} }}"
+  assumed_gateways: "{{ __survey_gateways }}"
+  gateway_hosts: "{{ __common_gateway_hosts }}"
+  nics: "{{ __common_assigned.nics }}"
+  nic_places: "{{ __common_nic_places }}"
+  required: >-
+    {{ ovn_wait | default('sb') in __common_remembered.pending | default([])
+       or ansible_check_mode and (__common_rehearsing or ovn_plan_graph is defined) }}
+  expectations: "{{ ovn_expectations | default([], true) | length > 0 }}"
+  removals: "{{ [__common_gateways_left, __network_unwired, __network_uplinks_gone] is any }}"

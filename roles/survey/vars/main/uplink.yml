@@ -1,0 +1,1 @@
+../../../uplink/vars/main.yml
