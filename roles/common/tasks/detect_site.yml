@@ -23,7 +23,8 @@
   ansible.builtin.set_fact:
     __common_detected: >-
       {{ __common_inspected.results | default([]) | overlay.ovn._detect_site(
-           __common_new_site_tls, ovn_tls | default(none) is none and hostvars[__common_central_hosts[0]].ovn_tls | default(none) is none) }}
+           __common_new_site_tls,
+           ovn_tls | default(none) is none and hostvars[__common_central_hosts[0]].ovn_tls | default(none) is none) }}
   delegate_to: "{{ __common_central_hosts[0] }}"
   delegate_facts: true
   run_once: true
