@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# What AWX runs these playbooks in: ansible-builder build --tag REGISTRY/overlay-ovn
+# The image in which AWX runs the playbooks. It contains the collection from this clone. To build it:
+#   ansible-builder build --context .cache/context --tag REGISTRY/overlay-ovn:VERSION
 version: 3
 images:
   base_image:
@@ -16,9 +17,25 @@ dependencies:
     package_pip: ansible-runner
   galaxy:
     collections:
-      - name: https://github.com/overlay-ovn/overlay.ovn.git
-        type: git
+      - name: ./overlay-ovn
+        type: dir
+      # Provides the zypper module, for SUSE hosts.
+      - name: community.general
+  # ovn-trace, ovn-northd, ovsdb-server and ovsdb-client, for reachability checks that run in the image. Use your site's OVN release.
+  # They are not in meta/ee-bindep.txt, because their names and repository depend on the base image.
+  system:
+    - openvswitch3.5
+    - ovn25.03
+    - ovn25.03-central
+additional_build_files:
+  - {src: galaxy.yml, dest: overlay-ovn}
+  - {src: README.md, dest: overlay-ovn}
+  - {src: LICENSES, dest: overlay-ovn/LICENSES}
+  - {src: extensions, dest: overlay-ovn/extensions}
+  - {src: meta, dest: overlay-ovn/meta}
+  - {src: playbooks, dest: overlay-ovn/playbooks}
+  - {src: plugins, dest: overlay-ovn/plugins}
+  - {src: roles, dest: overlay-ovn/roles}
 additional_build_steps:
   append_base:
-    # It fetches the collection.
-    - RUN $PKGMGR install -y git-core
+    - RUN $PKGMGR install -y centos-release-nfv-openvswitch

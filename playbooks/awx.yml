@@ -1,16 +1,22 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Make these playbooks job templates of AWX, with all that they need there: vars/awx.yml has it. Run it again after an update.
-# It takes the collection awx.awx, and AWX's address and who you are from the environment: CONTROLLER_HOST, CONTROLLER_OAUTH_TOKEN.
-#   -e ovn_awx_image=IMAGE            the execution environment, made of execution-environment.yml
-#   -e ovn_awx_inventory_url=URL      the git repository with your inventory, and ovn_awx_inventory_path, its file or folder there
-# What else can be said:
-#   ovn_awx_inventory_credential      what opens that repository, by its name in AWX
-#   ovn_awx_credentials               a list of what all jobs get: how they reach the hosts, keys of the vault, those for OVN
-#   ovn_awx_variables                 variables of all jobs, such as ovn_central_group
-#   ovn_awx_organization, ovn_awx_playbooks_url, ovn_awx_playbooks_branch
-- name: Job templates
+# Create AWX job templates for the playbooks of this collection, with the projects, inventory, credential types and workflow that they need
+# (defined in vars/awx.yml). Requires the awx.awx collection and the environment variables CONTROLLER_HOST and CONTROLLER_OAUTH_TOKEN.
+#   -e ovn_awx_image=IMAGE            execution environment image, built from execution-environment.yml (required)
+#   -e ovn_awx_inventory_url=URL      Git repository that contains your inventory (required)
+#   -e ovn_awx_playbooks_url=URL      Git repository that contains this collection
+# Optional variables:
+#   ovn_awx_playbooks_branch          branch, tag or commit of the collection; use the one that the image was built from
+#   ovn_awx_image_pull                when AWX pulls the image: always (default), missing or never
+#   ovn_awx_inventory_path            inventory file or directory in its repository (default: inventory.yml)
+#   ovn_awx_inventory_credential      name of the AWX source control credential for the inventory repository
+#   ovn_awx_credentials               names of the AWX credentials (machine, vault, OVN) to attach to every job template
+#   ovn_awx_variables                 extra variables for every job template, such as ovn_central_group
+#   ovn_awx_organization              AWX organization (default: Default)
+# Jobs take playbooks from the project, but roles and modules from the image. After updating the collection, rebuild and push the image,
+# then run this playbook again to synchronize the project.
+- name: Configure AWX for OVN
   hosts: localhost
   connection: local
   gather_facts: false
@@ -20,15 +26,15 @@
     ansible_become: false
     organization: "{{ ovn_awx_organization | default('Default') }}"
   tasks:
-    - name: Refuse a run that lacks half of it
+    - name: Check that ovn_awx_image and ovn_awx_inventory_url are set
       ansible.builtin.assert:
         that: ovn_awx_image | default('') | length > 0 and ovn_awx_inventory_url | default('') | length > 0
         fail_msg: >-
-          Say which image jobs run in, and which git repository has the inventory: -e ovn_awx_image=IMAGE -e ovn_awx_inventory_url=URL.
+          Set the execution environment image and the inventory's Git repository: -e ovn_awx_image=IMAGE -e ovn_awx_inventory_url=URL.
           Nothing was changed.
         quiet: true
 
-    - name: Make the types of credentials
+    - name: Create the OVN credential types
       awx.awx.credential_type:
         name: "{{ item.name }}"
         description: "{{ item.description }}"
@@ -39,21 +45,23 @@
       loop_control:
         label: "{{ item.name }}"
 
-    - name: Make the execution environment
+    - name: Create the OVN execution environment
       awx.awx.execution_environment:
         name: OVN
         organization: "{{ organization }}"
         image: "{{ ovn_awx_image }}"
+        pull: "{{ ovn_awx_image_pull | default('always') }}"
 
-    - name: Fetch the playbooks
+    - name: Create and synchronize the AWX project for the playbooks
       awx.awx.project:
         name: OVN playbooks
         organization: "{{ organization }}"
         scm_type: git
         scm_url: "{{ ovn_awx_playbooks_url | default('https://github.com/overlay-ovn/overlay.ovn.git') }}"
         scm_branch: "{{ ovn_awx_playbooks_branch | default('') }}"
+        update_project: true
 
-    - name: Fetch the inventory
+    - name: Create the AWX project for the inventory repository
       awx.awx.project:
         name: OVN inventory
         organization: "{{ organization }}"
@@ -62,12 +70,12 @@
         credential: "{{ ovn_awx_inventory_credential | default(omit) }}"
         scm_update_on_launch: true
 
-    - name: Make the inventory
+    - name: Create the AWX inventory
       awx.awx.inventory:
         name: OVN
         organization: "{{ organization }}"
 
-    - name: Have each job read it anew
+    - name: Create an inventory source that is synchronized before each job
       awx.awx.inventory_source:
         name: OVN
         inventory: OVN
@@ -80,7 +88,7 @@
         overwrite_vars: true
         update_on_launch: true
 
-    - name: Make a job template of each playbook
+    - name: Create a job template for each playbook
       awx.awx.job_template:
         name: OVN {{ item.playbook }}
         description: "{{ item.description }}"
@@ -92,9 +100,9 @@
         credentials: "{{ ovn_awx_credentials | default(omit) }}"
         extra_vars: "{{ ovn_awx_variables | default(omit) }}"
         job_type: run
-        # Each slice would have a part of the hosts, and take it for all.
+        # A job slice would mistake its share of the hosts for the whole inventory.
         job_slice_count: 1
-        # A host that is down would be taken for one that answers: facts say who does.
+        # Cached facts would make an unreachable host appear reachable.
         use_fact_cache: false
         ask_job_type_on_launch: true
         ask_diff_mode_on_launch: true
@@ -108,21 +116,31 @@
       loop_control:
         label: "{{ item.playbook }}"
 
-    - name: Make the workflow that checks, asks, applies and verifies
+    - name: Create the change approval workflow
       awx.awx.workflow_job_template:
         name: OVN change
-        description: Shows what site would change, waits for a yes, does it, and looks whether all agree
+        description: Preview changes in check mode, wait for approval, apply the changes, and check for drift
         organization: "{{ organization }}"
         ask_variables_on_launch: true
 
-    - name: Make its steps
+    # Given approval_node and success_nodes together, the module also tries to link the approval template, and fails with HTTP 404.
+    - name: Create the approval nodes of the workflow
+      awx.awx.workflow_job_template_node:
+        workflow_job_template: OVN change
+        organization: "{{ organization }}"
+        identifier: "{{ item.identifier }}"
+        approval_node: "{{ item.approval_node }}"
+      loop: "{{ ovn_awx_workflow | selectattr('approval_node', 'defined') }}"
+      loop_control:
+        label: "{{ item.identifier }}"
+
+    - name: Create the job nodes of the workflow and link all nodes
       awx.awx.workflow_job_template_node:
         workflow_job_template: OVN change
         organization: "{{ organization }}"
         identifier: "{{ item.identifier }}"
         unified_job_template: "{{ item.unified_job_template | default(omit) }}"
         lookup_organization: "{{ organization }}"
-        approval_node: "{{ item.approval_node | default(omit) }}"
         job_type: "{{ item.job_type | default(omit) }}"
         diff_mode: "{{ item.diff_mode | default(omit) }}"
         success_nodes: "{{ item.success_nodes | default(omit) }}"

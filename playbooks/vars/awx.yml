@@ -1,40 +1,40 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# What awx.yml makes in AWX: the words are those of AWX's own API, so a part of this can be pasted there, too.
-# Of a question that is not required and not answered, AWX passes nothing, if a text is to have one character at least.
+# The objects that awx.yml creates. The keys are those of the AWX API.
+# Text questions have min: 1, so that AWX omits an unanswered optional question instead of passing an empty string.
 
-# Templates in here are AWX's, not Ansible's.
+# AWX, not Ansible, evaluates the templates in the injectors.
 ovn_awx_credential_types:
   - name: OVN northbound database
-    description: A database that others set up. Tasks speak to it from the execution environment
+    description: An externally managed OVN northbound database. Tasks connect to it from the execution environment
     inputs:
       fields:
-        - {id: northbound, type: string, label: Endpoints, help_text: "ssl:198.18.0.11:6641, or several with commas between them"}
+        - {id: northbound, type: string, label: Endpoints, help_text: "Comma-separated list, for example ssl:198.18.0.11:6641"}
       required: [northbound]
     injectors:
       env: {OVN_NB_DB: !unsafe "{{ northbound }}"}
       extra_vars: {ovn_northbound_connection: !unsafe "{{ northbound }}", ovn_northbound_host: localhost}
   - name: OVN southbound database
-    description: A database that others set up
+    description: An externally managed OVN southbound database
     inputs:
       fields:
-        - {id: southbound, type: string, label: Endpoints, help_text: "ssl:198.18.0.11:6642, or several with commas between them"}
+        - {id: southbound, type: string, label: Endpoints, help_text: "Comma-separated list, for example ssl:198.18.0.11:6642"}
       required: [southbound]
     injectors:
       env: {OVN_SB_DB: !unsafe "{{ southbound }}"}
       extra_vars: {ovn_southbound_connection: !unsafe "{{ southbound }}"}
   - name: OVN certificate
-    description: What the execution environment shows databases that listen with ssl
+    description: TLS client certificate that the execution environment presents to the OVN databases
     inputs:
       fields:
-        - {id: ca_cert, type: string, multiline: true, label: Certificate of the authority to trust}
-        - {id: certificate, type: string, multiline: true, label: Certificate}
+        - {id: ca_cert, type: string, multiline: true, label: CA certificate}
+        - {id: certificate, type: string, multiline: true, label: Client certificate}
         - {id: private_key, type: string, multiline: true, secret: true, label: Private key}
         - id: any_host
           type: boolean
-          label: Any certificate of the authority will do
-          help_text: Those of ovs-pki and MicroOVN name no host.
+          label: Skip host name verification
+          help_text: Accept any server certificate signed by the CA. Needed for ovs-pki and MicroOVN certificates, which name no host.
       required: [ca_cert, certificate, private_key]
     injectors:
       file:
@@ -47,228 +47,243 @@ ovn_awx_credential_types:
         OVN_PRIVATE_KEY: !unsafe "{{ tower.filename.private_key }}"
         OVN_VERIFY_HOST: !unsafe "{{ not any_host }}"
 
-# A job template for each playbook, with questions for what it is told with -e.
+# One job template per playbook. Each survey question sets an extra variable.
 ovn_awx_job_templates:
   - playbook: site
-    description: From an inventory to packets
-    # Can run for some hosts, and for a part of what it does.
+    description: Deploy OVN and apply the networks and NICs defined in the inventory
+    # Prompt for a host limit and tags on launch.
     partial: true
     survey:
       - variable: ovn_serial
-        question_name: How many hosts at a time?
-        question_description: A number or a part, such as 20%, where a change of the chassis or uplinks interrupts traffic. All by default.
+        question_name: Number of hosts to update at a time
+        question_description: A number or a percentage, such as 20%. Limits the outage from chassis and uplink changes. Default is all.
         type: text
         min: 1
         required: false
       - variable: ovn_central_force
-        question_name: Leave chassis behind that would lose the databases?
-        question_description: Such a change is refused by default.
+        question_name: Apply changes that disconnect chassis from the databases?
+        question_description: By default, the job fails before making such a change.
         type: multiplechoice
         choices: &choices ["false", "true"]
         required: false
+      - variable: ovn_prune
+        question_name: Delete resources that were removed from the inventory?
+        question_description: By default, the job only lists these resources.
+        type: multiplechoice
+        choices: *choices
+        required: false
       - &extra
         variable: ovn_extra
-        question_name: Anything beside what the inventory has?
-        question_description: YAML, with entries under ovn_networks, ovn_instances and the other lists
+        question_name: Additional resources for this job
+        question_description: YAML with items to add to ovn_networks, ovn_instances or the other resource lists of the inventory.
         type: textarea
         min: 1
         max: 65536
         required: false
   - playbook: instances
-    description: The short way for some instances
+    description: Create, update, move or delete the NICs of selected instances
     survey:
       - variable: ovn_only
-        question_name: Which instances?
-        question_description: Their names, with commas or line by line
+        question_name: Instances to update
+        question_description: Names from ovn_instances, separated by commas or newlines.
         type: textarea
         min: 1
         required: true
       - *extra
   - playbook: status
-    description: Shows chassis, networks and NICs, and fails where something is wrong
+    description: Report the health of chassis, networks and NICs, and fail if there is a problem
     survey:
       - variable: ovn_status_outside
-        question_name: Which addresses outside should instances reach?
-        question_description: With commas or line by line
+        question_name: External IP addresses that instances should be able to reach
+        question_description: Separate the addresses with commas or newlines.
         type: textarea
         min: 1
         required: false
   - playbook: drift
-    description: Says what differs from the inventory, and fails where something does
+    description: Report differences between the inventory and the running site, and fail if there are any
   - playbook: explain
-    description: Says whether one reaches the other, and why not
+    description: Trace a connection and report whether it is allowed or where it is dropped
     survey:
       - variable: ovn_from
-        question_name: Who begins?
-        question_description: An instance, a network, an ACL, a port, an address, or outside
+        question_name: Source of the connection
+        question_description: An instance, network, ACL or logical port name, an IP address, or the word "outside".
         type: text
         min: 1
         required: true
       - variable: ovn_to
-        question_name: Who is to be reached?
+        question_name: Destination of the connection
+        question_description: An instance, network, ACL or logical port name, an IP address, or the word "outside".
         type: text
         min: 1
         required: true
       - variable: ovn_port
-        question_name: At which port?
-        question_description: Without one it is a ping.
+        question_name: Destination port
+        question_description: Leave empty to trace a ping.
         type: integer
         min: 1
         max: 65535
         required: false
       - variable: ovn_protocol
-        question_name: By which protocol?
-        question_description: Without one it is tcp where there is a port.
+        question_name: Protocol of the connection
+        question_description: Default is tcp if a destination port is set, otherwise icmp.
         type: multiplechoice
         choices: [tcp, udp, sctp, icmp]
         required: false
   - playbook: undo
-    description: Takes a change of the networks back
+    description: Roll back a network configuration change
     survey:
       - variable: ovn_undo
-        question_name: Which change?
-        question_description: last, or the name of an earlier one. Without an answer they are shown.
+        question_name: Network change to roll back
+        question_description: The name of a recorded change, or "last". Leave empty to list the recorded changes.
         type: text
         min: 1
         required: false
       - variable: ovn_undo_confirm
-        question_name: Do it?
-        question_description: It only shows the differences by default.
+        question_name: Apply the rollback?
+        question_description: By default, the job only shows what the rollback would change.
         type: multiplechoice
         choices: *choices
         required: false
   - playbook: evacuate
-    description: Takes hosts out of service until they are restored
+    description: Move gateways off hosts for maintenance
     survey:
       - &hosts
         variable: ovn_hosts
-        question_name: Which hosts?
-        question_description: Their names, with commas or line by line
+        question_name: Target hosts
+        question_description: Inventory host names, separated by commas or newlines.
         type: textarea
         min: 1
         required: true
       - variable: ovn_evacuate_nics
-        question_name: What becomes of the NICs of their instances?
+        question_name: Keep or stop the instance NICs on the evacuated hosts?
+        question_description: Default is keep. Choose stop to detach the NICs.
         type: multiplechoice
         choices: [keep, stop]
         required: false
       - variable: ovn_evacuate_services
-        question_name: What becomes of ovn-controller?
+        question_name: Keep or stop ovn-controller on the evacuated hosts?
+        question_description: Default is keep. Choose stop to stop and disable the service.
         type: multiplechoice
         choices: [keep, stop]
         required: false
       - &force
         variable: ovn_evacuate_force
-        question_name: Even if networks lose their last gateway?
+        question_name: Continue even if a network loses its last gateway?
+        question_description: A network without a gateway cannot reach its uplink. By default, the job fails instead.
         type: multiplechoice
         choices: *choices
         required: false
   - playbook: restore
-    description: Brings hosts back that were taken out of service
+    description: Return evacuated hosts to service (to restore a database backup, use OVN central_restore)
     survey:
       - *hosts
   - playbook: decommission
-    description: Removes hosts for good
+    description: Permanently remove chassis hosts from OVN
     survey:
       - *hosts
       - variable: ovn_decommission_confirm
-        question_name: Do it?
-        question_description: It only says what would go by default.
+        question_name: Permanently remove the hosts?
+        question_description: By default, the job only shows what it would remove.
         type: multiplechoice
         choices: *choices
         required: false
       - *force
   - playbook: central_remove
-    description: Takes hosts out of the clusters of the databases for good
+    description: Permanently remove central hosts from the RAFT clusters
     survey:
       - *hosts
   - playbook: backup
-    description: Backs up the databases
+    description: Back up the northbound and southbound databases
     survey:
       - variable: ovn_central_backup_name
-        question_name: Under which name?
-        question_description: One with a name stays. Without an answer it is named by its time.
+        question_name: Backup name
+        question_description: Named backups are never deleted automatically. Leave empty to use a timestamp.
         type: text
         min: 1
         required: false
       - variable: ovn_central_compact
-        question_name: Compact the databases afterwards?
+        question_name: Compact the databases after the backup?
+        question_description: Compaction shrinks the database files. Default is false.
         type: multiplechoice
         choices: *choices
         required: false
   - playbook: central_restore
-    description: Takes the databases back to a backup
+    description: Restore the OVN databases from a backup
     survey:
       - variable: ovn_restore
-        question_name: Which backup?
-        question_description: last, or its name. Without an answer they are listed.
+        question_name: Database backup to restore
+        question_description: The name of a backup, or "last". Leave empty to list the backups.
         type: text
         min: 1
         required: false
       - &confirm
         variable: ovn_central_confirm
-        question_name: Do it?
-        question_description: It only says what would be lost by default.
+        question_name: Replace the current databases?
+        question_description: By default, the job only reports what would be lost.
         type: multiplechoice
         choices: *choices
         required: false
   - playbook: central_recover
-    description: Begins anew where a cluster has lost too many of its servers
+    description: Rebuild a RAFT cluster that has permanently lost its quorum
     survey:
       - *confirm
   - playbook: rotate
-    description: Replaces keys and certificates
+    description: Rotate TLS keys and certificates
     survey:
       - variable: ovn_rotate
-        question_name: The certificates, or their authorities, too?
+        question_name: Rotate only the host certificates, or the CAs too?
+        question_description: Default is certificates. Choose authorities to also replace the certificate authorities (CAs).
         type: multiplechoice
         choices: [certificates, authorities]
         required: false
   - playbook: dns
-    description: Serves the zones of the networks
+    description: Publish the DNS zones of the networks
     survey:
       - variable: ovn_state
-        question_name: Shall the zones be served?
+        question_name: State of the DNS zones
+        question_description: Default is present, which publishes the zones. Choose absent to stop serving them.
         type: multiplechoice
         choices: [present, absent]
         required: false
   - playbook: graph
-    description: Draws the networks and their hosts
+    description: Draw a diagram of the networks and their hosts
     survey:
       - variable: ovn_graph
-        question_name: Which file?
-        question_description: &file One in a folder of AWX's setting "Paths to expose to isolated jobs"; others go with the job
+        question_name: Output file for the diagram
+        question_description: &file Use a directory listed in the AWX setting "Paths to expose to isolated jobs", or the file is lost.
         type: text
         min: 1
         required: true
   - playbook: support
-    description: Gathers what somebody needs who is to help you
+    description: Collect a redacted support bundle
     survey:
       - variable: ovn_support
-        question_name: Which file?
+        question_name: Output file for the support bundle
         question_description: *file
         type: text
         min: 1
         required: true
   - playbook: teardown
-    description: Takes away what the inventory names
+    description: Delete the NICs, networks, uplinks and chassis configuration defined in the inventory
     survey:
       - variable: ovn_networks_force
-        question_name: Even networks with NICs that the inventory does not name?
+        question_name: Delete networks even if they have NICs that are not in the inventory?
+        question_description: The ports of those NICs are deleted too. By default, the job fails before deleting anything.
         type: multiplechoice
         choices: *choices
         required: false
       - variable: ovn_teardown_central
-        question_name: The databases, too?
+        question_name: Also remove the central services and their databases?
+        question_description: By default, the central services keep running.
         type: multiplechoice
         choices: *choices
         required: false
 
-# Each step of the workflow leads to the next one if all went well. The last comes first: a step names one that is there.
+# Each node starts the next on success. Nodes are listed in reverse order, because a link needs an existing target.
 ovn_awx_workflow:
   - {identifier: verify, unified_job_template: OVN drift}
   - {identifier: apply, unified_job_template: OVN site, job_type: run, success_nodes: [verify]}
   - identifier: approve
-    approval_node: {name: "Make these changes?", description: The check run ends with a summary of them.}
+    approval_node: {name: "Make these changes?", description: Review the summary at the end of the check job before approving.}
     success_nodes: [apply]
   - {identifier: check, unified_job_template: OVN site, job_type: check, diff_mode: true, success_nodes: [approve]}
