@@ -10,15 +10,38 @@ module: network_acl
 short_description: Manage an ACL of OVN networks
 version_added: 0.1.0
 description:
-  - An ACL is a list of rules on who may talk to whom. It is in force on the NICs that name it in C(security_acls), and on all NICs
-    of a network that does.
-  - A NIC with at least one ACL lets only through what a rule allows, unless its defaults (C(security_acls_default_*)) say otherwise.
-    DHCP, router advertisements, ARP, neighbor discovery, and DNS and ping to the router always work.
-  - In OVN an ACL is a port group, C(overlay_acl_NAME) with dots for dashes, that exists as long as the ACL does. LXD makes it when
-    the ACL is first used.
-  - Rules with V(@internal) or V(@external) mean something else in each network. They stand in one more group for each network that
-    uses the ACL.
-  - An ACL that a network, a NIC or a rule of another ACL names cannot be removed.
+  - Creates, updates or deletes an access control list (ACL), a named set of firewall rules for instance NICs.
+  - A NIC has the ACLs in its own C(security_acls) and those in the C(security_acls) of its network. The notes state how packets are evaluated.
+  - In OVN, an ACL is the port group C(overlay_acl_NAME), with dashes in the name replaced by dots. Unlike in LXD, the group exists even
+    while the ACL is unused. Each network that uses the ACL has additional port groups for its NICs and its network-specific rules.
+  - An ACL cannot be deleted while a network, a NIC or a rule of another ACL references it.
+notes:
+  - B(Isolation.) The verdict for a packet depends only on the ACLs and default actions of its sender and its receiver. An IP address
+    identifies a NIC only within the NIC's own network and that network's peers, so tenants with overlapping subnets can share an ACL.
+  - B(Default actions.) A NIC with at least one ACL has a default action for each direction, set by C(security_acls_default_ingress_action)
+    and C(security_acls_default_egress_action) on the NIC, or else on its network, or else V(reject). A NIC without ACLs has no rules and no
+    default actions. A packet to which no rule and no default action applies is allowed.
+  - B(Precedence.) Among the matching rules, V(drop) wins over V(reject), and V(reject) wins over V(allow) and V(allow-stateless). The rules of
+    an ACL with O(flavor=incus) are reversed for a NIC whose default action in their direction is V(allow). The full order, highest first, is
+    drop, reversed allow, reject, reversed drop, allow.
+  - B(Within one network,) the sender's egress rules and the receiver's ingress rules are evaluated together, and the matching rule with the
+    highest precedence decides. If none matches, the sender's default egress action decides; if the sender has no ACL, the receiver's default
+    ingress action decides. An egress rule or default egress action that allows a packet therefore needs no ingress rule at the receiver.
+    To block such a packet, give the receiver an explicit V(drop) or V(reject) rule.
+  - B(Between networks,) a packet must pass two checks. First the sender's egress rules apply, followed by its default egress action. Then the
+    receiver's ingress rules apply, followed by its default ingress action. Traffic to or from the uplink has only the check of its NIC.
+  - B(Between peer networks,) the second check also includes the sender's egress rules from each ACL that both NICs have, so such a rule needs
+    no matching ingress rule. In this check the destinations V(@internal) and V(@external) do not match, unless one rule lists both.
+  - B(Infrastructure traffic) is allowed regardless of default actions. This covers ARP, neighbor discovery, router advertisements, DHCP,
+    multicast membership reports, DNS to the network's name servers, ping to the router, ICMP errors with a TTL of 255, and TCP resets.
+    Explicit rules take precedence over these exceptions, so a V(drop) rule without conditions can block some of them.
+  - B(Addresses.) Rules identify a sending NIC, and the NICs of a named ACL, by the IP addresses of the NIC's OVN port. Other addresses, such as
+    prefixes routed to the NIC or IPv6 privacy addresses, are not included. Packets from such addresses match egress rules only with
+    O(flavor=lxd), and only toward the router or a NIC on the same chassis. Default actions apply to all addresses.
+  - B(Spoofing.) The router of a network that uses ACLs drops packets from the uplink whose source address is in the network's subnet.
+    ACLs do not prevent an instance from using the address of another NIC in its own network.
+  - In a network with C(ipv4_l3only) or C(ipv6_l3only), packets between NICs go through the router and must pass both checks. All egress rules
+    of the sender also apply in the second check. With O(flavor=lxd), V(@external) matches these packets.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -32,25 +55,22 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The ACL's name, 1 to 63 letters, digits and dashes, beginning with a letter and not ending with a dash.
+      - The name of the ACL. Use 1 to 63 letters, digits and dashes, with no dash at the start or end.
     type: str
     required: true
   base_name:
     description:
-      - What the names of its port groups begin with, C(overlay_acl_NAME) by default.
-      - With V(lxd_acl1) or V(incus_acl1), the groups that LXD or Incus made for its first ACL are taken over.
+      - The prefix of the names of the ACL's port groups. The default is C(overlay_acl_NAME).
+      - To take over an ACL from LXD or Incus, use the name of its port group, such as V(lxd_acl1) or V(incus_acl1). Take over all networks and
+        NICs that use the ACL in the same task, because egress rules and rules that name an ACL cover only NICs that this collection manages.
     type: str
   flavor:
     description:
-      - Whose way to write the rules is followed.
-      - V(lxd) makes one port group.
-      - V(incus) makes five, one for each direction and kind of default action, and one of all NICs. Where the default action of a NIC
-        is to allow, what a rule allows explicitly goes before what one rejects or drops.
-      - With both, OVN knows senders on other chassis by the addresses of their NICs. LXD's own rules know them by their ports only,
-        which holds between instances on one chassis.
-      - So an ACL that thousands of NICs have costs each chassis much. Make one for each tenant.
-      - OVN tests the rules of a packet's sender and of its receiver together, where it arrives. So what an egress rule of the sender
-        allows needs no ingress rule of the receiver, if that is in the same network or has the same ACL.
+      - Whether the ACL follows the port group layout and rule precedence of LXD or of Incus.
+      - V(lxd) keeps all NICs in one port group. A V(drop) or V(reject) rule always wins over an V(allow) rule.
+      - V(incus) uses five port groups, one for all NICs and two for each direction. For a NIC whose default action is V(allow), an V(allow)
+        rule wins over V(reject) and V(drop) rules.
+      - Both flavors recognize senders on other chassis, which the rules written by LXD itself do not.
     type: str
     choices:
       - lxd
@@ -58,22 +78,21 @@ options:
     default: lxd
   description:
     description:
-      - What it is for. The database remembers it, OVN does nothing with it.
+      - A free-form description of the ACL. It is stored in the northbound database and has no effect on traffic.
     type: str
   ingress:
     description:
-      - Rules for packets to the instance. All of them; what is not listed goes.
-      - Their order does not matter. What a rule drops is dropped whatever another one says, then comes what one rejects, then
-        what one allows, and last the defaults of the NIC and its network. See O(flavor) for the exception.
+      - The complete list of rules for packets that a NIC with this ACL receives. Existing rules that are not listed are deleted.
+      - The order of the rules does not matter. The notes describe which rule takes precedence.
     type: list
     elements: dict
     suboptions:
       action:
         description:
-          - What becomes of packets that match all of the rule's conditions.
-          - V(allow) lets them through, with the packets that answer them. V(allow-stateless) lets them through without remembering the
-            connection, so the answers need a rule of their own.
-          - V(reject) answers with a reset or an ICMP message, V(drop) does not answer.
+          - The action for packets that match all conditions of the rule.
+          - V(allow) accepts the packet and the replies of its connection.
+          - V(allow-stateless) accepts the packet without connection tracking, so replies need a rule of their own.
+          - V(reject) discards the packet and answers with a TCP reset or an ICMP error. V(drop) discards it silently.
         type: str
         choices:
           - allow
@@ -83,8 +102,9 @@ options:
         required: true
       state:
         description:
-          - V(logged) writes matching packets to the log of C(ovn-controller) on the chassis, named C(GROUP-ingress-INDEX).
-          - V(disabled) keeps the rule for later.
+          - Whether the rule is active. V(disabled) stores the rule without applying it.
+          - V(logged) applies the rule and logs matching packets in the C(ovn-controller) log of the chassis, under the name
+            C(GROUP-ingress-INDEX), where GROUP is the ACL's port group and INDEX is the position of the rule, counted from 0.
         type: str
         choices:
           - enabled
@@ -93,24 +113,25 @@ options:
         default: enabled
       source:
         description:
-          - Where packets come from, any of these; anywhere, if not given.
-          - Addresses, networks in CIDR form and ranges such as V(10.0.0.10-10.0.0.19).
-          - The name of an ACL stands for all NICs that have it.
-          - V($NAME) stands for an address set of M(overlay.ovn.network_address_set).
-          - V(@internal) stands for the NICs of the same network, V(@external) for what lies behind its router.
-          - V(@NETWORK/TARGET) stands for the network TARGET, a peer of NETWORK, see M(overlay.ovn.network_peer). The ACL can then
-            only be used in NETWORK.
+          - The sources that the rule matches. A packet must match one of them. If omitted, the rule matches any source.
+          - An item can be an IP address, a network in CIDR notation, or a range such as V(10.0.0.10-10.0.0.19).
+          - The name of an ACL matches the NICs that have that ACL in the instance's own network and in its peer networks.
+          - V($NAME) matches the addresses in an address set, see M(overlay.ovn.network_address_set).
+          - V(@internal) matches the instance's own network. V(@external) matches everything beyond its router, including peer networks.
+          - V(@NETWORK/TARGET) matches the network TARGET, which must be a peer of NETWORK, see M(overlay.ovn.network_peer). An ACL
+            with such a rule can only be used in NETWORK.
         type: list
         elements: str
       destination:
         description:
-          - Where packets go, any of these; anywhere, if not given.
-          - Addresses, networks in CIDR form and ranges such as V(10.0.0.10-10.0.0.19). This is the instance's side, so no names.
+          - The destination addresses that the rule matches. A packet must match one of them. If omitted, the rule matches any destination.
+          - An item can be an IP address, a network in CIDR notation, a range such as V(10.0.0.10-10.0.0.19), or an address set (V($NAME)).
+          - ACL names and items that start with V(@) are not allowed, because the destination of an ingress rule is the instance itself.
         type: list
         elements: str
       protocol:
         description:
-          - The protocol; any, if not given.
+          - The protocol that the rule matches. If omitted, the rule matches any protocol.
         type: str
         choices:
           - icmp4
@@ -119,40 +140,43 @@ options:
           - udp
       source_port:
         description:
-          - Ports and ranges such as V(8000-8010), any of them. Needs O(ingress[].protocol=tcp) or O(ingress[].protocol=udp).
+          - The source ports and port ranges that the rule matches, such as V(443) or V(8000-8010).
+          - Requires O(ingress[].protocol=tcp) or O(ingress[].protocol=udp).
         type: list
         elements: str
       destination_port:
         description:
-          - Ports and ranges such as V(8000-8010), any of them. Needs O(ingress[].protocol=tcp) or O(ingress[].protocol=udp).
+          - The destination ports and port ranges that the rule matches, such as V(443) or V(8000-8010).
+          - Requires O(ingress[].protocol=tcp) or O(ingress[].protocol=udp).
         type: list
         elements: str
       icmp_type:
         description:
-          - The type of ICMP message, V(0) to V(255). Needs O(ingress[].protocol=icmp4) or O(ingress[].protocol=icmp6).
+          - The ICMP type that the rule matches, from V(0) to V(255).
+          - Requires O(ingress[].protocol=icmp4) or O(ingress[].protocol=icmp6).
         type: int
       icmp_code:
         description:
-          - The code of the ICMP message, V(0) to V(255). Needs O(ingress[].protocol=icmp4) or O(ingress[].protocol=icmp6).
+          - The ICMP code that the rule matches, from V(0) to V(255).
+          - Requires O(ingress[].protocol=icmp4) or O(ingress[].protocol=icmp6).
         type: int
       description:
         description:
-          - What the rule is for. The database remembers it, OVN does nothing with it.
+          - A free-form description of the rule. It is stored in the northbound database and has no effect on traffic.
         type: str
   egress:
     description:
-      - Rules for packets from the instance. All of them; what is not listed goes.
-      - Their order does not matter. What a rule drops is dropped whatever another one says, then comes what one rejects, then
-        what one allows, and last the defaults of the NIC and its network. See O(flavor) for the exception.
+      - The complete list of rules for packets that a NIC with this ACL sends. Existing rules that are not listed are deleted.
+      - The order of the rules does not matter. The notes describe which rule takes precedence.
     type: list
     elements: dict
     suboptions:
       action:
         description:
-          - What becomes of packets that match all of the rule's conditions.
-          - V(allow) lets them through, with the packets that answer them. V(allow-stateless) lets them through without remembering the
-            connection, so the answers need a rule of their own.
-          - V(reject) answers with a reset or an ICMP message, V(drop) does not answer.
+          - The action for packets that match all conditions of the rule.
+          - V(allow) accepts the packet and the replies of its connection.
+          - V(allow-stateless) accepts the packet without connection tracking, so replies need a rule of their own.
+          - V(reject) discards the packet and answers with a TCP reset or an ICMP error. V(drop) discards it silently.
         type: str
         choices:
           - allow
@@ -162,8 +186,9 @@ options:
         required: true
       state:
         description:
-          - V(logged) writes matching packets to the log of C(ovn-controller) on the chassis, named C(GROUP-egress-INDEX).
-          - V(disabled) keeps the rule for later.
+          - Whether the rule is active. V(disabled) stores the rule without applying it.
+          - V(logged) applies the rule and logs matching packets in the C(ovn-controller) log of the chassis, under the name
+            C(GROUP-egress-INDEX), where GROUP is the ACL's port group and INDEX is the position of the rule, counted from 0.
         type: str
         choices:
           - enabled
@@ -172,24 +197,25 @@ options:
         default: enabled
       source:
         description:
-          - Where packets come from, any of these; anywhere, if not given.
-          - Addresses, networks in CIDR form and ranges such as V(10.0.0.10-10.0.0.19). This is the instance's side, so no names.
+          - The source addresses that the rule matches. A packet must match one of them. If omitted, the rule matches any source.
+          - An item can be an IP address, a network in CIDR notation, a range such as V(10.0.0.10-10.0.0.19), or an address set (V($NAME)).
+          - ACL names and items that start with V(@) are not allowed, because the source of an egress rule is the instance itself.
         type: list
         elements: str
       destination:
         description:
-          - Where packets go, any of these; anywhere, if not given.
-          - Addresses, networks in CIDR form and ranges such as V(10.0.0.10-10.0.0.19).
-          - The name of an ACL stands for all NICs that have it.
-          - V($NAME) stands for an address set of M(overlay.ovn.network_address_set).
-          - V(@internal) stands for the NICs of the same network, V(@external) for what lies behind its router.
-          - V(@NETWORK/TARGET) stands for the network TARGET, a peer of NETWORK, see M(overlay.ovn.network_peer). The ACL can then
-            only be used in NETWORK.
+          - The destinations that the rule matches. A packet must match one of them. If omitted, the rule matches any destination.
+          - An item can be an IP address, a network in CIDR notation, or a range such as V(10.0.0.10-10.0.0.19).
+          - The name of an ACL matches the NICs that have that ACL in the instance's own network and in its peer networks.
+          - V($NAME) matches the addresses in an address set, see M(overlay.ovn.network_address_set).
+          - V(@internal) matches the instance's own network. V(@external) matches everything beyond its router, including peer networks.
+          - V(@NETWORK/TARGET) matches the network TARGET, which must be a peer of NETWORK, see M(overlay.ovn.network_peer). An ACL
+            with such a rule can only be used in NETWORK.
         type: list
         elements: str
       protocol:
         description:
-          - The protocol; any, if not given.
+          - The protocol that the rule matches. If omitted, the rule matches any protocol.
         type: str
         choices:
           - icmp4
@@ -198,29 +224,33 @@ options:
           - udp
       source_port:
         description:
-          - Ports and ranges such as V(8000-8010), any of them. Needs O(egress[].protocol=tcp) or O(egress[].protocol=udp).
+          - The source ports and port ranges that the rule matches, such as V(443) or V(8000-8010).
+          - Requires O(egress[].protocol=tcp) or O(egress[].protocol=udp).
         type: list
         elements: str
       destination_port:
         description:
-          - Ports and ranges such as V(8000-8010), any of them. Needs O(egress[].protocol=tcp) or O(egress[].protocol=udp).
+          - The destination ports and port ranges that the rule matches, such as V(443) or V(8000-8010).
+          - Requires O(egress[].protocol=tcp) or O(egress[].protocol=udp).
         type: list
         elements: str
       icmp_type:
         description:
-          - The type of ICMP message, V(0) to V(255). Needs O(egress[].protocol=icmp4) or O(egress[].protocol=icmp6).
+          - The ICMP type that the rule matches, from V(0) to V(255).
+          - Requires O(egress[].protocol=icmp4) or O(egress[].protocol=icmp6).
         type: int
       icmp_code:
         description:
-          - The code of the ICMP message, V(0) to V(255). Needs O(egress[].protocol=icmp4) or O(egress[].protocol=icmp6).
+          - The ICMP code that the rule matches, from V(0) to V(255).
+          - Requires O(egress[].protocol=icmp4) or O(egress[].protocol=icmp6).
         type: int
       description:
         description:
-          - What the rule is for. The database remembers it, OVN does nothing with it.
+          - A free-form description of the rule. It is stored in the northbound database and has no effect on traffic.
         type: str
   user:
     description:
-      - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
+      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
     type: dict
 seealso:
   - module: overlay.ovn.network
@@ -228,20 +258,20 @@ seealso:
   - module: overlay.ovn.network_nic
   - module: overlay.ovn.networks
   - module: overlay.ovn.acl
-    description: Single rules in OVN's own words.
+    description: Manage a single OVN ACL row with a raw match expression.
   - name: LXD, network ACLs
-    description: The feature whose names this module uses.
+    description: The LXD feature whose option names this module follows.
     link: https://documentation.ubuntu.com/lxd/latest/howto/network_acls/
 """
 
 EXAMPLES = r"""
-- name: Monitoring, which others speak of
+- name: Create an ACL that allows monitoring hosts to connect anywhere
   overlay.ovn.network_acl:
     name: monitoring
     egress:
       - action: allow
 
-- name: Web servers are reached from anywhere, and pinged by monitoring
+- name: Allow web traffic from anywhere and ping from monitoring hosts
   overlay.ovn.network_acl:
     name: web
     ingress:
@@ -259,7 +289,7 @@ EXAMPLES = r"""
       - action: allow
         destination: "@external"
 
-- name: Databases speak to the web servers, in whatever network and on whatever chassis these are
+- name: Allow PostgreSQL from web servers in the same network or a peer network
   overlay.ovn.network_acl:
     name: db
     flavor: incus
@@ -268,9 +298,9 @@ EXAMPLES = r"""
         protocol: tcp
         destination_port: 5432
         source: web
-        description: the shop
+        description: Shop database
 
-- name: Remove an ACL that nobody uses any more
+- name: Delete an unused ACL
   overlay.ovn.network_acl:
     name: db
     state: absent
@@ -304,7 +334,7 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 port_group:
-  description: The port group of all NICs that have the ACL, for matches of your own. Null when the ACL is removed.
+  description: The name of the port group that contains all NICs with this ACL, for use in custom match expressions. Null when the ACL is deleted.
   returned: success
   type: str
   sample: overlay_acl_web

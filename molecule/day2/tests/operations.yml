@@ -206,7 +206,7 @@
   edit:
     ovn_instances.n.state: absent
     ovn_network_forwards: [{network: net1, listen_address: 203.0.113.5, target_address: 10.10.1.20}]
-  refused: [203.0.113.5 lies in none of]
+  refused: [203.0.113.5 is not in]
   changes: []
   long: true
 

@@ -34,7 +34,7 @@ def test_a_sound_document_is_told_that_there_is_no_database():
 
 
 def test_what_is_wrong_with_it_is_told():
-    with pytest.raises(InvalidInput, match="203.0.113.5 lies in none of"):
+    with pytest.raises(InvalidInput, match="203.0.113.5 is not in"):
         SITE.apply({**WHOLE, "network_forwards": [FORWARD]}, **NOWHERE)
 
 

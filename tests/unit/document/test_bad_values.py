@@ -49,7 +49,7 @@ IDENTITIES = [("uplinks", "name"), ("networks", "name"), ("network_acls", "name"
               ("network_nics", "network"), ("network_nics", "instance")]
 VALUES = [
     ("uplinks", {"ipv4_ovn_ranges": ["198.18.7.1-198.18.7.9"]}, "ipv4_ovn_ranges[0]",
-     "198.18.7.1-198.18.7.9 does not lie in the uplink's subnet 198.18.1.0/24"),
+     "198.18.7.1-198.18.7.9 is outside the uplink's subnet 198.18.1.0/24"),
     ("networks", {"bridge_mtu": 20000}, "bridge_mtu", "20000 is out of range (68 to 16384"),
     ("networks", {"network": "NOPE"}, "network", "there is no uplink 'NOPE'"),
     ("networks", {"ipv4_dhcp_expiry": "\u0663m"}, "ipv4_dhcp_expiry", "'\u0663m' is not a duration"),
@@ -61,7 +61,7 @@ VALUES = [
      "'\u0668\u0660' is neither a port nor a range of ports"),
     ("network_peers", {"target_network": "net1"}, "target_network", "net1 cannot be peered"),
     ("network_nics", {"ipv4_address": "10.10.2.11"}, "ipv4_address", "10.10.2.11 is outside the network's subnet 10.10.1.0/24"),
-    ("network_forwards", {"target_address": "10.10.9.1"}, "target_address", "10.10.9.1 does not lie in 10.10.1.0/24"),
+    ("network_forwards", {"target_address": "10.10.9.1"}, "target_address", "10.10.9.1 is outside 10.10.1.0/24"),
     ("network_forwards", {"ports": [{**PORT, **TO, "listen_port": "\u0668\u0660"}]}, "ports[0].listen_port[0]",
      "'\u0668\u0660' is neither a port nor a range of ports"),
     ("network_load_balancers", {"ports": [{**PORT, "target_backend": ["b7"]}]}, "ports[0].target_backend[0]", "there is no backend 'b7'"),

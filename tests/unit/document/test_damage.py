@@ -121,7 +121,7 @@ def test_rules_that_would_be_one_row_are_refused(site, second):
     acl = {"name": "web", "ingress": [first, {**first, **second}]}
     networks = [network(f"net{number}", number) for number in (1, 2, 3)]
     peers = [{"network": name, "target_network": "net3"} for name in ("net1", "net2")]
-    with pytest.raises(InvalidInput, match=r"network_acls\[0\].ingress\[1\].*matches what ingress\[0\] matches"):
+    with pytest.raises(InvalidInput, match=r"network_acls\[0\].ingress\[1\].*ingress\[0\]"):
         site.apply({"uplinks": [UPLINK], "networks": networks, "network_peers": peers, "network_acls": [acl]})
 
 

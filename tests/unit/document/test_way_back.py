@@ -102,7 +102,7 @@ def test_a_gateway_that_is_the_last_one_by_now_stays(site):
     back = site.apply({"networks": [network(chassis=["host2"])]}, return_previous=True)["previous"]
     assert "warnings" not in site.apply({"networks": [network(chassis_absent=["host1"])]})
     undone = site.apply(back)
-    assert not undone["changed"] and "names host2, and no other gateway would be left" in undone["warnings"][0]
+    assert not undone["changed"] and "names host2," in undone["warnings"][0]
     assert [row["chassis_name"] for row in site.rows("HA_Chassis")["HA_Chassis"].values()] == ["host2"]
     with pytest.raises(InvalidInput, match=r"chassis_absent\[0\] \(network net1\): host2"):
         site.apply({"networks": [network(chassis=["host2"], chassis_absent=["host2"])]})

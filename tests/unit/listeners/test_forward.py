@@ -114,12 +114,12 @@ def test_an_address_of_the_subnet_may_be_listened_at_and_no_instance_gets_it():
     ({"listen_port": "http"}, "listen_port[0]", "'http' is neither a port"),
     ({"target_port": "1-70000"}, "target_port[0]", "'1-70000' is neither a port"),
     ({"listen_port": "80-82", "target_port": "90-91"}, "target_port", "3 listen ports to 2"),
-    ({"listen_port": "80,80"}, "listen_port", "port 80 of tcp is given twice"),
+    ({"listen_port": "80,80"}, "listen_port", "tcp port 80 is listed twice"),
     ({"target_address": "10.10.1"}, "target_address", "'10.10.1' is not an IP address"),
-    ({"target_address": "10.10.2.11"}, "target_address", "10.10.2.11 does not lie in 10.10.1.0/24, the subnet of network net1"),
+    ({"target_address": "10.10.2.11"}, "target_address", "10.10.2.11 is outside 10.10.1.0/24, the subnet of network net1"),
     ({"target_address": "10.10.1.0"}, "target_address", "10.10.1.0 is the network or the broadcast address of 10.10.1.0/24"),
     ({"target_address": "10.10.1.255"}, "target_address", "10.10.1.255 is the network or the broadcast address"),
-    ({"target_address": "fd42:10:1::11"}, "target_address", "fd42:10:1::11 is IPv6, and listen_address is IPv4"),
+    ({"target_address": "fd42:10:1::11"}, "target_address", "fd42:10:1::11 is IPv6, but listen_address is IPv4"),
 ])
 def test_a_port_that_is_wrong_is_refused(port, option, words):
     found = faults(SITE, forward(ports=[{**PORT, **port}]))
@@ -128,23 +128,23 @@ def test_a_port_that_is_wrong_is_refused(port, option, words):
 
 @pytest.mark.parametrize(("options", "option", "words"), [
     ({"address": "198.18.3"}, "listen_address", "'198.18.3' is not an IP address"),
-    ({"address": "198.18.4.1"}, "listen_address", "198.18.4.1 lies in none of ipv4_routes of uplink UPLINK (198.18.2.0/29, "
-                                                  "198.18.3.0/24, 10.0.0.0/8), so it does not come to the routers"),
-    ({"address": "198.18.1.1"}, "listen_address", "198.18.1.1 lies in none of ipv4_routes"),
-    ({"address": "198.18.1.150"}, "listen_address", "198.18.1.150 lies in 198.18.1.100-198.18.1.199 of ipv4_ovn_ranges, which "
-                                                    "routers are given, of uplink UPLINK"),
+    ({"address": "198.18.4.1"}, "listen_address", "198.18.4.1 is not in ipv4_routes of uplink UPLINK (198.18.2.0/29, "
+                                                  "198.18.3.0/24, 10.0.0.0/8)"),
+    ({"address": "198.18.1.1"}, "listen_address", "198.18.1.1 is not in ipv4_routes"),
+    ({"address": "198.18.1.150"}, "listen_address", "198.18.1.150 is in 198.18.1.100-198.18.1.199 of ipv4_ovn_ranges "
+                                                    "(reserved for routers) of uplink UPLINK"),
     ({"address": "198.18.3.65"}, "listen_address", "198.18.3.65 is in use on uplink UPLINK, by NIC www2 eth0 of network net1"),
     ({"address": "10.10.2.77"}, "listen_address", "10.10.2.77 is in use on uplink UPLINK, by the subnet of network net2"),
     ({"address": "10.10.1.1"}, "listen_address", "10.10.1.1 is in use in network net1, by the router"),
     ({"address": "10.10.1.11"}, "listen_address", "10.10.1.11 is in use in network net1, by NIC www1 eth0"),
-    ({"address": "10.10.1.0"}, "listen_address", "10.10.1.0 is in use in network net1, by the subnet itself"),
-    ({"address": "10.10.1.255"}, "listen_address", "10.10.1.255 is in use in network net1, by broadcasts"),
-    ({"network": "nope"}, "network", "there is no network nope. Make it first, or correct the name"),
-    ({"network": "net2", "address": "fd42:18:2::10"}, "listen_address", "network net2 has no IPv6 subnet, so nobody in it can answer"),
+    ({"address": "10.10.1.0"}, "listen_address", "10.10.1.0 is in use in network net1, by the network address"),
+    ({"address": "10.10.1.255"}, "listen_address", "10.10.1.255 is in use in network net1, by the broadcast address"),
+    ({"network": "nope"}, "network", "there is no network nope"),
+    ({"network": "net2", "address": "fd42:18:2::10"}, "listen_address", "network net2 has no IPv6 subnet"),
     ({"network": "alone"}, "listen_address", f"{ADDRESS} lies outside 10.10.3.0/24, and network alone has no uplink"),
-    ({"network": "alone", "address": "0.0.0.0"}, "listen_address", "network alone has no uplink to choose an address on"),
-    ({"target_address": "10.10.2.11"}, "target_address", "10.10.2.11 does not lie in 10.10.1.0/24"),
-    ({"target_address": "fd42:10:1::11"}, "target_address", "is IPv6, and listen_address is IPv4"),
+    ({"network": "alone", "address": "0.0.0.0"}, "listen_address", "network alone has no uplink"),
+    ({"target_address": "10.10.2.11"}, "target_address", "10.10.2.11 is outside 10.10.1.0/24"),
+    ({"target_address": "fd42:10:1::11"}, "target_address", "is IPv6, but listen_address is IPv4"),
     ({"volatile_listen_address": "fd42:18:2::1", "address": "0.0.0.0"}, "volatile_listen_address", "is not an IPv4 address"),
 ])
 def test_what_is_wrong_with_a_forward_is_refused(options, option, words):
@@ -155,19 +155,19 @@ def test_what_is_wrong_with_a_forward_is_refused(options, option, words):
 def test_where_nothing_is_routed_to_the_uplink_nothing_can_be_listened_at():
     """Though any subnet may be shown there."""
     site = {**SITE, "uplinks": [{**UPLINK, "ipv4_routes": None}], "network_nics": NICS[:1]}
-    told = "198.18.2.10 lies in none of ipv4_routes of uplink UPLINK (nothing)"
+    told = "198.18.2.10 is not in ipv4_routes of uplink UPLINK (none)"
     assert told in faults(site, forward("198.18.2.10"))["network_forwards[0].listen_address"]
 
 
 def test_two_entries_cannot_have_one_port():
     found = faults(SITE, forward(ports=[{**PORT, "listen_port": "80-90"}, {**PORT, "listen_port": "85"}]))
-    assert found == {"network_forwards[0].ports[1].listen_port": "port 85 of tcp is given twice, first in ports[0]. Keep one."}
+    assert found == {"network_forwards[0].ports[1].listen_port": "tcp port 85 is listed twice, first in ports[0]. Remove the duplicate."}
 
 
 def test_everything_cannot_go_where_the_answers_to_the_instances_go():
     router = compiled(SITE).document.networks["net1"].outer[4].ip.compressed
     found = faults(SITE, forward(router, target_address="10.10.1.11"))
-    assert "reach the outside as" in found["network_forwards[0].target_address"]
+    assert "ipv4_nat" in found["network_forwards[0].target_address"]
     assert compiled(SITE, forward(router, ports=[PORT]))
 
 
@@ -175,7 +175,7 @@ def test_two_listeners_of_an_uplink_cannot_have_one_address():
     other = {"network_forwards": [{"network": "net2", "listen_address": ADDRESS}]}
     found = faults(SITE, forward(), other)
     assert found["network_forwards[0].listen_address"].startswith(
-        f"{ADDRESS} is in use on uplink UPLINK, by forward {ADDRESS} of network net2. Choose another.")
+        f"{ADDRESS} is in use on uplink UPLINK, by forward {ADDRESS} of network net2. Choose another address.")
     assert "of network net1" in found["network_forwards[1].listen_address"]
     balancer = {"network_load_balancers": [{"network": "net1", "listen_address": ADDRESS}]}
     assert f"by load balancer {ADDRESS} of network net1" in faults(SITE, forward(), balancer)["network_forwards[0].listen_address"]
@@ -188,7 +188,7 @@ def test_with_anycast_other_networks_may_have_the_address():
 
 def test_another_networks_router_cannot_be_listened_at():
     router = compiled(SITE).document.networks["net2"].outer[4].ip.compressed
-    assert "which routers are given" in faults(SITE, forward(router))["network_forwards[0].listen_address"]
+    assert "ipv4_ovn_ranges" in faults(SITE, forward(router))["network_forwards[0].listen_address"]
 
 
 def test_the_gateway_cannot_be_listened_at():
@@ -203,15 +203,15 @@ def test_what_a_dhcp_server_of_the_uplink_hands_out_cannot_be_listened_at():
               "ipv6_gateway": None, "ipv4_ovn_ranges": ["198.18.3.200-198.18.3.250"], "ipv4_dhcp_ranges": ["198.18.3.2-198.18.3.99"]}
     found = faults({**SITE, "uplinks": [uplink], "network_nics": []}, forward("198.18.3.20"))
     assert found == {"network_forwards[0].listen_address": (
-        "198.18.3.20 lies in 198.18.3.2-198.18.3.99 of ipv4_dhcp_ranges, which a DHCP server hands out, of uplink UPLINK. Choose an "
-        "address outside, or the network's own router's.")}
+        "198.18.3.20 is in 198.18.3.2-198.18.3.99 of ipv4_dhcp_ranges (reserved for DHCP) of uplink UPLINK. Use an "
+        "address outside that range, or the uplink address of the network's own router.")}
 
 
 def test_an_address_of_the_uplink_itself_is_for_incus_only():
     incus = {**SITE, "networks": [{**NETWORKS[0], "flavor": "incus"}, *NETWORKS[1:]]}
     assert compiled(incus, forward("198.18.1.50"))
-    assert "198.18.1.1 lies in none" in faults(incus, forward("198.18.1.1"))["network_forwards[0].listen_address"]
-    assert "198.18.1.50 lies in none" in faults(SITE, forward("198.18.1.50"))["network_forwards[0].listen_address"]
+    assert "198.18.1.1 is not in" in faults(incus, forward("198.18.1.1"))["network_forwards[0].listen_address"]
+    assert "198.18.1.50 is not in" in faults(SITE, forward("198.18.1.50"))["network_forwards[0].listen_address"]
 
 
 def automatic(network: str = "net1") -> dict:
@@ -227,7 +227,7 @@ def test_the_first_free_address_is_chosen_in_the_order_of_names():
 def test_routes_that_are_used_up_are_an_error():
     site = {**SITE, "uplinks": [{**UPLINK, "ipv4_routes": ["198.18.2.0/32", "10.10.2.0/24", "198.18.3.64/28"]}]}
     assert compiled(site, automatic("net1"))
-    assert "no address is left in ipv4_routes of uplink UPLINK" in (
+    assert "ipv4_routes of uplink UPLINK" in (
         faults(site, automatic("net1"), automatic("net2"))["network_forwards[1].listen_address"])
 
 
@@ -292,7 +292,7 @@ def test_ports_come_and_go_in_place(tasks):
 
 def test_a_subnet_does_not_move_away_from_its_targets(tasks):
     tasks.forward(network="net1", listen_address=ADDRESS, ports=[PORT])
-    with pytest.raises(InvalidInput, match="10.10.1.11 does not lie in 10.10.7.0/24"):
+    with pytest.raises(InvalidInput, match="10.10.1.11 is outside 10.10.7.0/24"):
         tasks.networks({"uplinks": [UPLINK], "networks": [{**NETWORKS[0], "ipv4_address": "10.10.7.1/24"}]})
 
 

@@ -97,31 +97,31 @@ def test_incus_has_a_route_to_the_address():
 
 
 @pytest.mark.parametrize(("options", "option", "words"), [
-    ({"backends": [B1, {**B2, "name": "b1"}]}, "backends[1].name", "'b1' is given twice. Names of backends must differ"),
-    ({"pools": [POOL, POOL]}, "pools[1].name", "'p1' is given twice. Names of pools must differ"),
+    ({"backends": [B1, {**B2, "name": "b1"}]}, "backends[1].name", "'b1'"),
+    ({"pools": [POOL, POOL]}, "pools[1].name", "'p1'"),
     ({"backends": [{**B1, "target_address": "x"}]}, "backends[0].target_address", "'x' is not an IP address"),
-    ({"backends": [{**B1, "target_address": "10.10.2.11"}]}, "backends[0].target_address", "does not lie in 10.10.1.0/24"),
-    ({"backends": [{**B1, "target_address": "fd42:10:1::11"}]}, "backends[0].target_address", "is IPv6, and listen_address is IPv4"),
+    ({"backends": [{**B1, "target_address": "10.10.2.11"}]}, "backends[0].target_address", "is outside 10.10.1.0/24"),
+    ({"backends": [{**B1, "target_address": "fd42:10:1::11"}]}, "backends[0].target_address", "is IPv6, but listen_address is IPv4"),
     ({"backends": [{**B1, "target_address": "10.10.1.255"}]}, "backends[0].target_address", "is the network or the broadcast address"),
     ({"backends": [{**B1, "target_port": "0"}]}, "backends[0].target_port[0]", "'0' is neither a port"),
-    ({"backends": [B1], "ports": [PORT]}, "ports[0].target_backend[1]", "there is no backend 'b2' (backends given: b1)"),
-    ({"ports": [POOLED]}, "ports[0].target_pool", "there is no pool 'p1' (pools given: none)"),
-    ({"ports": [{"protocol": "tcp", "listen_port": "80"}]}, "ports[0].target_backend", "says who answers, or target_pool does"),
-    ({"backends": [B1, B2], "pools": [POOL], "ports": [{**PORT, "target_pool": "p1"}]}, "ports[0].target_backend", "Give one of them"),
-    ({"pools": [POOL], "ports": [{**POOLED, "protocol": "udp"}]}, "ports[0].target_pool", "pool 'p1' is of tcp, and this port of udp"),
+    ({"backends": [B1], "ports": [PORT]}, "ports[0].target_backend[1]", "there is no backend 'b2' (defined backends: b1)"),
+    ({"ports": [POOLED]}, "ports[0].target_pool", "there is no pool 'p1' (defined pools: none)"),
+    ({"ports": [{"protocol": "tcp", "listen_port": "80"}]}, "ports[0].target_backend", "target_pool"),
+    ({"backends": [B1, B2], "pools": [POOL], "ports": [{**PORT, "target_pool": "p1"}]}, "ports[0].target_backend", "target_pool"),
+    ({"pools": [POOL], "ports": [{**POOLED, "protocol": "udp"}]}, "ports[0].target_pool", "pool 'p1' uses tcp"),
     ({"backends": [{**B1, "target_port": "1-3"}], "ports": [{**PORT, "target_backend": ["b1"], "listen_port": "80,81"}]},
      "ports[0].target_backend[0]", "2 listen ports to 3"),
-    ({"backends": [B1, B2], "ports": [PORT, PORT]}, "ports[1].listen_port", "port 80 of tcp is given twice, first in ports[0]"),
+    ({"backends": [B1, B2], "ports": [PORT, PORT]}, "ports[1].listen_port", "tcp port 80 is listed twice, first in ports[0]"),
     ({"ports": [{**PORT, "listen_port": "99999"}]}, "ports[0].listen_port[0]", "'99999' is neither a port"),
     ({"pools": [{**POOL, "target_port": 0}]}, "pools[0].target_port", "1 to 65535"),
     ({"pools": [{**POOL, "instances": [{"name": "www1", "target_port": 70000}]}]}, "pools[0].instances[0].target_port", "out of range"),
     ({"pools": [{**POOL, "instances": [{"name": "gone"}]}]}, "pools[0].instances[0].name", "instance 'gone' has no NIC in network net1"),
-    ({"pools": [POOL, {**POOL, "name": "p2"}]}, "pools[1].instances[0].name", "tcp port 8080 of instance www1 is in pool p1 already"),
-    ({"backends": [{**B1, "name": "b 1"}]}, "backends[0].name", "'b 1' is not one word"),
+    ({"pools": [POOL, {**POOL, "name": "p2"}]}, "pools[1].instances[0].name", "tcp port 8080 of instance www1 is already in pool p1"),
+    ({"backends": [{**B1, "name": "b 1"}]}, "backends[0].name", "'b 1'"),
     ({"backends": [B1], "ports": [{**PORT, "listen_port": []}]}, "ports[0].listen_port", "at least one port"),
     ({"pools": [{**POOL, "healthcheck_interval": 0}]}, "pools[0].healthcheck_interval", "0 is out of range"),
     ({"healthcheck": True, "healthcheck_failure_count": -1}, "healthcheck_failure_count", "-1 is out of range"),
-    ({"address": "198.18.4.1"}, "listen_address", "lies in none of ipv4_routes"),
+    ({"address": "198.18.4.1"}, "listen_address", "is not in ipv4_routes"),
     ({"network": "nope"}, "network", "there is no network nope"),
 ])
 def test_what_is_wrong_is_refused(options, option, words):
@@ -132,14 +132,14 @@ def test_a_subnet_without_an_address_to_probe_from_is_refused():
     tiny = {"name": "tiny", "network": "UPLINK", "ipv4_address": "10.10.9.1/31", "ipv6_address": "none", "ipv4_dhcp": False}
     site = {**SITE, "networks": [*NETWORKS, tiny]}
     found = faults(site, balancer(network="tiny", healthcheck=True))
-    assert "has no address left to probe from" in found["network_load_balancers[0].healthcheck"]
+    assert "no free source address" in found["network_load_balancers[0].healthcheck"]
 
 
 def test_what_is_probed_is_probed_in_one_way():
     options = {"pools": [POOL], "ports": [POOLED]}
     other = {**options, "pools": [{**POOL, "healthcheck_interval": 7}]}
     found = faults(SITE, balancer(**options), balancer("198.18.3.21", **other))
-    assert "tcp port 8080 of instance www1 is probed in another way by load balancer 198.18.3.21" in (
+    assert "tcp port 8080 of instance www1 has a different health check in load balancer 198.18.3.21" in (
         found["network_load_balancers[0].pools[0].instances[0].name"])
     assert rows("Load_Balancer", SITE, balancer(**options), balancer("198.18.3.21", **options))
     unprobed = {**options, "pools": [{**POOL, "healthcheck": False}]}

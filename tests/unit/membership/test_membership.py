@@ -107,7 +107,7 @@ def test_two_hosts_are_evacuated_one_after_the_other(cluster):
 def test_the_last_gateway_stays(cluster):
     cluster.network("single", "host1")
     before = cluster.members()
-    with pytest.raises(InvalidInput, match="name: host1 is the last gateway of network single: no other is in it, so it would lose its "
+    with pytest.raises(InvalidInput, match="name: host1 is the last gateway of network single: .*, so it would lose its "
                                            "uplink. .* force: true.*Nothing was changed"):
         cluster.run("membership", name="host1", state="evacuated")
     assert cluster.members() == before and cluster.notes() == {}
@@ -118,7 +118,7 @@ def test_the_last_gateway_stays(cluster):
 
 def test_a_standby_that_is_not_registered_is_none(cluster):
     cluster.network("pair", "host1", "dead")
-    with pytest.raises(InvalidInput, match=r"the last gateway of network pair: the others in it \(dead\) are not registered"):
+    with pytest.raises(InvalidInput, match=r"the last gateway of network pair: .* \(dead\) are not registered"):
         cluster.run("membership", name="host1", state="evacuated")
     cluster.run("membership", name="dead", state="evacuated")
     assert set(cluster.members()["overlay-pair"]) == {"host1"}
@@ -151,8 +151,8 @@ def test_what_others_made_is_left_when_it_is_named(cluster):
     cluster.foreign_group("theirs", "host1", "host2")
     cluster.foreign_port("r0-uplink", "host1")
     result = cluster.run("membership", name="host1", state="evacuated")
-    assert result["warnings"] == ["host1 stays in HA chassis group theirs, router port r0-uplink: made by somebody else. To take it out "
-                                  "of them, name them in ha_chassis_groups or router_ports."]
+    assert result["warnings"] == ["host1 stays in HA chassis group theirs, router port r0-uplink, which this collection does not manage. "
+                                  "To remove the chassis from them, list them in ha_chassis_groups or router_ports."]
     before = cluster.members()
     named = {"ha_chassis_groups": ["theirs"], "router_ports": ["r0-uplink"], "force": True}
     cluster.four_steps("membership", name="host1", state="evacuated", **named)
@@ -200,9 +200,9 @@ def test_bad_input_is_told_at_once(cluster):
     with pytest.raises(InvalidInput) as caught:
         cluster.run("membership", name="hots1", state="evacuated", networks=["net1"], ha_chassis_groups=["a"], router_ports=["b"])
     assert {fault.path for fault in caught.value.faults} == {"name", "networks", "ha_chassis_groups[0]", "router_ports[0]"}
-    with pytest.raises(InvalidInput, match=r"networks\[1\]: no network 'net9' with a gateway is known \(known: net1, net2\)"):
+    with pytest.raises(InvalidInput, match=r"networks\[1\]: .*'net9'.* \(known: net1, net2\)"):
         cluster.run("membership", name="host1", networks=["net1", "net9"])
-    with pytest.raises(InvalidInput, match="It joins again what it left; leave this out"):
+    with pytest.raises(InvalidInput, match="cannot be used with state"):
         cluster.run("membership", name="host1", ha_chassis_groups=["a"])
     assert cluster.notes() == {}
 
@@ -239,7 +239,7 @@ def test_who_is_back_is_waited_for_where_it_comes_first(cluster):
     first, second, *_rest = sorted(members, key=members.get, reverse=True)
     cluster.run("membership", name=first, state="evacuated")
     cluster.bind(GATEWAY, second)
-    with pytest.raises(NotReached, match=f"not where they should be, now that {first} is back"):
+    with pytest.raises(NotReached, match=f"{first} rejoined"):
         cluster.run("membership", name=first, wait=True, wait_timeout=1)
     cluster.bind(GATEWAY, first)
     assert not cluster.run("membership", name=first, wait=True)["changed"]

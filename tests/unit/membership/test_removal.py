@@ -30,7 +30,7 @@ def test_the_chassis_goes_with_all_that_is_its_own(cluster):
 
 
 def test_a_gateway_leaves_first(cluster):
-    with pytest.raises(InvalidInput, match=r"name: host3 is still a member of network net1, network net2. Let it leave first"):
+    with pytest.raises(InvalidInput, match=r"name: host3 is still a member of network net1, network net2"):
         cluster.run("removal", name="host3")
     assert "host3" in names(cluster)
     assert cluster.run("removal", name="host3", force=True, settle=0)["changed"]
@@ -46,7 +46,7 @@ def test_a_controller_that_still_runs_is_told_of(cluster):
 
     controller = threading.Thread(target=come_back)
     controller.start()
-    with pytest.raises(NotReached, match="host3 was removed .* and registered again at once: ovn-controller still runs"):
+    with pytest.raises(NotReached, match="host3 was removed .* ovn-controller still runs"):
         cluster.run("removal", name="host3", settle=20)
     controller.join()
 

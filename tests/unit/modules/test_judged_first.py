@@ -36,7 +36,7 @@ def refused(cloud: Cloud, playbook: str, **variables) -> str:
 
 
 @pytest.mark.parametrize(("forwards", "nics", "told"), [
-    ([{"network": "net0", "listen_address": "203.0.113.5", "target_address": "10.10.0.2"}], [], "203.0.113.5 lies in none of"),
+    ([{"network": "net0", "listen_address": "203.0.113.5", "target_address": "10.10.0.2"}], [], "203.0.113.5 is not in"),
     ([], [{"name": "vlan7", "network": "net0", "nested": "eth9", "vlan": 7}], "eth9"),
 ])
 def test_a_mistake_beside_an_instance_that_is_removed(cloud, forwards, nics, told):

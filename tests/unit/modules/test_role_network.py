@@ -144,7 +144,7 @@ def test_the_document_is_judged_and_nothing_is_made(site):
     assert "changed=0" in site.play([judge]), "it is no check run, and nothing is written"
     bad = [{"network": "net1", "listen_address": "203.0.113.5", "target_address": "10.10.1.20"}]
     said = site.play([judge], ovn_network_forwards=bad, fails=True)
-    assert "203.0.113.5 lies in none of" in said and "Nothing was changed." in said
+    assert "203.0.113.5 is not in" in said and "Nothing was changed." in said
     assert not any(site.rows().values())
 
 
@@ -154,7 +154,7 @@ def test_a_document_is_judged_by_itself_where_no_database_can_be_reached(site):
     assert "cannot be read yet" in site.play([judge], **nowhere), "nothing is wrong with it"
     bad = [{"network": "net1", "listen_address": "203.0.113.5", "target_address": "10.10.1.20"}]
     said = site.play([judge], ovn_network_forwards=bad, fails=True, **nowhere)
-    assert "203.0.113.5 lies in none of" in said and "Nothing was changed." in said
+    assert "203.0.113.5 is not in" in said and "Nothing was changed." in said
 
 
 @pytest.mark.long

@@ -240,7 +240,7 @@ def test_rows_of_others_survive_everything(tasks):
     ({"base_name": "my net"}, "base_name", "is not a valid prefix"),
     ({"ipv4_dhcp_ranges": ["10.10.2.5-10.10.2.9"]}, "ipv4_dhcp_ranges[0]", "is outside the subnet 10.10.1.0/24"),
     ({"volatile_network_ipv4_address": "198.18.1.9"}, "volatile_network_ipv4_address", "is outside the uplink's ranges"),
-    ({"uplinks": [{"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24"}]}, "uplinks[0].ipv4_ovn_ranges", "is needed with"),
+    ({"uplinks": [{"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24"}]}, "uplinks[0].ipv4_ovn_ranges", "is required with"),
     ({"uplinks": [{"name": "UPLINK"}]}, "uplinks[0]", "has neither ipv4_gateway nor ipv6_gateway"),
     ({"network": "none"}, "ipv4_nat", "needs an uplink"),
     ({"ipv4_address": "none", "ipv6_address": "none", "ipv4_nat": False, "ipv6_nat": False}, "ipv4_address", "needs a subnet"),

@@ -147,16 +147,16 @@ class Leaving:
 
     @property
     def goal(self) -> str:
-        return f"still on {self.name}, or on no chassis of their group"
+        return f"still on {self.name}, or not active on any chassis of their HA chassis group"
 
     def _last(self, place: GatewayGroup, gateways: Gateways) -> Fault | None:
         """Nobody else could carry the traffic, which this chassis may be carrying now."""
         others = sorted(set(place.members) - {self.name})
         if self.name not in gateways.registered or not place.ports or gateways.registered & set(others):
             return None
-        rest = f"the others in it ({', '.join(others)}) are not registered in the southbound database" if others else "no other is in it"
-        return Fault("name", f"{self.name} is the last gateway of {place}: {rest}, so it would lose its uplink. Let another chassis "
-                             "join first, or say force: true (-e ovn_evacuate_force=true).")
+        rest = f"its other gateway chassis ({', '.join(others)}) are not registered in the southbound database" if others else "it has no other gateway chassis"
+        return Fault("name", f"{self.name} is the last gateway of {place}: {rest}, so it would lose its uplink. Add another gateway "
+                             "chassis first, or set force: true (-e ovn_evacuate_force=true).")
 
 
 @dataclass(frozen=True)
@@ -170,8 +170,8 @@ class Joining:
         """The rows, and what speaks against them."""
         by_network = {place.network: place for place in gateways.places if place.network}
         faults = [
-            Fault(f"networks[{index}]", f"no network {network!r} with a gateway is known (known: {_listed(by_network)}). Correct the "
-                                        "name, or make the network first.")
+            Fault(f"networks[{index}]", f"there is no network {network!r} with a gateway (known: {_listed(by_network)}). Correct the "
+                                        "name, or create the network first.")
             for index, network in enumerate(self.networks) if network not in by_network
         ]
         before = gateways.evacuated.get(self.name)
@@ -195,7 +195,7 @@ class Joining:
 
     @property
     def goal(self) -> str:
-        return f"not where they should be, now that {self.name} is back"
+        return f"not active on the expected chassis after {self.name} rejoined"
 
     def _number(self, place: GatewayGroup, left: Left) -> int:
         if place.network:
@@ -212,8 +212,8 @@ def _listed(names) -> str:
 
 
 def unknown(path: str, name: str, gateways: Gateways) -> Fault:
-    return Fault(path, f"there is no chassis {name!r} (known: {_listed(gateways.known())}). Give its system-id, as "
-                       "external_ids:system-id of the host's Open_vSwitch database has it.")
+    return Fault(path, f"there is no chassis {name!r} (known: {_listed(gateways.known())}). Use the value of "
+                       "external_ids:system-id in the host's Open_vSwitch database.")
 
 
 def place_faults(groups: tuple[str, ...], router_ports: tuple[str, ...], gateways: Gateways) -> list[Fault]:
@@ -223,7 +223,7 @@ def place_faults(groups: tuple[str, ...], router_ports: tuple[str, ...], gateway
         there = [place.name for place in gateways.places if place.is_group is kind]
         what = "HA chassis group" if kind else "router port"
         faults += [
-            Fault(f"{option}[{index}]", f"there is no {what} {name!r} (known: {_listed(there)}). Correct the name, or leave it out.")
+            Fault(f"{option}[{index}]", f"there is no {what} {name!r} (known: {_listed(there)}). Correct the name, or remove it from the list.")
             for index, name in enumerate(names) if name not in there
         ]
     return faults

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which chassis join the gateways of a network by its entry, which leave, and how that is taken back. Pure."""
+"""Compute which chassis join and leave a network's HA chassis group, and the options that undo the change."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from ..state.settings import Settings
 
 
 def turnover(network: Network, former: Settings | None, evacuated: Container[str]) -> tuple[list[str], list[str]]:
-    """Those that join, and those that leave. Who is in stays, unless the entry says otherwise.
+    """Return the chassis that join and those that leave. Current members stay unless the configuration removes them.
 
-    Who was evacuated does not join before it is said to be back (chassis_membership). Where no gateway can be, all leave. Another uplink is
-    known to those that join: who was a gateway on the one before, and does not join, leads nowhere.
+    An evacuated chassis does not join until chassis_membership ends its evacuation. All members leave a network that cannot have a gateway.
+    When the uplink changes, members that are not listed again leave, because they may not be attached to the new uplink.
     """
     settings, members = network.settings, network.members.keys()
     if not settings.has_gateway:
@@ -28,14 +28,14 @@ def turnover(network: Network, former: Settings | None, evacuated: Container[str
 
 
 def kept(network: Network, former: Settings | None, evacuated: Container[str]) -> list[str]:
-    """What is to be said of those that shall leave, and stay."""
+    """Return a warning if chassis in chassis_absent stay because they are the last gateways."""
     staying = sorted(network.members.keys() & set(network.settings.chassis_absent) - set(turnover(network, former, evacuated)[1]))
-    return [f"network {network.name}: chassis_absent names {', '.join(staying)}, and no other gateway would be left: nobody leaves. "
-            "Name another in chassis, or say chassis: [] to do without."] if staying else []
+    return [f"network {network.name}: chassis_absent names {', '.join(staying)}, but no other gateway would be left, so no chassis is removed. "
+            "Add another gateway to chassis, or set chassis: [] for a network without gateways."] if staying else []
 
 
 def turned_back(network: Network, former: Settings, evacuated: Container[str]) -> dict[str, list[str]]:
-    """The options with which an entry takes back what this one does to the gateways; none where it does nothing to them."""
+    """Return the network options that undo this change to the gateways, or nothing if the gateways do not change."""
     joining, leaving = turnover(network, former, evacuated)
     has_moved = (former.uplink and former.uplink.name) != (network.settings.uplink and network.settings.uplink.name)
     back = {"chassis_absent": joining} if joining else {}
@@ -45,7 +45,7 @@ def turned_back(network: Network, former: Settings, evacuated: Container[str]) -
 
 
 def turned_back_twice(later: dict, earlier: dict) -> dict[str, list[str]]:
-    """Those options for two changes at once, from the entries that take each back."""
+    """Combine the undo options of two consecutive gateway changes."""
     joining = {*later.get("chassis", ()), *earlier.get("chassis", ())} - {*earlier.get("chassis_absent", ())}
     leaving = {*later.get("chassis_absent", ()), *earlier.get("chassis_absent", ())} - joining
     return {**({"chassis": sorted(joining)} if joining or earlier.get("chassis") == [] else {}), **({"chassis_absent": sorted(leaving)} if leaving else {})}

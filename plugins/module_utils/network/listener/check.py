@@ -20,12 +20,12 @@ def check_listener(listener: Listener, document: Document, reading: Reading) -> 
     """Whether its address may be had; its network, if there is one that can have it."""
     network = document.networks.get(listener.network)
     if network is None:
-        reading.fault("network", Lack(f"there is no network {listener.network}. Make it first, or correct the name."))
+        reading.fault("network", Lack(f"there is no network {listener.network}. Create it first, or correct the name."))
         return None
     version = listener.address.version
     if network.settings.sides[version].subnet is None:
-        reading.fault("listen_address", f"network {network.name} has no IPv{version} subnet, so nobody in it can answer. "
-                                        "Choose an address of the other family.")
+        reading.fault("listen_address", f"network {network.name} has no IPv{version} subnet, so it cannot have IPv{version} targets. "
+                                        "Use an address of the other IP version.")
         return None
     if listener.is_automatic:
         _check_picked(listener, network, document, reading)
@@ -43,30 +43,30 @@ def _check_picked(listener: Listener, network: Network, document: Document, read
         return
     version, uplink = listener.address.version, network.settings.uplink
     if uplink is None:
-        reading.fault("listen_address", f"network {network.name} has no uplink to choose an address on. Give an address of its subnet.")
+        reading.fault("listen_address", f"network {network.name} has no uplink to allocate an address from. Use an address in its subnet.")
     else:
-        reading.fault("listen_address", f"no address is left in {_routes(network, version)}. Add routes to the uplink, or remove "
-                                        "what you can do without.")
+        reading.fault("listen_address", f"no free address is left in {_routes(network, version)}. Add routes to the uplink, or remove "
+                                        "unused forwards and load balancers.")
 
 
 def _check_internal(listener: Listener, network: Network, document: Document, reading: Reading) -> None:
     address, side = listener.address, network.settings.sides[listener.address.version]
     users = {side.router: "the router"}
     if side.subnet and not is_host(address, side.subnet):
-        users[address] = "the subnet itself" if address == side.subnet.network_address else "broadcasts"
+        users[address] = "the network address" if address == side.subnet.network_address else "the broadcast address"
     users |= {each: f"NIC {nic.instance} {nic.device}" for nic in document.nics_of(network.name) for each in addressing(nic, document).known}
     beside = [each for each in listeners(network.name, document) if (each.kind, each.identity) != (listener.kind, listener.identity)]
     users |= {each.address: each.title for each in beside}
     if address in users:
-        reading.fault("listen_address", f"{address} is in use in network {network.name}, by {users[address]}. Choose another.")
+        reading.fault("listen_address", f"{address} is in use in network {network.name}, by {users[address]}. Choose another address.")
 
 
 def _check_external(listener: Listener, address: Address, network: Network, document: Document, reading: Reading) -> None:
     uplink, version = network.settings.uplink, address.version
     if uplink is None:
         subnet = network.settings.sides[version].subnet
-        reading.fault("listen_address", f"{address} lies outside {subnet}, and network {network.name} has no uplink. Choose an "
-                                        "address of that subnet.")
+        reading.fault("listen_address", f"{address} is outside {subnet}, and network {network.name} has no uplink. Choose an "
+                                        "address in that subnet.")
         return
     is_router = version in network.outer and network.outer[version].ip == address
     given, gateway = _given_out(address, uplink.sides[version]), uplink.sides[version].gateway
@@ -74,18 +74,18 @@ def _check_external(listener: Listener, address: Address, network: Network, docu
     if gateway and address in gateway.network and not is_host(address, gateway.network) and not document.former_listener(listener):
         reading.fault("listen_address", f"{address} is the network or broadcast address of uplink {uplink.name} ({gateway.network}). Use a host address.")
     elif given and not is_router:
-        reading.fault("listen_address", f"{address} lies in {given} of uplink {uplink.name}. Choose an address outside, or the "
-                                        "network's own router's.")
+        reading.fault("listen_address", f"{address} is in {given} of uplink {uplink.name}. Use an address outside that range, or the "
+                                        "uplink address of the network's own router.")
     elif not is_router and not _may_be_had(address, network):
-        reading.fault("listen_address", f"{address} lies in none of {_routes(network, version)}, so it does not come to the routers. "
-                                        "Choose one of these, or add its route to the uplink.")
+        reading.fault("listen_address", f"{address} is not in {_routes(network, version)}, so it is not routed to OVN. "
+                                        "Use an address in these routes, or add a route for it to the uplink.")
     else:
         _refuse_taken(listener, address, document, reading)
 
 
 def _given_out(address: Address, side: UplinkSide) -> str | None:
     """The range of the uplink that an address is in, and who gets addresses out of it."""
-    ways = (("ipv{}_ovn_ranges, which routers are given,", side.ranges), ("ipv{}_dhcp_ranges, which a DHCP server hands out,", side.leased))
+    ways = (("ipv{}_ovn_ranges (reserved for routers)", side.ranges), ("ipv{}_dhcp_ranges (reserved for DHCP)", side.leased))
     return next((f"{each} of {words.format(address.version)}" for words, ranges in ways for each in ranges if address in each), None)
 
 
@@ -98,7 +98,7 @@ def _may_be_had(address: Address, network: Network) -> bool:
 
 def _routes(network: Network, version: int) -> str:
     uplink = sure(network.settings.uplink)
-    listed = ", ".join(map(str, uplink.sides[version].routes)) or "nothing"
+    listed = ", ".join(map(str, uplink.sides[version].routes)) or "none"
     return f"ipv{version}_routes of uplink {uplink.name} ({listed})"
 
 
@@ -106,7 +106,7 @@ def _refuse_taken(listener: Listener, address: Address, document: Document, read
     uplink = sure(document.networks[listener.network].settings.uplink)
     for use in uses(uplink, alone(address), document):
         if not _is_own(use, listener, uplink.anycast(address.version)):
-            reading.fault("listen_address", f"{address} is in use on uplink {uplink.name}, by {use.who}. Choose another.")
+            reading.fault("listen_address", f"{address} is in use on uplink {uplink.name}, by {use.who}. Choose another address.")
             return
 
 
@@ -122,8 +122,8 @@ def check_targets(listener: Listener, targets: list[tuple[str, Address]], networ
     subnet = network.settings.sides[version].subnet
     for option, target in targets:
         if target.version != version:
-            reading.fault(option, f"{target} is IPv{target.version}, and listen_address is IPv{version}. Both must be of one family.")
+            reading.fault(option, f"{target} is IPv{target.version}, but listen_address is IPv{version}. Both must have the same IP version.")
         elif subnet is None or target not in subnet:
-            reading.fault(option, f"{target} does not lie in {subnet}, the subnet of network {network.name}. Give an instance's address.")
+            reading.fault(option, f"{target} is outside {subnet}, the subnet of network {network.name}. Use the address of an instance.")
         elif not is_host(target, subnet):
-            reading.fault(option, f"{target} is the network or the broadcast address of {subnet}. Give an instance's address.")
+            reading.fault(option, f"{target} is the network or the broadcast address of {subnet}. Use the address of an instance.")

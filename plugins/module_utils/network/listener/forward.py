@@ -66,7 +66,7 @@ def refuse_twice(port: Reading, listen: tuple[int, ...], seen: dict[tuple[str, i
     for number in listen:
         if (protocol, number) in seen:
             first = seen[protocol, number]
-            port.fault("listen_port", f"port {number} of {protocol} is given twice, first in {first}. Keep one.")
+            port.fault("listen_port", f"{protocol} port {number} is listed twice, first in {first}. Remove the duplicate.")
         seen.setdefault((protocol, number), where)
 
 
@@ -85,8 +85,8 @@ def _check_replies(forward: Forward, network: Network, document: Document, readi
         return
     hidden = side.nat_address or (network.outer[side.version].ip if side.version in network.outer else None)
     if address == hidden:
-        reading.fault("target_address", f"would take the answers to the network's own instances, which reach the outside as {address} "
-                                        f"(ipv{side.version}_nat). Give ports, or another listen_address.")
+        reading.fault("target_address", f"would capture the replies to the network's outgoing connections, whose NAT address is {address} "
+                                        f"(ipv{side.version}_nat). Use ports instead, or a different listen_address.")
 
 
 def forward_rows(forward: Forward, document: Document) -> list[Row]:

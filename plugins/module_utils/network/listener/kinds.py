@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Forwards and load balancers as kinds of entries: what they speak of, and who follows them."""
+"""The forward and load balancer resource types: what they reference, and which resources are rewritten when they change."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ LISTENERS = ("network_forwards", "network_load_balancers")
 
 
 def _of_listener(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """The network, where other addresses must be kept from its NICs."""
+    """Return the network if the addresses that it must not assign to NICs change."""
     kept, was = (reserved(identity[0], side) if identity[0] in side.networks else set() for side in (document, former))
     return [("networks", identity[:1])] if kept != was else []
 

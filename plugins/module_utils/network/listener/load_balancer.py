@@ -109,14 +109,14 @@ def _named(reading: Reading, option: str, read: Callable) -> dict:
         name = each.get("name")
         each.checked("name", _word, name)
         if name in found:
-            each.fault("name", f"{name!r} is given twice. Names of {option} must differ.")
+            each.fault("name", f"{name!r} is used twice. Names in {option} must be unique.")
         found[name] = read(each, f"{option}[{index}]")
     return found
 
 
 def _word(name: str) -> str:
     if not name or any(letter.isspace() or letter == "," for letter in name):
-        raise ValueError(f"{name!r} is not one word: blanks and commas stand between names.")
+        raise ValueError(f"{name!r} is not a valid name. Use one word without whitespace or commas.")
     return name
 
 
@@ -141,8 +141,8 @@ def _refuse_shared(reading: Reading, pools: dict[str, Pool]) -> None:
         for member in pool.members:
             service = member.instance, pool.protocol, member.port
             if service in seen:
-                reading.fault(f"{member.where}.name", f"{pool.protocol} port {member.port} of instance {member.instance} is in pool "
-                                                      f"{seen[service]} already. Keep it in one.")
+                reading.fault(f"{member.where}.name", f"{pool.protocol} port {member.port} of instance {member.instance} is already in pool "
+                                                      f"{seen[service]}. Remove it from one of the pools.")
             seen.setdefault(service, name)
 
 
@@ -150,7 +150,7 @@ def _port(port: Reading, backends: dict[str, Backend], pools: dict[str, Pool], s
     protocol, listen = port.get("protocol"), read_listen(port)
     refuse_twice(port, listen, seen, where)
     if bool(port.get("target_backend")) == bool(port.get("target_pool")):
-        port.fault("target_backend", "says who answers, or target_pool does. Give one of them.")
+        port.fault("target_backend", "exactly one of target_backend and target_pool is required.")
         return Port(protocol, listen)
     if port.get("target_pool"):
         return Port(protocol, listen, pool=_known_pool(port, pools))
@@ -162,16 +162,16 @@ def _known_pool(port: Reading, pools: dict[str, Pool]) -> Pool | None:
     name = port.get("target_pool")
     pool = pools.get(name)
     if pool is None:
-        port.fault("target_pool", f"there is no pool {name!r} (pools given: {_listed(pools)}). Add it, or correct the name.")
+        port.fault("target_pool", f"there is no pool {name!r} (defined pools: {_listed(pools)}). Add it, or correct the name.")
     elif pool.protocol != port.get("protocol"):
-        port.fault("target_pool", f"pool {name!r} is of {pool.protocol}, and this port of {port.get('protocol')}. Both must be of one "
+        port.fault("target_pool", f"pool {name!r} uses {pool.protocol}, but this port uses {port.get('protocol')}. Both must use the same "
                                   "protocol.")
     return pool
 
 
 def _target(port: Reading, option: str, name: str, backends: dict[str, Backend], listen: tuple[int, ...]):
     if name not in backends:
-        port.fault(option, f"there is no backend {name!r} (backends given: {_listed(backends)}). Add it, or correct the name.")
+        port.fault(option, f"there is no backend {name!r} (defined backends: {_listed(backends)}). Add it, or correct the name.")
         return None
     pairs = port.checked(option, paired, listen, backends[name].ports)
     return (backends[name].address, pairs) if pairs else None
@@ -190,7 +190,7 @@ def check_load_balancer(balancer: LoadBalancer, document: Document, reading: Rea
     _check_instances(balancer, document, reading)
     if balancer.is_probed and probe_source(network, balancer.address.version, document) is None:
         subnet = network.settings.sides[balancer.address.version].subnet
-        reading.fault("healthcheck", f"{subnet} has no address left to probe from. Choose a larger subnet, or do without.")
+        reading.fault("healthcheck", f"{subnet} has no free source address for health checks. Use a larger subnet, or disable healthcheck.")
 
 
 def _check_instances(balancer: LoadBalancer, document: Document, reading: Reading) -> None:
@@ -205,8 +205,8 @@ def _check_instances(balancer: LoadBalancer, document: Document, reading: Readin
                                                       "NIC first, or correct the name.")
             probe, title = others.get((member.instance, pool.protocol, member.port), (pool.probe, ""))
             if pool.probe and probe != pool.probe:
-                reading.fault(f"{member.where}.name", f"{pool.protocol} port {member.port} of instance {member.instance} is probed in "
-                                                      f"another way by {title}, and OVN probes it in one. Give both the same healthcheck.")
+                reading.fault(f"{member.where}.name", f"{pool.protocol} port {member.port} of instance {member.instance} has a different "
+                                                      f"health check in {title}, but OVN supports only one. Use the same healthcheck settings.")
 
 
 def _probed_elsewhere(balancer: LoadBalancer, document: Document) -> dict[tuple, tuple[Probe, str]]:

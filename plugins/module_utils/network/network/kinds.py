@@ -12,6 +12,7 @@ from ...model.rows import Guard
 from ..acl.followers import network_followers, peering_followers
 from ..base.reading import Reading
 from ..base.uses import Address
+from ..listener.kinds import LISTENERS
 from ..listener.peers import listeners_in
 from ..state import peer
 from ..state.document import Document
@@ -134,7 +135,7 @@ PEERS = Kind(
     absent=peer_absent,
     followers=_of_peering,
     networks=lambda identity: identity,
-    neighbours=("network_peers", "network_nics"),
+    neighbours=("network_peers", "network_nics", *LISTENERS),
     as_user="the peering of {} and {}".format,
     references={"networks": lambda peer: [(name,) for name in peer.identity]},
 )

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What is declared of each kind of entry, and what several kinds say alike."""
+"""The declaration of a resource type, and helper functions that several types share."""
 
 from __future__ import annotations
 
@@ -21,46 +21,46 @@ from .settings import Settings
 
 @dataclass(frozen=True)
 class Kind:
-    """One kind of entry. Its main row, in C(home), remembers it; rows of other entries in C(copies) may do so too."""
+    """A resource type. A row in the table C(home) stores a resource's configuration; rows in C(copies) may store it too."""
 
     plural: str
     title: str
     home: Table
     identity: Callable[[dict], tuple]
-    # The entry of a Reading; of what is read before it (uplinks, networks) it may look things up.
+    # Parses the options in a Reading. It may look up the types that are parsed earlier (uplinks, networks).
     read: Callable[..., Any]
     rows: Callable[..., list]
     scopes: Callable[..., list]
     absent: Callable[..., list]
-    # What it takes of those when it is read; None where they are not there.
+    # Returns the values that C(read) uses from those resources, or None if they do not exist.
     around: Callable[[Reading, Mapping], Hashable] = lambda reading, entries: ()
-    # The rules that need the others.
+    # Validates the resource against other resources.
     check: Callable[[Any, Document, Reading], None] = lambda entry, document, reading: None
-    # Whose rows follow from this entry's: gets its identity, the document as it shall be and as it was.
+    # Returns the resources to rewrite when this one changes, given its identity, the desired and the previous configuration.
     followers: Callable[[tuple, Document, Document], list[Address]] = lambda identity, document, former: []
-    # Of whom only those rows follow that C(told_rows) of their kind gives, for which nothing else needs to be known.
+    # Like C(followers), for resources of which only the rows from C(told_rows) are rewritten.
     told: Callable[[tuple, Document, Document], list[Address]] = lambda identity, document, former: []
     told_rows: Callable[..., list] = lambda entry, document: []
-    # The entries that it speaks of and cannot be without, by their kinds: their identities.
+    # By resource type, returns the identities of the resources that this one references and requires.
     references: dict[str, Callable[[Any], list[tuple]]] = field(default_factory=dict)
-    # Those of its network that it cannot be without though it does not name them: found out in the document that it is in.
+    # Like C(references), for implicit dependencies within its network.
     draws_on: dict[str, Callable[[Any, Document], list[tuple]]] = field(default_factory=dict)
-    # The uplinks on which the outside has a prefix of its, and not only an address.
+    # Returns the uplinks on which the resource publishes a prefix, rather than a single address.
     publishes_on: Callable[[Any], list[tuple]] = lambda entry: []
-    # Those on which the outside has one of an entry that is in it.
+    # Returns the uplinks on which a resource inside this one publishes a prefix.
     holds_publishers_on: Callable[[Any, Document], list[tuple]] = lambda entry, document: []
-    # What it is called where it needs another entry; gets its identity.
+    # Formats its identity for an "is in use by" error.
     as_user: Callable[..., str] | None = None
-    # The kinds whose entry of the same identity is as good for those that rest on it.
+    # The types whose resource of the same identity satisfies a dependency on this one.
     replaced_by: tuple[str, ...] = ()
-    # What nobody may have taken, or changed, meanwhile beside the entries that were looked at.
+    # Returns transaction preconditions in addition to those for the resources that were read.
     guards: Callable[[Any, Document], list[Guard]] = lambda entry, document: []
-    # The networks that it is in, and with which it goes.
+    # Returns the networks that contain the resource. Deleting one of them deletes it.
     networks: Callable[[tuple], tuple[str, ...]] = lambda identity: ()
-    # The kinds that it cannot be made without a look at, in each of these networks: asked for at once, they spare rounds of reading.
+    # The types to prefetch in each of these networks, which saves round trips.
     neighbours: tuple[str, ...] = ()
     copies: tuple[Table, ...] = ()
-    # Its main row, where that follows from its options, or from as many of them as are known.
+    # Returns the row that stores the resource, if the known options determine it.
     found_at: Callable[[dict], Ref] | None = None
 
 
@@ -77,11 +77,11 @@ def network_of(entry: Nic | Listener) -> list[tuple]:
 
 
 def acls_of(entry: Settings | Nic) -> list[tuple]:
-    """Those that a network or a NIC names itself."""
+    """Return the identities of the ACLs in the security_acls of a network or a NIC."""
     return [(name,) for name in entry.acls]
 
 
 def is_same(kind: str, identity: tuple, document: Document, former: Document, what: Callable[[Any], Any]) -> bool:
-    """Whether an entry was there before and is, and is the same in what others take from it."""
+    """Return whether a resource exists before and after the change, with the same value of `what`."""
     now, was = (side.entries[kind].get(identity) for side in (document, former))
     return bool(now and was) and what(now) == what(was)

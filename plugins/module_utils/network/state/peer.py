@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Two networks whose routers are joined."""
+"""A peering: two networks whose routers are connected directly."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def identity(options: dict) -> tuple:
 
 @dataclass(frozen=True)
 class Peer:
-    """Two networks. It is the same entry whichever is named first."""
+    """A peering. The order of the two networks does not matter."""
 
     network: str
     target_network: str
@@ -29,5 +29,5 @@ class Peer:
         return identity({"network": self.network, "target_network": self.target_network})
 
     def memory(self) -> dict[str, str]:
-        """The entry, the same whichever network is named first."""
+        """Return the external_ids that store the peering, with its networks in sorted order."""
         return remembered(KIND, {**self.options, **dict(zip(("network", "target_network"), self.identity))})

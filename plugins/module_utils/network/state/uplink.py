@@ -84,7 +84,7 @@ def read_uplink(reading: Reading, entries: dict | None = None) -> Uplink:
     )
     if not uplink.sides[4].gateway and not uplink.sides[6].gateway:
         one, two = (_gateway_option(reading, version) for version in (4, 6))
-        reading.fault("", f"uplink {uplink.name} has neither {one} nor {two}. Give one at least.")
+        reading.fault("", f"uplink {uplink.name} has neither {one} nor {two}. Set at least one of them.")
     return uplink
 
 
@@ -109,9 +109,9 @@ def _side(reading: Reading, version: int) -> UplinkSide:
     ranges = _ranges(reading, f"ipv{version}_ovn_ranges", version, gateway)
     leased = _ranges(reading, f"ipv{version}_dhcp_ranges", version, gateway)
     if version == 4 and gateway and not reading.get("ipv4_ovn_ranges"):
-        reading.fault("ipv4_ovn_ranges", f"is needed with {option}: the addresses that routers may take.")
+        reading.fault("ipv4_ovn_ranges", f"is required with {option}. Set it to the uplink addresses that the networks' routers may use.")
     if not text and ranges:
-        reading.fault(f"ipv{version}_ovn_ranges", f"has no meaning without {option}: routers get no IPv{version} address there.")
+        reading.fault(f"ipv{version}_ovn_ranges", f"requires {option}; without it, routers get no IPv{version} address on the uplink.")
     _check_apart(reading, version, ranges, leased)
     _check_usable(reading, ranges, gateway)
     if version == 6 and gateway and not ranges:
@@ -132,7 +132,7 @@ def _refuse_keys_of_the_other_type(reading: Reading, version: int) -> None:
     if reading.get(other) is not None:
         mine = _gateway_option(reading, version)
         kind = BRIDGE if bridge else PHYSICAL
-        reading.fault(other, f"an uplink of type {kind} says its gateway with {mine}. Write that instead.")
+        reading.fault(other, f"an uplink of type {kind} sets its gateway with {mine}. Use that option instead.")
 
 
 def _hwaddr(reading: Reading, version: int, gateway: str | None) -> str | None:
@@ -141,7 +141,7 @@ def _hwaddr(reading: Reading, version: int, gateway: str | None) -> str | None:
     if not text:
         return None
     if not gateway or gateway == NONE:
-        reading.fault(option, f"is the Ethernet address of a gateway that is not given. Give {_gateway_option(reading, version)}.")
+        reading.fault(option, f"sets the MAC address of the gateway, but the uplink has no gateway. Set {_gateway_option(reading, version)}.")
     return reading.checked(option, values.unicast_mac, text)
 
 
@@ -151,7 +151,7 @@ def _ranges(reading: Reading, option: str, version: int, gateway: Interface | No
     for where, text in reading.items(option):
         each = reading.checked(where, parse_range, text, version)
         if each and gateway and not (each.first in gateway.network and each.last in gateway.network):
-            reading.fault(where, f"{text} does not lie in the uplink's subnet {gateway.network}.")
+            reading.fault(where, f"{text} is outside the uplink's subnet {gateway.network}.")
         elif each:
             found.append((where, each))
     return found
@@ -164,21 +164,21 @@ def _check_usable(reading: Reading, ranges: list[tuple[str, Range]], gateway: In
 
 def _usable(each: Range, gateway: Interface) -> None:
     if next(free([each], {gateway.ip}, gateway.network), None) is None:
-        raise ValueError(f"{each} holds no address that a router could have beside the gateway, {gateway}. Choose another range.")
+        raise ValueError(f"{each} contains no host address other than the gateway {gateway}, so no router can use it. Choose another range.")
 
 
 def _may_choose(gateway: Interface) -> None:
     """Without ranges a router's address follows from its Ethernet address."""
     if gateway.network.prefixlen > 64:
-        raise ValueError(f"is needed with {gateway}: routers choose an address themselves in a /64 or what is shorter only.")
+        raise ValueError(f"is required with {gateway}, because routers can derive their own address only in a prefix of /64 or shorter.")
 
 
 def _check_apart(reading: Reading, version: int, ranges: list[tuple[str, Range]], leased: list[tuple[str, Range]]) -> None:
     for where, mine in ranges:
         for _where, theirs in leased:
             if theirs.first in mine or mine.first in theirs:
-                reading.fault(where, f"{mine} overlaps {theirs} of ipv{version}_dhcp_ranges, which others are given. "
-                                     "Choose ranges apart.")
+                reading.fault(where, f"{mine} overlaps {theirs} of ipv{version}_dhcp_ranges, which a DHCP server assigns. "
+                                     "Use ranges that do not overlap.")
 
 
 def _list(reading: Reading, option: str, read: Callable, *args) -> list:

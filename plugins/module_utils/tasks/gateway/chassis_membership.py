@@ -83,8 +83,8 @@ def _faults(params: dict, gateways: Gateways) -> list[Fault]:
     joins = params["state"] == "present"
     for option in MEANINGLESS[params["state"]]:
         if params[option]:
-            remedy = "It joins again what it left" if joins else "A chassis leaves all of its networks"
-            faults.append(Fault(option, f"has no meaning with state: {params['state']}. {remedy}; leave this out."))
+            remedy = "The chassis rejoins the groups that it left" if joins else "The chassis leaves all of its networks"
+            faults.append(Fault(option, f"cannot be used with state: {params['state']}. {remedy}; remove this option."))
     if params["state"] != "absent" and params["name"] not in gateways.known():
         faults.append(unknown("name", params["name"], gateways))
     if not joins:
@@ -102,7 +102,7 @@ def _warnings(params: dict, request: Joining | Leaving, before: Gateways) -> lis
     foreign = [place for place in before.of(name) if not place.is_ours and not request.is_meant(place)]
     if not foreign:
         return []
-    return [f"{name} stays in {', '.join(map(str, foreign))}: made by somebody else. To take it out of them, name them in "
+    return [f"{name} stays in {', '.join(map(str, foreign))}, which this collection does not manage. To remove the chassis from them, list them in "
             "ha_chassis_groups or router_ports."]
 
 

@@ -44,7 +44,7 @@ def run_chassis_removal(params: dict, check_mode: bool) -> dict:
         outcome = reconcile(session, TABLES, lambda database: _want(database, name), owner=params["owner"], check_mode=check_mode)
         result = outcome.result()
         if result["changed"] and params["settle"] and not check_mode:
-            with having_done("The chassis is removed."):
+            with having_done("The chassis was removed."):
                 _stay_away(session, name, params["settle"])
     expected = params["missing_ok"] or name in gateways.known()
     return {**result, "ports": requested, "warnings": [] if expected else [str(unknown("name", name, gateways))]}
@@ -62,9 +62,9 @@ def _faults(name: str, gateways: Gateways) -> list[Fault]:
     places = gateways.of(name)
     if not places:
         return []
-    return [Fault("name", f"{name} is still a member of {', '.join(map(str, places))}. Let it leave first "
+    return [Fault("name", f"{name} is still a member of {', '.join(map(str, places))}. Remove these memberships first "
                           "(chassis_membership, state: absent, with ha_chassis_groups and router_ports for those that this "
-                          "collection did not make), or say force: true.")]
+                          "collection did not create), or set force: true.")]
 
 
 def _want(database: Session, name: str) -> Want:
@@ -76,5 +76,5 @@ def _want(database: Session, name: str) -> Want:
 def _stay_away(session: Session, name: str, seconds: int) -> None:
     """An ovn-controller that still runs registers its chassis at once."""
     if watch_until(session, {"Chassis": ["name"]}, lambda tables: any(each.name == name for each in tables["Chassis"]), seconds):
-        raise NotReached(f"{name} was removed from the southbound database, and registered again at once: ovn-controller still runs on "
+        raise NotReached(f"{name} was removed from the southbound database, but registered again immediately: ovn-controller still runs on "
                          "its host. Stop it there (systemctl disable --now ovn-controller), then run the task again.")

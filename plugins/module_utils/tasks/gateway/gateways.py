@@ -128,10 +128,10 @@ def await_gateways(connection: Connection, timeout: float, request: Joining | Le
         return
     columns = {"Port_Binding": ["logical_port", "chassis"], "Chassis": ["name"]}
     only = {"Port_Binding": ["type", "==", "chassisredirect"]} if all(port.startswith(REDIRECT) for port in places) else {}
-    PROGRESS.begin(f"waiting for the gateways of {len(places)} routers, {timeout} s at most")
+    PROGRESS.begin(f"waiting up to {timeout} s for the gateways of {len(places)} routers")
     with connection.southbound() as session:
         if watch_until(session, columns, ready, timeout, only):
             return
     listed = "; ".join(f"{place} ({port}; members: {', '.join(sorted(place.members)) or 'none'})" for port, place in waiting.items())
-    raise NotReached(f"after {timeout} s these gateways are {request.goal}: {listed}. The northbound rows are written. Check "
+    raise NotReached(f"after {timeout} s these gateways are {request.goal}: {listed}. The northbound database was updated. Check "
                      "ovn-northd, and ovn-controller on the chassis named here; then run the task again.")
