@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""From what a task wants of the northbound database to its result: the same few steps for every one."""
+"""The steps shared by all northbound write tasks: connect, reconcile, wait and build the result."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ WRITTEN = "The database change was committed."
 
 @dataclass(frozen=True)
 class Waiting:
-    """What a task waits for once its rows are written (none, sb or hv), and for how many seconds it waits for anything."""
+    """The stage to wait for after the commit (none, sb or hv), and the timeout of each wait in seconds."""
 
     until: str = "none"
     timeout: float = 60
@@ -44,7 +44,7 @@ class Waiting:
 
 @dataclass(frozen=True)
 class TaskOptions:
-    """What all tasks have in common that write to the northbound database."""
+    """The options shared by all tasks that write to the northbound database."""
 
     connection: Connection
     waiting: Waiting
@@ -56,7 +56,7 @@ class TaskOptions:
 
     @classmethod
     def of(cls, params: dict, check_mode: bool) -> TaskOptions:
-        """What the options of a module say."""
+        """Build the options from module parameters."""
         return cls(Connection.of(params), Waiting(params["wait"], params["wait_timeout"]), params["owner"], bool(params.get("strict")),
                    check_mode, params.get("report_rows"))
 
@@ -72,7 +72,7 @@ def table_task(table: Table) -> Task:
 
 
 def apply_rows(params: dict, options: TaskOptions, program: Callable[[Session], Want], *, foresee: bool = False) -> dict:
-    """As apply_northbound(), for a task that takes C(return_previous): its way back is a topology."""
+    """Call apply_northbound() and, with C(return_previous), add a topology that rolls the change back."""
     kept: dict = {}
     landed = (lambda outcome: kept.update(previous=outcome.back())) if params.get("return_previous") and not options.check_mode else None
     return {**apply_northbound(options, program, foresee=foresee, landed=landed), **kept}
@@ -89,12 +89,11 @@ def apply_northbound(
     beside: Callable[[Plan], Iterable[dict]] = lambda plan: (),
     landed: Callable[[Outcome], None] | None = None,
 ) -> dict:
-    """Make the northbound database hold what C(program) wants, then wait as the task says. Returns the task's result.
+    """Reconcile the northbound database with the desired state from C(program), wait if requested, and return the result.
 
-    C(foresee) is for tasks that make one row of many: a check run takes others for made. C(hints) is what the task speaks of, where
-    that is known before the program has run. C(beside) gives operations that go with
-    its plan and are no part of its result. C(landed) is told of a change that is written, whatever is still waited for, and can ask for its
-    way back.
+    With C(foresee), check mode assumes that earlier tasks create missing references. C(hints) lists rows to prefetch while the program
+    runs. C(beside) returns extra operations for the transaction that are not reported. C(landed) is called after a change is committed
+    and before any wait, and may request rollback data.
     """
     with options.connection.northbound() as session:
         wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
@@ -112,24 +111,24 @@ def apply_northbound(
 
 
 def after_writing(changed: bool) -> AbstractContextManager:
-    """For what a task does after its transaction: no error may say that nothing was changed, if something was."""
+    """Return a context in which errors state that the transaction was committed, if C(changed)."""
     return having_done(WRITTEN) if changed else nullcontext()
 
 
 def result_without_rows(entries: list[EntryChange]) -> dict:
-    """The result of a check run that knows which entries come, and cannot know yet which rows they come to."""
+    """Return a check mode result for resources whose rows cannot be computed yet."""
     plan = with_entries(NOTHING, [each.item() for each in entries])
     return {"changed": True, "plan": plan, "diff": [], "entries": [each.diff() for each in entries], "commands": []}
 
 
 def _prepare_wait(session: Session, options: TaskOptions) -> Callable[[int], None]:
-    """What waits once the rows are written; that it can is found out before."""
+    """Check the prerequisites for waiting before anything is written, and return the function that waits."""
     require_library()
     southbound = options.connection.southbound() if options.connection.sb else None
     return lambda count: wait_for_northbound(session, southbound, options.waiting.until, count, options.waiting.timeout)
 
 
 def _count_now(session: Session) -> int:
-    """What a task that changed nothing waits for: the last change that was waited for before it."""
+    """Return the current nb_cfg, which a task without changes waits for."""
     rows = session.read([op.select(NB_CFG.table, [], [NB_CFG.column])])[0]
     return rows[0][NB_CFG.column] if rows else 0

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""How far the task of this process is. Only one that runs in the controller's process can show it: a module speaks once, when it ends."""
+"""Progress messages. Only tasks that run in the controller's process show them, because a module has no output until it exits."""
 
 from __future__ import annotations
 
@@ -11,30 +11,30 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from typing import TypeVar
 
-# Seconds until a task first says how far it is, and until it does again.
+# Seconds before the first progress message, and between later ones.
 FIRST, AGAIN = 5, 15
 Step = TypeVar("Step")
 
 
 class Progress:
-    """What a task is at."""
+    """The current phase of a task and its step count."""
 
     def __init__(self) -> None:
         self._doing, self._total, self._done, self._where = "", 0, 0, ""
 
     def begin(self, doing: str, total: int = 0) -> None:
-        """C(doing) is in an operator's words; C(total) is the number of its steps, where they are counted."""
+        """Start a phase. C(doing) is shown to the user, and C(total) is the number of steps, if known."""
         self._doing, self._total, self._done = doing, total, 0
 
     def counted(self, steps: Iterable[Step]) -> Iterator[Step]:
-        """Each is done when the next is asked for."""
+        """Yield the steps, counting each as done when the next is requested."""
         for step in steps:
             yield step
             self._done += 1
 
     @contextmanager
     def elsewhere(self, where: str) -> Iterator[None]:
-        """While this lasts, what is done is not done to the databases themselves."""
+        """Prefix progress messages with C(where) inside this context."""
         self._where = f"{where}: "
         try:
             yield
@@ -46,7 +46,7 @@ class Progress:
 
     @contextmanager
     def told(self, tell: Callable[[str], None]) -> Iterator[None]:
-        """While this lasts, C(tell) gets a line now and then, in a thread that ends with it."""
+        """Call C(tell) periodically with a progress line, from a thread that ends with this context."""
         started, over = time.monotonic(), threading.Event()
 
         def telling() -> None:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The argument specification of the module of one northbound table, which follows from its declaration."""
+"""Derive the argument specification of a table's module from the table's declaration."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def _contained(table: Table, column: str) -> dict:
 
 
 def parent_rules(table: Table) -> dict:
-    """What AnsibleModule is to demand of the options that say where a row hangs."""
+    """Return the AnsibleModule constraints on the options that select a row's parent."""
     names = [parent.option for parent in table.parents if parent.option]
     if not names:
         return {}
@@ -55,7 +55,7 @@ def _argument(option: Option) -> dict:
 
 
 def _suboptions(option: Option) -> dict:
-    """What names a row by several columns, or describes it. None is required: an empty map unsets the option."""
+    """Return the suboptions that identify or define a referenced row. None is required, since an empty dictionary unsets the option."""
     table = TABLES[option.refers]
     spec = own_arguments(table) if option.inline else {name: _argument(table.by_column[name]) for name in table.key}
     return {name: {key: value for key, value in each.items() if key != "required"} for name, each in spec.items()}

@@ -12,9 +12,8 @@ from dataclasses import dataclass
 from functools import partial
 from threading import Lock
 
-from ..connect import Connection
+from ..connect import Connection, current_endpoints
 from ..ovsdb import operations as op
-from ..ovsdb.endpoint import parse_endpoints
 from ..ovsdb.session import Session
 from ..progress import PROGRESS
 from .expectations import Finding, finding, read_expectations
@@ -60,7 +59,7 @@ class Survey:
 
     def _verdicts(self, pairs: list[Pair], judge: Judge) -> dict[Pair, Verdict]:
         """Trace the connections, using several ovn-trace processes if there are many."""
-        tracer = partial(Tracer, parse_endpoints(list(self.connection.sb), "sb_connection"), self.connection.tls)
+        tracer = partial(Tracer, current_endpoints(self.connection.southbound()), self.connection.tls)
         parts = min(1 + len(pairs) // SHARE, os.cpu_count() or 1, MOST_TRACERS)
         PROGRESS.begin("tracing connections", len(pairs))
         with ThreadPoolExecutor(parts) as several:

@@ -9,9 +9,8 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from ..apply import TaskOptions, Waiting
-from ..connect import Connection
+from ..connect import Connection, current_endpoints
 from ..errors import Fault, HalfDone, InvalidInput, NotReached, Refused
-from ..ovsdb.endpoint import parse_endpoints
 from ..picture.changes import compared
 from ..picture.formats import drawn
 from ..picture.views import logical
@@ -30,7 +29,7 @@ def rehearsed(options: TaskOptions, make: Callable[[TaskOptions], dict], expecta
     """What a task adds to its result for its expectations, and for a picture in the format C(graph). C(make) makes its change with other
     options, and returns the result of that. Raises InvalidInput."""
     here = replace(options.connection, sb=options.connection.sb or (SOUTHBOUND,))
-    with Shadow(parse_endpoints(list(here.nb), "nb_connection"), parse_endpoints(list(here.sb), "sb_connection"), here.tls) as shadow:
+    with Shadow(current_endpoints(here.northbound()), current_endpoints(here.southbound()), here.tls) as shadow:
         there = Connection(nb=(shadow.endpoint,), sb=(shadow.endpoint,), timeout=here.timeout)
         now = Survey.of(here)
         made = _make(make, options, there)

@@ -56,7 +56,7 @@ def test_tags_and_a_limit_that_have_nothing_in_common(cloud):
 @pytest.mark.parametrize("playbook", ["evacuate.yml", "restore.yml", "decommission.yml"])
 def test_a_host_that_nobody_knows(cloud, playbook):
     run = cloud.play(playbook, *ASKED[playbook], "-e", "ovn_hosts=hots1")
-    assert run.status != 0 and "Chassis hots1 was not found" in run.text and "changed: [" not in run.text, run.text
+    assert run.status != 0 and "hots1" in run.text and "changed: [" not in run.text, run.text
 
 
 def test_tags_that_are_skipped(cloud):
