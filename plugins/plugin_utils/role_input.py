@@ -136,5 +136,5 @@ def similar_name(name: str) -> str | None:
     candidates = sorted(known.removeprefix(PREFIX) for known in known_names())
     # A missing prefix and swapped letters in a short name both give a low similarity score.
     similar = [each for each in candidates if each in (f"network_{word}", f"network_{word}s", f"central_{word}") or sorted(each) == sorted(word)]
-    similar = similar or difflib.get_close_matches(word, candidates, 1, 0.85)
+    similar = similar or difflib.get_close_matches(word, candidates, 1, 0.75 if len(word) <= 5 else 0.85)
     return PREFIX + similar[0] if similar else None

@@ -131,7 +131,7 @@ def test_a_stored_resource_with_an_oversized_name_can_be_deleted():
 
 @pytest.mark.parametrize("option", ["bridge_mtu", "encap_mtu"])
 def test_mtu_below_the_ipv6_minimum_names_the_users_option(database, run_action, option):
-    connection = {"nb_connection": [database.server.endpoint], "strict": True}
+    connection = {"nb_connection": [database.server.endpoint]}
     result = run_action("networks", networks=[{"name": "red", option: 1200}], strict=True, **connection)
     assert f"networks[0].{option} (network red)" in result["msg"] and "1280" in result["msg"]
     assert run_action("networks", networks=[{"name": "red", option: 1200, "ipv6_address": "None"}], **connection)["changed"]

@@ -35,6 +35,7 @@ AS_TYPED = {
 @pytest.mark.parametrize(("name", "similar"), [
     ("ovn_network_acl", "ovn_network_acls"), ("ovn_forwards", "ovn_network_forwards"), ("ovn_network_peer", "ovn_network_peers"),
     ("ovn_tsl", "ovn_tls"), ("OVN_TLS", "ovn_tls"), ("ovn_seriall", "ovn_serial"), ("ovn_encap_ips", "ovn_encap_ip"),
+    ("ovn_rbak", "ovn_rbac"), ("ovn_prun", "ovn_prune"), ("ovn_user", None),
     ("ovn_serial", None), ("ovn_hostname", None), ("ovn_installed_packages", None), ("ovn_version", None), ("ovn_datacenter", None),
 ])
 def test_similar_variable_names(name, similar):
