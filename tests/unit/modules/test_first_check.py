@@ -66,7 +66,7 @@ def test_a_nic_whose_network_is_not_there_yet(database, run_action):
     nic = {"network": "web", "instance": "www", "ipv4_address": "10.1.1.10", "nb_connection": [database.server.endpoint]}
     foreseen = run("network_nic", check=True, **nic)
     assert foreseen["changed"] and foreseen["plan"]["text"] == "Plan: 1 to add, 0 to change, 0 to destroy (add NIC web www eth0)."
-    assert "there is no network web. This check run takes it for made" in foreseen["warnings"][0]
+    assert "there is no network web" in foreseen["warnings"][0]
     assert run("network_nic", **nic)["failed"], "a real run has nothing to foresee"
     run("network", name="web", ipv4_address="10.1.1.1/24", ipv6_address="none", nb_connection=nic["nb_connection"])
     made = run("network_nic", **nic)

@@ -15,8 +15,8 @@ from ..base.addresses import Address
 from ..base.reading import Reading
 from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
-from .zone_syntax import escape_name, quote_text, quoted_strings, record_data
 from .reverse_zone import address_range, pointer_name
+from .zone_syntax import escape_name, quote_text, quoted_strings, record_data
 
 TTL = 300
 TTL_RANGE = range(2**31)
