@@ -47,6 +47,9 @@ KIND_MARK = "overlay_kind"
 CONFIG_MARK = "overlay_config"
 # Before each entry that it speaks of.
 USES_MARK = "overlay_uses_"
+# On resources of these types whose rows have the current format (tasks/format_updates.py).
+FORMAT = ("overlay_format", "3")
+FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 # Which source defines the resource, such as an inventory. Missing on resources that an earlier release created.
 ORIGIN_MARK = "overlay_origin"
 # On an ACL that has member groups in all networks that use it.

@@ -149,7 +149,7 @@ def test_purge_takes_what_the_owner_does_not_name(site):
 def test_purge_has_limits(site):
     site.apply(WHOLE)
     rest = {**WHOLE, "network_nics": []}
-    with pytest.raises(InvalidInput, match=r"max_deletes: allows 2 entries to be removed, and 3 would be \(NIC net1 c1 eth0"):
+    with pytest.raises(InvalidInput, match=r"max_deletes: .* 2, but 3 .*\(NIC net1 c1 eth0"):
         site.apply(rest, purge=True, max_deletes="2")
     assert not site.apply(rest, purge=True, max_deletes="2", ignore=["NIC *"])["changed"]
     with pytest.raises(InvalidInput, match="allow_empty"):

@@ -78,7 +78,7 @@ def test_purge_takes_the_owners_uplinks_but_for_those_that_networks_are_on(site)
     site.apply({"uplinks": [UPLINK, OTHER], "networks": [network()]})
     four_steps(lambda check: site.apply({"networks": [network()]}, check, purge=True))
     assert {each["name"] for each in uplinks(site)} == {"UPLINK", "THEIRS"}
-    with pytest.raises(InvalidInput, match=r"max_deletes: allows 0 entries to be removed, and 2 would be \(uplink UPLINK, network net1\)"):
+    with pytest.raises(InvalidInput, match=r"max_deletes: .* 0, but 2 .*\(uplink UPLINK, network net1\)"):
         site.apply({}, purge=True, allow_empty=True, max_deletes="0")
     site.apply({}, purge=True, allow_empty=True)
     assert [each["name"] for each in uplinks(site)] == ["THEIRS"]

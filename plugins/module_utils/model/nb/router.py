@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from .. import values
+from ..marks import NETWORK_MARK
 from ..mentions import by_name
 from ..settings import flags, free, is_on, keys, number_of, numbers, texts, words
 from ..table import Alone, Option, Parent, Table
@@ -157,7 +158,7 @@ def _ports_of_dnat_are_no_condition(nat: dict) -> tuple[str, str] | None:
 
 def _mtu_is_enough(port: dict) -> tuple[str, str] | None:
     mtu = number_of(port, "options", "gateway_mtu")
-    if mtu and mtu < 1280 and any(":" in each for each in port.get("networks") or ()):
+    if mtu and mtu < 1280 and NETWORK_MARK not in port.get("external_ids", ()) and any(":" in each for each in port.get("networks") or ()):
         return "options", f"key 'gateway_mtu': {mtu} is below the minimum MTU of IPv6, and the port has an IPv6 network. Use 1280 or more."
     return None
 
@@ -165,7 +166,7 @@ def _mtu_is_enough(port: dict) -> tuple[str, str] | None:
 def _advertised_values_are_in_range(port: dict) -> tuple[str, str] | None:
     """Report a router advertisement setting that OVN ignores or clamps. The advertisements are still sent."""
     mtu = number_of(port, "ipv6_ra_configs", "mtu")
-    if mtu and mtu < 1280:
+    if mtu and mtu < 1280 and NETWORK_MARK not in port.get("external_ids", ()):  # a network warns about its own option
         return "ipv6_ra_configs", f"key 'mtu': OVN does not advertise {mtu}, which is below the IPv6 minimum. Use 0, or at least 1280."
     for key, least, most in (("max_interval", 4, 1800), ("min_interval", 3, 1350)):
         value = number_of(port, "ipv6_ra_configs", key)

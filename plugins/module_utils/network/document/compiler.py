@@ -15,7 +15,7 @@ from typing import Any
 
 from ...errors import Fault, InvalidInput, first_few
 from ...model.edits import Merge
-from ...model.marks import CONFIG_MARK, KIND_MARK, MARKED, ORIGIN_MARK, OWNER_MARK, USES_MARK
+from ...model.marks import CONFIG_MARK, FORMAT, FORMAT_KINDS, KIND_MARK, MARKED, ORIGIN_MARK, OWNER_MARK, USES_MARK
 from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
 from ..acl.members import outdated_acls
@@ -357,8 +357,8 @@ class _Compiler:
         most = self.change.limits.allowed(len(owned))
         if most is not None and len(leaving) > most:
             listed = first_few(map(_words, leaving))
-            self.faults.append(Fault("max_deletes", f"allows {most} entries to be removed, and {len(leaving)} would be ({listed}). "
-                                                    "Name them, or raise max_deletes."))
+            self.faults.append(Fault("max_deletes", f"the limit is {most}, but {len(leaving)} resources would be deleted ({listed}). "
+                                                    "List the resources that you want to keep, or raise max_deletes."))
         for address in leaving:
             self.removed[address] = self.readings.pop(address)
 
@@ -518,6 +518,8 @@ class _Compiler:
         kind, identity = entry
         marks: dict[str, str | None] = {key: None for home in self.homes.get(entry, ()) for key in home.marks if key.startswith(USES_MARK)}
         marks |= {use_mark(address): "" for address in marked_for(kind, document.entries[kind][identity], document)}
+        if kind in FORMAT_KINDS:
+            marks.update([FORMAT])
         origin = self._origin(entry)
         marks[ORIGIN_MARK] = None if origin == UNKNOWN_ORIGIN else origin
         for row in rows:
