@@ -101,6 +101,13 @@ drift:
   returned: unless O(document_only=true)
   type: list
   elements: dict
+format_updates:
+  description:
+    - Row changes that are pending because an earlier release of the collection wrote the resources, in the same form as RV(drift).
+    - These are not manual changes and are not listed in RV(drift). Applying the configuration again performs them.
+  returned: unless O(document_only=true)
+  type: list
+  elements: dict
 strangers:
   description: Rows without a mark of this collection that hang in its networks.
   returned: with O(strangers=true)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Rows of networks that somebody else has changed, as events: what networks_info calls drift and strangers, asked again when a database has changed."""
+"""Report drift and unmanaged rows as events, by running networks_info after the northbound database changes."""
 
 from __future__ import annotations
 
@@ -19,8 +19,7 @@ LONGEST = 60
 
 
 class ChangedRows:
-    """Follows a northbound database, as events.Watch does a southbound one. Each look reads the networks whole, and waits until writers
-    are done."""
+    """Monitors a northbound database. Each check reads all networks, so it waits for a pause in the writes."""
 
     def __init__(self, endpoint: Endpoint, tls: Tls, known: dict | None = None):
         files = {"ca_cert": tls.ca_cert, "certificate": tls.certificate, "private_key": tls.private_key, "verify_host": tls.verify_host}
@@ -35,7 +34,7 @@ class ChangedRows:
         self.missed = [] if known is None else happened
 
     def events(self, seconds: float) -> list[dict]:
-        """The rows that are not as they were made since the last look; nothing while others write."""
+        """Return an event for each row that has drifted since the last check, or nothing while writes continue."""
         try:
             self._transport.await_notice("update", time.monotonic() + seconds)
             self._touched = self._touched or time.monotonic()

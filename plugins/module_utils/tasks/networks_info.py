@@ -23,10 +23,12 @@ from ..network.state.nic_addressing import addressing
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.session import Session
-from ..reconcile.engine import reconcile
+from ..reconcile.engine import Outcome, reconcile
+from ..reconcile.result import diff
 from ..run import uncollected
 from .document.recollection import read_memory, read_whole
 from .gateway.chassis_membership import read_membership
+from .format_updates import split_plan
 from .mac_bindings import wrong_mac_bindings
 from .strangers import strangers
 from .whose import origins
@@ -69,28 +71,30 @@ def _all(params: dict, connection: Connection) -> dict:
     def program(database: Database) -> Want:
         read = read_whole(database)
         memory, observed = read.remembered(), read.observed()
+        seen["stored"] = memory
         seen["chosen"] = [each for each in memory if _is_chosen(each, params)]
         seen["compiled"] = survey(dict.fromkeys(map(_address, seen["chosen"])), memory, observed)
         return seen["compiled"].want
 
-    drift, faults, others = _drift(params, connection, program)
+    outcome, faults, others = _drift(params, connection, program)
     document = seen["compiled"].document
     south = _southbound(connection)
+    nics = sorted(document.nics, key=lambda nic: nic.port)
     return {
         "changed": False,
         "document": _document(seen["chosen"]),
-        "drift": drift,
+        **_differences(outcome, seen["stored"]),
         **({"strangers": others, "wrong_mac_bindings": wrong_mac_bindings(connection, document)} if params["strangers"] else {}),
         "findings": [*map(str, [*seen["compiled"].findings, *faults]), *map(damage, document.observed.unread)],
         "networks": [_network(network, south) for name, network in sorted(document.networks.items()) if _named(name, params)],
-        "nics": [_nic(nic, document, south) for nic in document.nics if _of_instance(nic.instance, nic.network, params)],
+        "nics": [_nic(nic, document, south) for nic in nics if _of_instance(nic.instance, nic.network, params)],
         "health": south["health"],
         "chassis": south["chassis"],
         "evacuated": sorted(document.observed.evacuated),
     }
 
 
-def _drift(params: dict, connection: Connection, program: Callable[[Session], Want]) -> tuple[list[dict], list[Fault], list[dict]]:
+def _drift(params: dict, connection: Connection, program: Callable[[Session], Want]) -> tuple[Outcome | None, list[Fault], list[dict]]:
     """What applying the document would change, or why it cannot be applied: rows that somebody renamed, say. And what others have hung into
     the networks, where that is asked."""
     with connection.northbound() as session:
@@ -98,9 +102,20 @@ def _drift(params: dict, connection: Connection, program: Callable[[Session], Wa
         try:
             outcome = reconcile(session, TABLES, program, owner=params["owner"] or "", check_mode=True)
         except InvalidInput as exc:
-            return [], exc.faults, others
+            return None, exc.faults, others
+    return outcome, [], others
+
+
+def _differences(outcome: Outcome | None, stored: list[Remembered]) -> dict:
+    """Return the drift and the format updates, with a warning if there are format updates."""
+    if outcome is None:
+        return {"drift": [], "format_updates": []}
     makers = origins(outcome)
-    return [{**each, "whose": makers.get(each["after_header"], "")} for each in outcome.diff()], [], others
+    drift, updates = ([{**each, "whose": makers.get(each["after_header"], "")} for each in diff(plan, outcome.have)]
+                      for plan in split_plan(outcome.plan, outcome.have, stored))
+    warning = (f"An earlier release of overlay.ovn wrote these networks, and {len(updates)} row(s) need a format update, which may include "
+               "security fixes. This is not drift. Run the site playbook, or the tasks that manage the networks, to apply the update.")
+    return {"drift": drift, "format_updates": updates, **({"warnings": [warning]} if updates else {})}
 
 
 def _is_chosen(each: Remembered, params: dict) -> bool:

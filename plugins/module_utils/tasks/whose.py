@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whose northbound rows are, in words: by the marks in their external_ids, and by the names that other systems give."""
+"""Describe who owns a northbound row, based on its external_ids and name."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ MAKERS = {
 
 
 def whose(row: Existing) -> str:
-    """The owner and the entry that a row of ours bears, and another system that has marked it; nothing where nobody has."""
+    """Return the row's owner and resource, and any other system that has tagged it, or an empty string."""
     marks = row.columns.get("external_ids") or {}
     ours = [f"{key.partition('_')[2].replace('_', ' ')} {value}" for key, value in sorted(marks.items()) if key in SHOWN and value]
     others = {key: value for key, value in marks.items() if not key.startswith(OUR_KEYS)}
@@ -32,7 +32,7 @@ def _maker(sign: str) -> str:
 
 
 def origins(outcome: Outcome) -> dict[str, str]:
-    """Whose the rows are that a plan changes, by their names in its diff."""
+    """Return the owner description of each row that a plan changes, by its label in the diff."""
     found = {row.uuid: row for rows in outcome.have.found.values() for row in rows}
     found.update((row.uuid, row) for row in outcome.have.scoped)
     return {change.label: whose(found.get(change.uuid) or _coming(change)) for change in outcome.plan.changes}

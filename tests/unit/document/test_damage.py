@@ -84,7 +84,7 @@ def test_a_network_whose_memory_is_of_another_form_is_named_and_can_be_given_aga
     for number, text in enumerate(NETWORKS, 100):
         remember(site, "Logical_Switch", "overlay-net2-ls-int", text)
         assert site.apply({"network_nics": [nic("c9", number)]})["changed"]  # who does not touch it goes on
-        assert any(finding.startswith("network overlay-net2: Logical_Switch ") and "external_ids:overlay_config" in finding
+        assert any(finding.startswith("network overlay-net2: ") and "external_ids:overlay_config" in finding
                    for finding in site.info()["findings"]), text
         with pytest.raises(InvalidInput, match="there is no network net2(.|\n)*network overlay-net2: Logical_Switch"):
             site.apply({"network_nics": [nic("c9", 99, "net2")]})
@@ -98,7 +98,7 @@ def test_a_nic_whose_memory_is_of_another_form_is_named_and_can_be_removed(site)
         site.apply(WHOLE)
         remember(site, "Logical_Switch_Port", "overlay-net1-instance-c1-eth0", text)
         (finding,) = site.info()["findings"]
-        assert "overlay-net1-instance-c1-eth0: Logical_Switch_Port" in finding
+        assert "overlay-net1-instance-c1-eth0: the stored configuration" in finding
         assert site.apply(gone)["changed"] and not site.apply(gone)["changed"]
         assert site.info()["findings"] == [] and "instance-c1" not in str(site.rows())
 

@@ -186,7 +186,7 @@ def test_an_entry_cannot_stay_and_go(site):
 
 
 def test_a_misspelt_option_is_named_with_its_place(site):
-    with pytest.raises(InvalidInput, match=r"networks\[0\]: .*ipv4_adress"):
+    with pytest.raises(InvalidInput, match=r"networks\[0\]\.ipv4_adress"):
         site.apply({"uplinks": [UPLINK], "networks": [{"name": "net1", "ipv4_adress": "10.1.1.1/24"}]})
 
 

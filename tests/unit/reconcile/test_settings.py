@@ -207,7 +207,7 @@ def test_probes_that_do_not_do_what_they_say_are_doubted(database, interval, wor
 
 def test_a_template_says_of_which_family_it_is(database):
     template = {"name": "t", "vips": {"^vip:80": "^backends"}, "protocol": "tcp"}
-    assert "without address-family defaults to IPv4" in database.task(nb.LOAD_BALANCER, **template, options={"template": True})["warnings"][0]
+    assert "without address-family defaults to IPv4" in database.task(nb.LOAD_BALANCER, **template, options={"template": True})["warnings"][-1]
     with pytest.raises(InvalidInput, match=r"^vips: the backend \[fd42::2\]:80 is not IPv4"):
         database.task(nb.LOAD_BALANCER, **{**template, "vips": {"^vip:80": "[fd42::2]:80"}}, options={"template": True})
 

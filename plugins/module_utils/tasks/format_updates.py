@@ -1,0 +1,121 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Separate the row changes that a newer release of the collection causes from manual changes (drift).
+
+A change is a format update only if it is a known difference between releases and its resource was last written by an earlier release.
+When a release changes the rows of existing resources, add the difference here; tests/unit/compat fails until you do.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from itertools import chain
+from typing import Any
+
+from ..model.marks import ACL_LAYOUT, ACL_MARK, FORMAT, FORWARD_MARK, LOAD_BALANCER_MARK, NETWORK_MARK, ORIGIN_MARK, UPLINK_MARK, USES_MARK
+from ..network.acl.spoofing import SPOOFING_PRIORITY
+from ..network.base.memory import Remembered
+from ..network.network.baseline import HUSHED_PRIORITY
+from ..reconcile.state.change import ColumnChange, Plan, RowChange
+from ..reconcile.state.have import Have
+
+# Part of the name of each per-network member group of an ACL.
+MEMBER_GROUP = "__"
+
+
+def split_plan(plan: Plan, have: Have, stored: list[Remembered]) -> tuple[Plan, Plan]:
+    """Return the drift and the format updates in C(plan). A row with both is drift, and shows only the manual change."""
+    if not plan:
+        return plan, Plan()
+    formats, drift, updates = _Formats(plan, have, stored), [], []
+    for change in plan.changes:
+        if manual := formats.manual_part(change):
+            drift.append(manual)
+        else:
+            updates.append(change)
+    labels = {**plan.labels, **{change.uuid: change.label for change in plan.changes}}
+    return replace(plan, changes=drift, labels=labels), Plan(updates, labels=labels)
+
+
+def _lists_dependencies(keys: Iterable[str]) -> bool:
+    return any(key.startswith(USES_MARK) for key in keys)
+
+
+class _Formats:
+    """Knows which resources have an earlier format, and how their rows differ from the current one."""
+
+    def __init__(self, plan: Plan, have: Have, stored: list[Remembered]):
+        self.rows = {row.uuid: row.columns for row in chain(have.scoped, *have.found.values())}
+        self.rows |= {change.uuid: {name: each.new if change.action == "create" else each.old for name, each in change.columns.items()}
+                      for change in plan.changes if change.action != "update"}
+        old = [each for each in stored if FORMAT not in each.marks.items()]
+        networks = {each.marks.get(NETWORK_MARK, ""): each for each in old if each.kind == "networks"}
+        self.networks = set(networks)
+        # The first release did not list a resource's dependencies in its external_ids.
+        self.first_networks = {base for base, each in networks.items() if not _lists_dependencies(each.marks)}
+        # It also had no row for an uplink, and updating a network does not add one. Only networks of earlier releases lack an origin.
+        self.uplinks = {each.options.get("network", "") for each in stored if each.kind == "networks" and ORIGIN_MARK not in each.marks}
+        self.acls = {each.marks.get(ACL_MARK, "") for each in stored if each.kind == "network_acls" and ACL_LAYOUT not in each.marks.items()}
+        self.listeners = {each.marks[key] for each in old for key in (FORWARD_MARK, LOAD_BALANCER_MARK) if key in each.marks}
+        incus = {each.options["name"] for each in stored if each.kind == "networks" and each.options.get("flavor") == "incus"}
+        self.incus_forwards = {each.marks[FORWARD_MARK] for each in old if FORWARD_MARK in each.marks and each.options.get("network") in incus}
+        self.default_targets = {change.uuid for change in plan.changes if self._adds_default_target(change)}
+
+    def manual_part(self, change: RowChange) -> RowChange | None:
+        """Return C(change) without its format updates, or None if nothing else remains."""
+        if change.action != "update":
+            is_update = self._is_new_row(change) if change.action == "create" else self._is_obsolete_row(change)
+            return None if is_update else change
+        columns = {name: replace(each, old=self._updated(change, name, each)) for name, each in change.columns.items()}
+        columns = {name: each for name, each in columns.items() if each.old != each.new}
+        return replace(change, columns=columns) if columns or change.note else None
+
+    def _ids(self, uuid: str) -> dict[str, str]:
+        return self.rows.get(uuid, {}).get("external_ids", {})
+
+    def _adds_default_target(self, change: RowChange) -> bool:
+        """Return whether a load balancer only gains the default target of a forward, which used to be a NAT rule alone."""
+        vips, forward = change.columns.get("vips"), self._ids(change.uuid).get(FORWARD_MARK, "")
+        if vips is None or forward not in self.incus_forwards:
+            return False
+        return vips.old.items() < vips.new.items() and all(forward.endswith(f"-lb-{vip}") for vip in vips.new.keys() - vips.old.keys())
+
+    def _is_new_row(self, change: RowChange) -> bool:
+        """Return whether the release that wrote the resource did not create this row."""
+        row, ids = self.rows[change.uuid], self._ids(change.uuid)
+        if ids.get(ACL_MARK) in self.acls:
+            # Member groups, the rules that are in them or use them, and the default rule (priority 0).
+            names = (row.get("name"), row.get("match"), change.wanted.link and change.wanted.link.parent)
+            return any(MEMBER_GROUP in str(name) for name in names) or change.table == "ACL" and not row.get("priority")
+        if change.table == "ACL":
+            return row.get("priority") == HUSHED_PRIORITY and ids.get(NETWORK_MARK) in self.first_networks
+        if change.table == "Logical_Router_Policy":
+            return row.get("priority") == SPOOFING_PRIORITY and ids.get(NETWORK_MARK) in self.networks
+        if change.table == "Copp":
+            return ids.get(UPLINK_MARK) in self.uplinks
+        return change.uuid in self.default_targets
+
+    def _is_obsolete_row(self, change: RowChange) -> bool:
+        """Return whether one of the new rows replaces this row."""
+        ids = self._ids(change.uuid)
+        return change.table == "ACL" and ids.get(ACL_MARK) in self.acls or change.table == "NAT" and ids.get(FORWARD_MARK) in self.incus_forwards
+
+    def _updated(self, change: RowChange, name: str, column: ColumnChange) -> Any:
+        """Return the column's current value with only the format updates applied."""
+        if name == "external_ids":
+            keys = {FORMAT[0], ACL_LAYOUT[0]}
+            if not _lists_dependencies(column.old):
+                keys |= {key for key in column.new if key.startswith(USES_MARK)}
+            if change.table == "HA_Chassis" and column.new.get(NETWORK_MARK) in self.first_networks:
+                keys.add(NETWORK_MARK)
+            return {**column.old, **{key: column.new[key] for key in keys & column.new.keys()}}
+        if name == "load_balancer":
+            return column.old | {uuid for uuid in column.new - column.old if uuid in self.default_targets or self._is_of_peer(uuid, change)}
+        return column.new if name == "vips" and change.uuid in self.default_targets else column.old
+
+    def _is_of_peer(self, balancer: str, switch: RowChange) -> bool:
+        """Return whether a switch gains a load balancer of a peer network, which earlier releases did not attach."""
+        listener = self._ids(balancer).get(FORWARD_MARK) or self._ids(balancer).get(LOAD_BALANCER_MARK, "")
+        return listener in self.listeners and listener.rpartition("-lb-")[0] != self._ids(switch.uuid).get(NETWORK_MARK)

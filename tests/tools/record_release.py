@@ -1,0 +1,142 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Run the modules of a release and archive the data that they write, for the tests in tests/unit/compat.
+
+Run this as root, once for each release:
+
+    PYTHONPATH=.cache/collections .venv/bin/python -m tests.tools.record_release COMMIT
+
+The oldest supported OVN is used, so that every other version can convert the databases. The private keys in an archive protect nothing.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+import tarfile
+import time
+from contextlib import ExitStack
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import yaml
+from pyroute2 import netns
+
+from ..support.chassis import Vswitchd
+from ..support.northd import Northd
+from ..support.servers import Server
+
+ROOT = Path(__file__).resolve().parents[2]
+OVN = ROOT / ".cache/ovn/bookworm"
+TESTS = ROOT / "tests/unit/compat"
+CENTURY = 36500
+# Runs a module, with systemd units redirected to a directory.
+RUNNER = """
+import importlib, sys
+prefix, units, name = "ansible_collections.overlay.ovn.plugins.", sys.argv.pop(), sys.argv.pop()
+module = importlib.import_module(f"{prefix}modules.{name}")
+if boot := sys.modules.get(f"{prefix}module_utils.host.links.boot"):
+    boot.UNITS = units
+module.main()
+"""
+
+
+class Recorder:
+    """Runs the modules of one commit. Files go to C(output), inputs and module results to C(facts)."""
+
+    def __init__(self, commit: str, work: Path):
+        self.work, self.output, self.source = work, work / "output", work / "ansible_collections/overlay/ovn"
+        self.facts = yaml.safe_load((TESTS / "site.yml").read_text())
+        self.source.mkdir(parents=True)
+        (self.output / "units").mkdir(parents=True)
+        subprocess.run(["tar", "-xC", self.source], input=subprocess.check_output(["git", "-C", ROOT, "archive", commit]), check=True)
+
+    def run(self, module: str, /, **arguments: object) -> dict:
+        done = subprocess.run([sys.executable, "-c", RUNNER, module, self.output / "units"], capture_output=True, text=True, check=False,
+                              input=json.dumps({"ANSIBLE_MODULE_ARGS": {**arguments, "_ansible_diff": True}}, default=str),
+                              env={**os.environ, "PYTHONPATH": str(self.work)})
+        if done.returncode:
+            sys.exit(f"{module} failed: {done.stdout[:2000]}{done.stderr}")
+        return {key: value for key, value in json.loads(done.stdout).items() if key != "invocation"}
+
+    def save(self, server: Server, name: str) -> None:
+        (self.output / name).write_bytes(subprocess.check_output(["ovsdb-client", "backup", server.endpoint, server.database]))
+
+    def databases(self, stack: ExitStack) -> None:
+        """Record the northbound database and, if the release has them, a backup and an undo history."""
+        server = Server(self.work, OVN, "OVN_Northbound")
+        stack.callback(server.stop)
+        northd = Northd(server, self.work, OVN)
+        stack.callback(northd.stop)
+        os.environ.update(OVN_NB_DB=server.endpoint, OVN_SB_DB=northd.southbound.endpoint)
+        self.run("networks", **self.facts["document"])
+        self.run("topology", topology=self.facts["topology"], owner="topology", wait="sb")
+        self.facts["before_evacuation"] = self.run("networks_info")["networks"]
+        self.run("chassis_membership", name="host2", state="evacuated", force=True)
+        self.facts["networks_info"] = self.run("networks_info")
+        self.facts["topology_info"] = self.run("topology_info", owner="topology")
+        self.save(server, "northbound.db")
+        if not (self.source / "playbooks/undo.yml").exists():
+            self.run("networks", **self.facts["questionable"])
+            self.save(server, "questionable.db")
+            return
+        for short, each in (("nb", server), ("sb", northd.southbound)):
+            for suffix in (".db", ".ctl", ".sock"):
+                (self.work / f"ovn{short}_db{suffix}").symlink_to(each.file.with_suffix(suffix))
+        self.run("database_backup", database_folder=self.work, run_folder=self.work, folder=self.output, name="backup")
+        for module, change in self.facts["changes"]:
+            self.run(module, **change, backup=True, backup_dir=self.output / "undo", owner="topology" if module == "topology" else "ansible")
+        self.save(server, "changed.db")
+
+    def host(self, stack: ExitStack) -> None:
+        """Record a host's database and units, and the commands with which the release configured its interfaces."""
+        host, guest = (f"record-{os.getpid()}-{each}" for each in ("host", "guest"))
+        for name in (host, guest):
+            netns.create(name)
+            stack.callback(netns.remove, name)
+        netns.pushns(host)
+        stack.callback(netns.popns)
+        server = Server(self.work, OVN, "Open_vSwitch")
+        stack.callback(server.stop)
+        server.session().commit([{"op": "insert", "table": "Open_vSwitch", "row": {}}])
+        stack.callback(Vswitchd(self.work, OVN, server).stop)
+        subprocess.run(["sh", "-ec", "\n".join(self.facts["host_setup"])], check=True)
+        tasks = json.loads(json.dumps(self.facts["host_tasks"]).replace("@NETNS@", guest))
+        commands = [line for module, options in tasks for line in self.run(module, **options, ovs_connection=[server.endpoint])["commands"]]
+        self.facts["host_commands"] = [line.replace(guest, "@NETNS@") for line in commands if line.startswith(("ip ", "sysctl "))]
+        self.save(server, "host.db")
+        for path in (self.output / "units").rglob("*.service"):
+            if path.is_symlink():
+                path.unlink()
+                path.symlink_to(f"../{path.name}")
+            else:
+                path.write_text(path.read_text().replace(str(path.parent), "@UNITS@"))
+
+    def pki(self) -> None:
+        """Record both CAs and a certificate of each."""
+        for name in ("central", "chassis") if (self.source / "roles/pki").exists() else ():
+            authority = {"name": name, "folder": self.output / "pki/authorities", "valid_days": CENTURY, "certificate_days": CENTURY}
+            host = {"folder": self.output / "pki" / name, "common_name": "host1", "names": ["198.18.0.11"],
+                    "authority": self.run("pki_authority", **authority)["certificate"]}
+            signed = self.run("pki_authority", **authority, requests=[self.run("pki_certificate", **host)["request"]])["signed"]
+            self.run("pki_certificate", **host, certificate=signed["host1"])
+
+
+def main(commit: str) -> None:
+    os.environ["PATH"] = f"{OVN / 'bin'}:{os.environ['PATH']}"
+    with TemporaryDirectory() as work:
+        recorder = Recorder(commit, Path(work))
+        for record in (recorder.databases, recorder.host):
+            with ExitStack() as stack:
+                record(stack)
+        recorder.pki()
+        (recorder.output / "facts.json").write_text(json.dumps({**recorder.facts, "time": time.time()}, indent=1))
+        with tarfile.open(TESTS / "data" / f"{commit}.tar.gz", "w:gz") as archive:
+            archive.add(recorder.output, ".")
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

@@ -1,0 +1,60 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Fixtures that open the data of earlier releases, as archived by tests/tools/record_release.py."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+
+from ...support.servers import SCHEMAS, Server
+from ...support.tasks import as_module
+from ..host.conftest import host, namespaces, southbound  # noqa: F401, pylint: disable=unused-import
+
+DATA = Path(__file__).parent / "data"
+FIRST = "7779d40"
+# The first release had no undo history, backups or PKI.
+LATER = ["1ff2070"]
+
+
+@dataclass
+class Release:
+    """An unpacked archive. C(facts) holds the release's input (site.yml) and what its modules returned."""
+
+    name: str
+    folder: Path
+    facts: dict
+    schemas: Path
+
+    def load(self, server: Server, name: str) -> None:
+        """Restart C(server) with a recorded database, converted to the schema under test."""
+        server.stop()
+        server.file.unlink()
+        subprocess.run(["ovsdb-tool", "convert", self.folder / name, self.schemas / SCHEMAS[server.database], server.file], check=True)
+        server.start()
+
+
+@pytest.fixture(params=[FIRST, *LATER])
+def release(request, tmp_path_factory, schema_root) -> Release:
+    folder = tmp_path_factory.mktemp("r")
+    subprocess.run(["tar", "--no-same-owner", "-xpzf", DATA / f"{request.param}.tar.gz", "-C", folder], check=True)
+    return Release(request.param, folder, json.loads((folder / "facts.json").read_text()), schema_root)
+
+
+@pytest.fixture
+def run(capsys, monkeypatch, northbound, southbound):  # noqa: F811
+    """Return a function that runs a module against the test's databases, and requires it to succeed."""
+    monkeypatch.setenv("OVN_NB_DB", northbound.endpoint)
+    monkeypatch.setenv("OVN_SB_DB", southbound.endpoint)
+
+    def run(module: str, /, **arguments) -> dict:
+        result = as_module(capsys, module, arguments, diff=False)
+        assert not result.get("failed"), result["msg"]
+        return result
+
+    return run

@@ -1,0 +1,130 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# The input of tests/tools/record_release.py. Every release must accept it. Each archive in data/ holds its own copy.
+---
+document:
+  uplinks:
+    - name: UPLINK
+      ipv4_gateway: 198.18.1.1/24
+      ipv4_ovn_ranges: [198.18.1.100-198.18.1.199]
+      ipv4_routes: [198.18.2.0/24, 10.0.0.0/8]
+      ipv6_gateway: fd42:18:1::1/64
+      ipv6_routes: ["fd42::/16"]
+      dns_nameservers: [198.18.1.53]
+  networks:
+    - &red
+      name: red
+      network: UPLINK
+      chassis: [host1, host2]
+      ipv4_address: 10.1.0.1/24
+      ipv6_address: fd42:1::1/64
+      ipv4_nat: true
+      ipv6_nat: true
+      security_acls: [web]
+    - {<<: *red, name: blue, ipv4_address: 10.2.0.1/24, ipv6_address: "fd42:2::1/64", ipv6_dhcp_stateful: true, security_acls: []}
+    - {<<: *red, name: green, flavor: incus, ipv4_address: 10.3.0.1/24, ipv6_address: "fd42:3::1/64", security_acls: [mail]}
+    - {<<: *red, name: grey, flavor: incus, ipv4_address: 10.4.0.1/24, ipv6_address: none, ipv4_l3only: true, security_acls: []}
+    - {name: isolated, dns_domain: lab.example, bridge_mtu: 1400}
+    - {name: routed, network: UPLINK, ipv4_address: 10.5.0.1/28, ipv6_address: none, ipv4_nat: false, ipv4_dhcp_ranges: [10.5.0.8-10.5.0.12]}
+  network_address_sets:
+    - {name: partners, addresses: [198.18.64.0/24, "fd42:64::/64"]}
+  network_acls:
+    - name: web
+      ingress:
+        - {action: allow, protocol: tcp, destination_port: "80,443", source: $partners}
+        - {action: allow, protocol: icmp4, source: "@internal"}
+        - {action: allow, source: db}
+      egress: [{action: allow}]
+    - name: db
+      ingress: [{action: allow, protocol: tcp, destination_port: "5432", source: web, state: logged}]
+    - name: mail
+      flavor: incus
+      ingress: [{action: allow, protocol: tcp, destination_port: "25", source: mail}]
+      egress: [{action: drop, destination: "@external"}, {action: allow, destination: mail}]
+  network_peers:
+    - {network: red, target_network: blue}
+    - {network: green, target_network: grey}
+  network_nics:
+    - {network: red, instance: c2, ipv4_address: 10.1.0.12, security_acls: [db], ipv4_routes: [10.20.0.0/24]}
+    - {network: red, instance: c1, ipv4_address: 10.1.0.11, requested_chassis: host1, limits_max: 10Mbit}
+    - {network: red, instance: c1, name: eth1, nested: eth0, vlan: 5}
+    - {network: blue, instance: d2, ipv4_routes_external: [198.18.2.64/30]}
+    - {network: blue, instance: d1, ipv4_address: 10.2.0.11, ipv6_address: "fd42:2::11", security_acls: [db]}
+    - {network: green, instance: e1, ipv4_address: 10.3.0.11, ipv4_address_external: 198.18.2.30}
+    - {network: grey, instance: f1, ipv4_address: 10.4.0.11}
+    - {network: isolated, instance: g1, security_promiscuous: true}
+    - {network: routed, instance: h1}
+  network_forwards:
+    - network: red
+      listen_address: 198.18.2.10
+      target_address: 10.1.0.11
+      ports: [{protocol: tcp, listen_port: "80,443", target_address: 10.1.0.12}]
+    - {network: green, listen_address: 198.18.2.30, target_address: 10.3.0.11}
+    - {network: green, listen_address: 10.3.0.200, target_address: 10.3.0.11}
+  network_load_balancers:
+    - network: blue
+      listen_address: 198.18.2.20
+      healthcheck: true
+      backends: [{name: b1, target_address: 10.2.0.11, target_port: "80"}]
+      ports: [{protocol: tcp, listen_port: "80", target_backend: [b1]}]
+
+topology:
+  address_sets: [{name: office, addresses: [10.9.1.0/24]}]
+  dhcp_options:
+    - {name: lan, cidr: 10.9.0.0/24, options: {server_id: 10.9.0.1, server_mac: "00:16:3e:00:09:01", lease_time: "3600"}}
+  dns: [{name: lan, records: {p1.example: 10.9.0.5}}]
+  load_balancers: [{name: lb, protocol: tcp, vips: {"10.9.0.50:80": "10.9.0.5:80"}}]
+  meters: [{name: slow, unit: pktps, bands: [{action: drop, rate: 10}]}]
+  switches:
+    - name: sw
+      load_balancer: [lb]
+      dns_records: [lan]
+      ports: [{name: p1, addresses: ["00:16:3e:00:09:05 10.9.0.5"], dhcpv4_options: lan}]
+  port_groups:
+    - name: pg
+      ports: [p1]
+      acls: [{direction: to-lport, priority: 10, match: outport == @pg && ip4.src == $office, action: drop}]
+  routers:
+    - name: lr
+      ports: [{name: lr-sw, mac: "00:16:3e:00:09:01", networks: [10.9.0.1/24], gateway_chassis: [{chassis_name: host1, priority: 1}]}]
+      static_routes: [{ip_prefix: 0.0.0.0/0, nexthop: 10.9.0.254}]
+      nat: [{type: snat, external_ip: 10.9.0.1, logical_ip: 10.9.1.0/24}]
+      policies: [{priority: 10, match: ip4.src == $office, action: drop}]
+
+# The changes of the undo history.
+changes:
+  - - networks
+    - network_acls: [{name: db, ingress: [{action: allow, source: web}]}]
+      network_nics: [{network: grey, instance: f1, state: absent}]
+  - - networks
+    - networks: [{name: new, network: UPLINK, ipv4_address: 10.6.0.1/24, ipv6_address: none, ipv4_nat: true, security_acls: [web]}]
+  - - topology
+    - topology: {load_balancers: [{name: lb, state: absent}], switches: [{name: sw2}]}
+
+# The interfaces of a host, and the tasks that run on it.
+host_setup:
+  - ip link add eth1 type veth peer name eth1-wire
+  - ip link add br0 type bridge
+  - ip link add eth2 master br0 type veth peer name eth2-wire
+  - ip link set br0 up
+host_tasks:
+  - [ovs_bridge, {name: br-int, datapath_type: netdev}]
+  - [ovs_bridge, {name: br-ex, datapath_type: netdev}]
+  - [uplink, {name: physical, parent: eth1, mtu: 1400, datapath_type: netdev}]
+  - [uplink, {name: bridged, parent: br0, datapath_type: netdev}]
+  - [uplink, {name: mapped, parent: br-ex}]
+  - [nic, {iface_id: p1, netns: "@NETNS@", guest_name: eth0, hwaddr: "00:16:3e:00:09:05", mtu: 1442, wait: false}]
+  - [nic, {iface_id: p2, type: tap, name: tap-vm, wait: false}]
+
+# Only 7779d40 accepted all of these.
+questionable:
+  uplinks:
+    - {name: "dc:1", ipv6_gateway: "fd42:18:4::1/64"}
+    - {name: narrow, ipv4_gateway: 198.18.3.1/24, ipv4_ovn_ranges: [198.18.3.255-198.18.3.255, 198.18.3.10-198.18.3.20]}
+  networks:
+    - {name: wide, ipv6_address: "fd42:48::1/48"}
+    - {name: small, bridge_mtu: 1200}
+    - {name: local, ipv6_address: "fe80::1/64"}
+    - {name: dc, network: "dc:1", ipv4_address: none}
+    - {name: tight, network: narrow, ipv6_address: none}

@@ -1,0 +1,129 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Northbound databases, undo histories and backups of earlier releases stay usable."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import KINDS
+
+from ...support.northd import Northd
+from ..document.conftest import Site
+from .conftest import FIRST, LATER
+
+
+@pytest.fixture
+def site(release, northbound) -> Site:
+    release.load(northbound, "northbound.db")
+    return Site(northbound)
+
+
+def assert_as_recorded(release, run) -> None:
+    """Assert that configuration, addresses and gateways are what the release itself reported."""
+    old, new = release.facts["networks_info"], run("networks_info")
+    assert new["document"] == old["document"] and new["findings"] == []
+    for kind, key in (("networks", "name"), ("nics", "lsp")):
+        expected = sorted(old[kind], key=lambda each, key=key: each[key])
+        fields = expected[0].keys() - {"up"}
+        assert [{name: each[name] for name in fields} for each in new[kind]] == [{name: each[name] for name in fields} for each in expected]
+    now, then = ({kind: rows for kind, rows in info["topology"].items() if rows}  # newer schemas add empty lists
+                 for info in (run("topology_info", owner="topology"), release.facts["topology_info"]))
+    assert now == then
+
+
+def test_an_untouched_database_is_read_completely_and_has_no_drift(release, site, run):
+    assert_as_recorded(release, run)
+    assert site.info()["drift"] == []
+    compared = site.drift(document=release.facts["document"])
+    assert compared["differences"] == [] and len(compared["warnings"]) == 1
+
+
+def test_applying_the_same_input_performs_only_the_format_updates(release, site, run):
+    tables = ("Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port", "HA_Chassis")
+    before, updates = site.rows(*tables), site.info(owner="ansible")["format_updates"]
+    result = site.apply(release.facts["document"], strict=True)
+    assert sorted(each["after_header"] for each in result["diff"]) == sorted(each["after_header"] for each in updates)
+    assert all(before[table].keys() == rows.keys() for table, rows in site.rows(*tables).items())
+    assert not site.apply(release.facts["document"])["changed"]
+    assert not run("topology", topology=release.facts["topology"], owner="topology")["changed"]
+    info = site.info()
+    assert info["drift"] == info["format_updates"] == []
+    assert_as_recorded(release, run)
+
+
+def test_manual_changes_are_drift_before_the_update(site, database):
+    rule = next(row for row in database.rows("ACL") if "partners" in row["match"])
+    database.nbctl("remove", "Port_Group", "overlay_acl_web", "acls", rule["_uuid"], "--", "ls-lb-del", "overlay-red-ls-int",
+                   "--", "set", "Logical_Switch", "overlay-green-ls-int", "other_config:exclude_ips=10.3.0.99")
+    drift = {each["after_header"]: set(each["before"]) for each in site.info()["drift"]}
+    assert drift == {
+        f"ACL to-lport {rule['priority']} {rule['match']}": set(),
+        "Logical_Switch overlay-red-ls-int": {"load_balancer"},
+        "Logical_Switch overlay-green-ls-int": {"other_config"},
+    }
+
+
+def test_deleting_rows_of_the_new_format_is_drift_after_the_update(release, site, database):
+    site.apply(release.facts["document"])
+    database.nbctl("lr-policy-del", "overlay-red-lr", "510", "--", "acl-del", "overlay_acl_web", "--", "acl-del", "overlay-red-ls-int",
+                   "--", "lb-del", "overlay-green-lb-198.18.2.30-default", "--", "ls-lb-del", "overlay-grey-ls-int")
+    info = site.info()
+    assert info["format_updates"] == []
+    assert {each["after_header"].split()[0] for each in info["drift"]} == {"ACL", "Load_Balancer", "Logical_Router_Policy", "Logical_Switch"}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_partial_update_causes_no_drift(release, site, kind):
+    for resource in release.facts["document"][kind]:
+        site.apply({kind: [resource]})
+        assert site.info(owner="ansible")["drift"] == [], resource
+
+
+def test_every_recorded_row_can_be_deleted(release, site, run):
+    site.apply({}, purge=True, allow_empty=True)
+    run("topology", topology={}, state="overridden", allow_empty=True, owner="topology")
+    assert {table: rows for table, rows in site.rows().items() if rows} == {}
+
+
+def test_an_evacuated_chassis_regains_its_gateways(release, site, run):
+    assert site.info()["evacuated"] == ["host2"]
+    run("chassis_membership", name="host2", state="present")
+    assert [each["chassis"] for each in site.info()["networks"]] == [each["chassis"] for each in release.facts["before_evacuation"]]
+
+
+@pytest.mark.parametrize("release", [FIRST], indirect=True)
+def test_stored_values_that_newer_checks_reject_are_warnings(release, site):
+    release.load(site.server, "questionable.db")
+    with pytest.raises(InvalidInput) as caught:
+        site.apply(release.facts["questionable"], strict=True)
+    paths = {"uplinks[0].name", "uplinks[1].ipv4_ovn_ranges[0]", "networks[0].ipv6_dhcp", "networks[1].bridge_mtu", "networks[2].ipv6_address"}
+    assert {fault.path for fault in caught.value.faults} == paths
+    exported = site.info()["document"]
+    assert len(site.apply(exported)["warnings"]) == len(paths)
+    assert site.info()["document"] == exported
+
+
+@pytest.mark.parametrize("release", LATER, indirect=True)
+def test_recorded_changes_can_be_undone(release, site, run, request, short_path):
+    release.load(site.server, "changed.db")
+    request.addfinalizer(Northd(site.server, short_path, release.schemas).stop)
+    history = release.folder / "undo"
+    oldest = min(history.glob("[0-9]*.json")).stem
+    assert run("networks", restore=oldest, restore_since=True, backup_dir=str(history))["changed"]
+    assert run("topology", restore="last", backup_dir=str(history))["changed"]
+    assert_as_recorded(release, run)
+    assert site.info()["drift"] == []
+
+
+@pytest.mark.parametrize("release", LATER, indirect=True)
+def test_a_recorded_backup_can_be_restored(release, northbound, southbound, run):
+    places = {"database_folder": str(release.folder), "run_folder": str(release.folder), "schema_folder": str(release.schemas / "usr/share/ovn")}
+    for server, file in ((northbound, "ovnnb_db.db"), (southbound, "ovnsb_db.db")):
+        assert run("database_restore", name=server.database, src=str(release.folder / "backup" / file), convert=True, **places)["changed"]
+        release.load(server, file)
+    assert_as_recorded(release, run)
+    assert {nic["up"] for nic in run("networks_info")["nics"]} == {False}, "each NIC has its southbound port binding"
