@@ -13,7 +13,7 @@ from __future__ import annotations
 import importlib
 import re
 import textwrap
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import yaml
@@ -22,7 +22,7 @@ from ansible_collections.overlay.ovn.plugins.doc_fragments.expectations import M
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import ENTRIES
 
 ROOT = Path(__file__).parents[2]
-ROLES = ("network", "uplink", "instance_nic", "preflight")
+ROLES = ("network", "uplink", "instance_nic", "preflight", "common")
 WIDTH = 140
 KEYS = ("type", "elements", "required", "choices", "default")
 # More follows from these where a role does its part on the hosts.
@@ -34,6 +34,9 @@ ROLES_GIVE = {"ovn_networks": {"chassis", "chassis_absent"}, "ovn_instances": {"
 def written(role: str) -> str:
     """The argument_specs of a role as they should be."""
     text = (ROOT / "roles" / role / "meta" / "argument_specs.yml").read_text()
+    if role == "common":  # its entry point preflight is an alias of that role
+        target = yaml.safe_load(written("preflight"))["argument_specs"]["main"]["options"]
+        return _replaced(text, ["preflight", "options"], target, _aliased)
     options = next(iter(yaml.safe_load(text)["argument_specs"].values()))["options"]
     for place, source in _sources().items():
         own = options
@@ -41,7 +44,7 @@ def written(role: str) -> str:
             own = own.get(name, {}).get("options", {})
         if own:
             given = ROLES_GIVE.get(place[0], set())
-            text = _replaced(text, [*place, "options"], _merged({name: each for name, each in source.items() if name not in given}, own))
+            text = _replaced(text, [*place, "options"], _merged({name: each for name, each in source.items() if name not in given}, own), _told)
     return text
 
 
@@ -65,7 +68,7 @@ def _merged(source: dict, own: dict) -> dict:
     return {name: own[name] if name not in source or (name in own and name in ROLES_SAY_MORE) else source[name] for name in {**own, **source}}
 
 
-def _replaced(text: str, keys: list[str], options: dict) -> str:
+def _replaced(text: str, keys: list[str], options: dict, render: Callable[[dict, int], Iterator[str]]) -> str:
     """With these options under these keys."""
     lines = text.splitlines()
     start, indent = 0, -1
@@ -73,7 +76,7 @@ def _replaced(text: str, keys: list[str], options: dict) -> str:
         start = next(at for at in range(start, len(lines)) if re.match(rf" *{key}:( &\w+)?$", lines[at]) and _indent(lines[at]) > indent) + 1
         indent = _indent(lines[start - 1])
     end = next((at for at in range(start, len(lines)) if _indent(lines[at]) <= indent), len(lines))
-    return "\n".join([*lines[:start], *_told(options, indent + 2), *lines[end:], ""])
+    return "\n".join([*lines[:start], *render(options, indent + 2), *lines[end:], ""])
 
 
 def _indent(line: str) -> int:
@@ -95,6 +98,22 @@ def _told(options: dict, indent: int) -> Iterator[str]:
         if inner:
             yield f"{margin}  options:"
             yield from _told(inner, indent + 4)
+
+
+def _aliased(options: dict, indent: int) -> Iterator[str]:
+    """Yield a compact copy of the preflight role's options, without their descriptions. Every play loads the common role."""
+    margin = " " * indent
+    for name, option in options.items():
+        spec = {"description": "See the preflight role.", **{key: option[key] for key in (*KEYS, "aliases") if key in option}}
+        line = f"{margin}{name}: {_plain(spec)}"
+        if "options" not in option and len(line) <= WIDTH:
+            yield line
+            continue
+        yield f"{margin}{name}:"
+        yield from (f"{margin}  {key}: {_plain(value)}" for key, value in spec.items())
+        if "options" in option:
+            yield f"{margin}  options:"
+            yield from _aliased(option["options"], indent + 4)
 
 
 def _plain(value) -> str:

@@ -27,8 +27,8 @@ from ..reconcile.engine import Outcome, reconcile
 from ..reconcile.result import diff
 from ..run import uncollected
 from .document.recollection import read_memory, read_whole
-from .gateway.chassis_membership import read_membership
 from .format_updates import split_plan
+from .gateway.chassis_membership import read_membership
 from .mac_bindings import wrong_mac_bindings
 from .strangers import strangers
 from .whose import origins
@@ -52,7 +52,7 @@ ARGUMENTS = merge(
 def run_networks_info(params: dict, connection: Connection) -> dict:
     """The result of the module."""
     result = _stored(params, connection) if params["document_only"] else _all(params, connection)
-    return {**result, "membership": read_membership(connection)} if params["membership"] else result
+    return {**result, "membership": read_membership(connection)} if params.get("membership") else result
 
 
 def _stored(params: dict, connection: Connection) -> dict:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from ..model.marks import ENTRY_MARKS, OUR_KEYS, OWNER_MARK
 from ..reconcile.engine import Outcome
+from ..reconcile.state.change import RowChange
 from ..reconcile.state.have import Existing
 from ..reconcile.state.owner import foreign_sign
 
@@ -38,5 +39,5 @@ def origins(outcome: Outcome) -> dict[str, str]:
     return {change.label: whose(found.get(change.uuid) or _coming(change)) for change in outcome.plan.changes}
 
 
-def _coming(change) -> Existing:
+def _coming(change: RowChange) -> Existing:
     return Existing(change.table, change.uuid, {name: each.new for name, each in change.columns.items()})

@@ -26,7 +26,12 @@ document:
     - {<<: *red, name: green, flavor: incus, ipv4_address: 10.3.0.1/24, ipv6_address: "fd42:3::1/64", security_acls: [mail]}
     - {<<: *red, name: grey, flavor: incus, ipv4_address: 10.4.0.1/24, ipv6_address: none, ipv4_l3only: true, security_acls: []}
     - {name: isolated, dns_domain: lab.example, bridge_mtu: 1400}
-    - {name: routed, network: UPLINK, ipv4_address: 10.5.0.1/28, ipv6_address: none, ipv4_nat: false, ipv4_dhcp_ranges: [10.5.0.8-10.5.0.12]}
+    - name: routed
+      network: UPLINK
+      ipv4_address: 10.5.0.1/28
+      ipv6_address: none
+      ipv4_nat: false
+      ipv4_dhcp_ranges: [10.5.0.8-10.5.0.12]
   network_address_sets:
     - {name: partners, addresses: [198.18.64.0/24, "fd42:64::/64"]}
   network_acls:

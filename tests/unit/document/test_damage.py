@@ -86,7 +86,7 @@ def test_a_network_whose_memory_is_of_another_form_is_named_and_can_be_given_aga
         assert site.apply({"network_nics": [nic("c9", number)]})["changed"]  # who does not touch it goes on
         assert any(finding.startswith("network overlay-net2: ") and "external_ids:overlay_config" in finding
                    for finding in site.info()["findings"]), text
-        with pytest.raises(InvalidInput, match="there is no network net2(.|\n)*network overlay-net2: Logical_Switch"):
+        with pytest.raises(InvalidInput, match="there is no network net2(.|\n)*network overlay-net2: .*Logical_Switch"):
             site.apply({"network_nics": [nic("c9", 99, "net2")]})
         assert site.apply({"networks": WHOLE["networks"]})["changed"] and not site.apply(WHOLE, True)["changed"]
     assert site.info()["findings"] == []
