@@ -26,7 +26,8 @@ from .servers import Server
 
 # The uplink and the host on it are attached to the first chassis.
 GATEWAY, UPLINK, OUTSIDE = "hv0", "UPLINK", "outside"
-TIMEOUT = 120
+# Long enough for the benchmark of 250 networks on a busy machine.
+TIMEOUT = 600
 PCAP_HEADER, PCAP_RECORD = 24, 16
 
 

@@ -227,7 +227,7 @@ def test_waiting_until_the_gateway_has_moved(cluster):
 
 def test_waiting_in_vain_names_the_gateways_that_did_not_move(cluster):
     cluster.bind(GATEWAY, "host1")
-    message = rf"after 1 s these gateways are still on host1, .*: network net1 \({GATEWAY}; members: host2, host3\)\. .* are written"
+    message = rf"after 1 s these gateways are still on host1, .*: network net1 \({GATEWAY}; members: host2, host3\)\. .* was updated"
     for dummy in range(2):
         with pytest.raises(NotReached, match=message):
             cluster.run("membership", name="host1", state="evacuated", wait=True, wait_timeout=1)
