@@ -40,13 +40,23 @@ BRIDGE = {"type": "bridge", "ipv4_gateway": None, "ipv6_gateway": None, "ipv4_ad
     ({"ipv4_gateway": "198.18.1.255/24"}, "ipv4_gateway", "198.18.1.255/24 is the broadcast address of 198.18.1.0/24. Use the router's address"),
     ({"ipv4_gateway": "198.18.1.1/0"}, "ipv4_gateway", "198.18.1.1/0 overlaps 0.0.0.0/8"),
     ({"ipv6_gateway": "ff02::1/64", "ipv6_ovn_ranges": None}, "ipv6_gateway", "ff02::1/64 overlaps ff00::/8"),
-    ({"ipv6_gateway": "fd42:18:1::1/120", "ipv6_ovn_ranges": None}, "ipv6_ovn_ranges", "is required with fd42:18:1::1/120"),
-    ({"ipv4_ovn_ranges": ["198.18.1.255-198.18.1.255"]}, "ipv4_ovn_ranges[0]", "198.18.1.255"),
-    ({"ipv4_ovn_ranges": ["198.18.1.5-198.18.1.9", "198.18.1.0-198.18.1.1"]}, "ipv4_ovn_ranges[1]", "198.18.1.0-198.18.1.1"),
 ])
 def test_what_is_wrong_is_named(options, path, words):
     found = faults(uplink=options)
     assert words in found.get(f"uplinks[0].{path}".rstrip("."), ""), found
+
+
+@pytest.mark.parametrize(("options", "value"), [
+    ({"ipv6_gateway": "fd42:18:1::1/120", "ipv6_ovn_ranges": None}, "fd42:18:1::/120"),
+    ({"ipv4_ovn_ranges": ["198.18.1.255-198.18.1.255"]}, "198.18.1.255"),
+])
+def test_a_router_without_an_uplink_address_is_an_error(options, value):
+    assert value in faults(uplink=options)["networks[0].network"]
+
+
+def test_an_unusable_range_beside_a_usable_one_is_a_warning():
+    want = compiled(uplink={"ipv4_ovn_ranges": ["198.18.1.5-198.18.1.9", "198.18.1.0-198.18.1.1"]}).want
+    assert [each.path for each in want.warnings] == ["uplinks[0].ipv4_ovn_ranges[1]"]
 
 
 @pytest.mark.parametrize("name", ["", "a:b,c", "two words", "none"])

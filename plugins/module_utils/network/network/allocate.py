@@ -191,7 +191,10 @@ def _allocated(
     address = next(pools[place], None)
     if address:
         return address
-    ranges = ", ".join(map(str, side.ranges)) or "none"
+    if not side.ranges:
+        reading.fault("network", f"the router cannot derive an address in {gateway.network}. Set ipv{version}_ovn_ranges on uplink {uplink.name}.")
+        return None
+    ranges = ", ".join(map(str, side.ranges))
     reading.fault("network", (
         f"every address of uplink {uplink.name} is in use (ipv{version}_ovn_ranges: {ranges}). Extend the ranges, or delete a network."
     ))
