@@ -47,6 +47,6 @@ def change_keeper(hostvars: Mapping[str, Mapping], hosts: Iterable[str], asked: 
     """Return the host that stores the rollback data of the change `asked` (a name, or last), or None."""
     histories = {host: sorted((PurePath(file["path"]).stem for file in (hostvars[host].get("__network_kept") or {}).get("files", [])), reverse=True)
                  for host in hosts}
-    # Of several hosts with the same record, the one with the most recent history wins.
-    kept = {name: host for host in sorted(reversed(histories), key=histories.__getitem__) for name in histories[host]}
+    # Of several hosts with the same record, the first one with the most recent history wins.
+    kept = {name: host for host in sorted(histories, key=histories.__getitem__, reverse=True)[::-1] for name in histories[host]}
     return kept.get(max(kept, default="") if asked == "last" else PurePath(asked).stem)
