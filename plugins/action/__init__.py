@@ -9,6 +9,7 @@ host, and its collection loader caches no bytecode, so every worker would compil
 
 from __future__ import annotations
 
+import gc
 import pkgutil
 from contextlib import suppress
 from importlib import import_module
@@ -23,6 +24,8 @@ def _preload() -> None:
     import_module(f"{PLUGINS}.modules.networks")
     for plugin in pkgutil.iter_modules(import_module(f"{PLUGINS}.filter").__path__):
         import_module(f"{PLUGINS}.filter.{plugin.name}")
+    # Otherwise the garbage collector of every worker scans all of this code, and so copies its memory pages.
+    gc.freeze()
 
 
 # Preloading is only an optimisation. The task that needs a file reports why it cannot be imported.

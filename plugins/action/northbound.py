@@ -36,7 +36,7 @@ try:
     from ansible_collections.overlay.ovn.plugins.module_utils.normalize import normalize
     from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.pool import Pool
     from ansible_collections.overlay.ovn.plugins.module_utils.progress import PROGRESS
-    from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, failure, perform
+    from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, failure, perform, uncollected
 except ImportError:
     # These stand in other places in an ansible-core yet to come.
     HAS_ALL = False
@@ -70,7 +70,8 @@ class ActionModule(normal.ActionModule):
                 obstacle = f"ovs or ovsdbapp is not installed for the controller's Python ({sys.executable})"
         if self._connection.transport == "local" and obstacle:
             self._display.v(f"{self._task.action} runs as a module, which takes longer: {obstacle}.")
-        return super().run(tmp, task_vars)
+        # Packing a module parses 300 files, and garbage collection would take almost half of that time.
+        return (uncollected(super().run) if HAS_ALL else super().run)(tmp, task_vars)
 
     def _obstacle(self) -> str:
         """Why this process is not the place to run the task; nothing where it is."""

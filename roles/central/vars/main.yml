@@ -70,7 +70,7 @@ __central_plan_arguments: >-
   {{ {
     'addresses': __common_central.places, 'running': ansible_play_hosts, 'tls': __common_tls,
     'probe': ovn_central_inactivity_probe | default(60000) | int, 'rbac': ovn_rbac | default(true) | bool,
-    'keep_transport': ovn_tls is not defined,
+    'keep_transport': ovn_tls | default(none) is none,
   } }}
 
 # The desired state that the survey role compares. The site playbook skips this role if it matches on all central hosts.

@@ -29,6 +29,11 @@
   delegate_facts: true
   run_once: true
 
+- name: Pass the detected transport to all hosts of the play
+  ansible.builtin.set_fact:
+    __common_detected_tls: "{{ __common_site.tls }}"
+  run_once: true
+
 - name: Require root privileges on the central hosts
   ansible.builtin.fail:
     msg: Root privileges are required on {{ __common_site.unprivileged | join(', ') }}. {{ __common_become_hint }}

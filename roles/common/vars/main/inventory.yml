@@ -41,7 +41,11 @@ __common_new_site_tls: >-
 __common_become_hint: "Run the playbook with --become (-b), or set ansible_become: true in the inventory. Nothing was changed."
 
 # Whether the databases that this collection sets up speak TLS, and where the role "pki" keeps the files for that.
-__common_tls: "{{ ovn_tls | bool if ovn_tls | default(none) is not none else __common_site.tls | default(__common_new_site_tls) }}"
+# Ansible evaluates this dozens of times per task, so the usual case must not refer to other templates.
+__common_tls: >-
+  {{ ovn_tls | bool if ovn_tls | default(none) is not none
+     else __common_detected_tls if __common_detected_tls is defined else lookup('ansible.builtin.vars', '__common_site_tls') }}
+__common_site_tls: "{{ __common_site.tls | default(__common_new_site_tls) }}"
 __common_pki: /etc/ovn/pki
 # Whether chassis connect with its certificates, and may change what is their own only.
 __common_rbac: "{{ __common_tls and 'ssl:' in ovn_southbound_connection | default('ssl:') | string }}"
