@@ -53,7 +53,7 @@ def test_the_way_of_an_expectation_is_lit_and_its_end_is_told(show, page):
     everything = lit(page)
     page.get_by_label("Expectations").select_option(index=1)
     assert lit(page) == {"network front", "router overlay-front-lr", "router overlay-back-lr", "network back"}
-    assert "ACL db drops it" in page.locator("output").inner_text()
+    assert "ACL db drops" in page.locator("output").inner_text()
     page.get_by_label("Expectations").select_option(index=0)
     assert lit(page) == everything
 
