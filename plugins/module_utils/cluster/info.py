@@ -16,6 +16,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from ..errors import Refused
+from ..firewalld import firewalld_warnings
 from ..model.marks import OWNER_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
@@ -23,8 +24,8 @@ from .configuration import DEBIAN_OPTIONS, read_configuration
 from .control import ask
 from .exchange import BECOME
 from .files import CLUSTERED, DAMAGED, STANDALONE, File, has_rows, is_spoilt, log_end, read_file
+from .places import ADMIN_PORT, CLUSTER_PORTS, DATABASES, PORTS, Places, places
 from .places import ARGUMENTS as PLACES
-from .places import DATABASES, Places, places
 from .rbac import rbac_findings
 from .schema import installed_version, served_version, version_findings
 from .site import is_working
@@ -86,7 +87,15 @@ def _state(params: dict) -> dict:
         "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
         "admitted": re.findall(r"saddr (\S+) accept", FIREWALL.read_text(encoding="utf-8")) if guarded else [],
         "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + ([UNGUARDED] if guarded is False else []),
+        "warnings": firewalld_warnings(params["peers"], _required_ports(params)),
     }
+
+
+def _required_ports(params: dict) -> list[str]:
+    """Return the ports of this host that chassis and other RAFT members connect to."""
+    admin = [ADMIN_PORT] if Path(params["certificate_folder"], "current").exists() else []
+    cluster = [*CLUSTER_PORTS.values(), *admin] if len(params["peers"]) > 1 else []
+    return [f"{port}/tcp" for port in (*PORTS.values(), *cluster)]
 
 
 def _wait(check: Callable[[], object], deadline: float) -> None:

@@ -9,6 +9,16 @@
       Set ovn_central_address for it. Nothing was changed on this host.
     quiet: true
 
+- name: Validate the values for systemd units and firewall rules
+  ansible.builtin.fail:
+    msg: "{{ __central_template_errors }}"
+  when: __central_template_errors | length > 0
+  vars:
+    __central_template_errors: >-
+      {{ {'ovn_central_admitted': ovn_central_admitted | default([]), 'ovn_service_user': ovn_service_user | default(''),
+          'ovn_central_options_file': ovn_central_options_file | default(''),
+          'ovn_central_options_variable': ovn_central_options_variable | default('')} | overlay.ovn._template_errors }}
+
 - name: Validate ovn_central_options
   ansible.builtin.assert:
     that: __central_faults | length == 0

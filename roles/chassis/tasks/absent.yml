@@ -4,7 +4,7 @@
 - name: Check which OVN packages are installed
   ansible.builtin.import_role:
     name: overlay.ovn.common
-    tasks_from: look
+    tasks_from: package_facts
 
 - name: Report that the unmanaged ovn-controller keeps running
   ansible.builtin.debug:

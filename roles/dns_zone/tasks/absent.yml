@@ -4,7 +4,7 @@
 - name: Check whether NSD is installed
   ansible.builtin.import_role:
     name: overlay.ovn.common
-    tasks_from: look
+    tasks_from: package_facts
   vars:
     common_packages: "{{ __dns_zone_packages }}"
 
