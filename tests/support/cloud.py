@@ -87,6 +87,12 @@ class Cloud:
             "ovn_instances": [instance(number, hosts, networks) for number in range(instances)],
         }
 
+    def register_chassis(self) -> None:
+        """Create the southbound records that ovn-controller would create on each host."""
+        hosts = self.inventory()["all"]["children"]["ovn_chassis"]["hosts"]
+        commands = [word for name, own in hosts.items() for word in ("--", "chassis-add", name, "geneve", own["ovn_encap_ip"])]
+        subprocess.run(["ovn-sbctl", f"--db={self.northd.southbound.endpoint}", *commands], check=True)
+
     def stop(self) -> None:
         self.northd.stop()
         self.northbound.stop()

@@ -9,6 +9,7 @@ So these are the figures of Ansible and of the northbound tasks, not those of th
 
 from __future__ import annotations
 
+import resource
 import sys
 import tempfile
 import time
@@ -49,6 +50,8 @@ def measured(report: kit.Report, hosts: int, instances: int) -> Run:
     with tempfile.TemporaryDirectory(prefix="c") as folder:
         cloud = Cloud(Path(folder), schema_roots()[0], hosts, instances)
         try:
+            cloud.register_chassis()
+            cloud.variables |= {"ovn_tls": True, "scale_tls": True, "scale_converged": [*cloud.hosts, *cloud.centrals]}
             whole = [cloud.play("site.yml") for _first_and_again in range(2)]
             short = cloud.play("instances.yml", "-e", "ovn_only=c17")
             least = floor(cloud)
@@ -58,13 +61,14 @@ def measured(report: kit.Report, hosts: int, instances: int) -> Run:
         if run.status:
             sys.exit(run.text[-4000:])
     report.head(f"{hosts} hosts, {instances} instances, {len(cloud.variables['ovn_networks'])} networks", "wall s", "CPU s", "turns", "modules")
-    for name, run in zip(("site.yml, first", "site.yml, again", "instances.yml for one"), (*whole, short)):
+    for name, run in zip(("site.yml, creating the networks", "site.yml, unchanged", "instances.yml for one"), (*whole, short)):
         report.line(name, run.wall, run.cpu, run.turns, len(run.modules))
         report.line("  as many empty tasks", least.of(run), run.turns * least.cpu, run.turns, 0)
     report.line("again, for each host", whole[1].wall / hosts, whole[1].cpu / hosts, "", f"{len(whole[1].modules) / hosts:.1f}")
     _tasks(report, whole[1])
     if (hosts, instances) == SIZES[-1]:
-        report.target("site.yml unchanged, beyond as many empty tasks", whole[1].wall - least.of(whole[1]), 60, "s")
+        report.target("site.yml unchanged, with TLS", whole[1].wall, 46, "s")
+        report.line("largest process, MB", resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / 1024, "", "", "")
         report.target("instances.yml, beyond as many empty tasks", short.wall - least.of(short), 5, "s")
     return whole[1]
 

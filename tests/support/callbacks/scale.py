@@ -30,6 +30,9 @@ DATABASE = {"model": "standalone", "has_rows": None, "running": True, "cluster_i
             "role": None, "term": None, "leader": None, "servers": [], "connections": []}
 # It listens in plain TCP, as site.yml has it with ovn_tls: false.
 REMOTES = ["ptcp:6642:198.18.0.1"]
+# What the survey finds if the variable scale_tls is set.
+LISTENERS = {"OVN_Northbound": {"target": "pssl:6641:198.18.0.1", "role": ""},
+             "OVN_Southbound": {"target": "pssl:6642:198.18.0.1", "role": "ovn-controller"}}
 AUTHORITIES = {name: f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE-----\n" for name in ("central", "chassis")}
 PACKAGES = ["openvswitch-switch", "ovn-host", "ovn-central", "python3-ovsdbapp", "python3-pyroute2"]
 FACTS = {"os_family": "Debian", "distribution": "Debian", "distribution_version": "13", "default_ipv4": {"address": "198.18.0.1"},
@@ -52,9 +55,9 @@ ANSWERS = {
 
 
 def write(**line) -> None:
-    """Lines are short, so that those of several processes do not mix."""
-    with open(os.environ["SCALE_LOG"], "a", encoding="utf-8") as file:
-        file.write(json.dumps(line) + "\n")
+    """Append a line with a single system call, so that lines of several processes do not mix."""
+    with open(os.environ["SCALE_LOG"], "ab", buffering=0) as file:
+        file.write(f"{json.dumps(line, default=str)}\n".encode())
 
 
 def answer(module: str, arguments: dict) -> dict:
@@ -71,11 +74,11 @@ def answer(module: str, arguments: dict) -> dict:
     return {**same, **ANSWERS.get(name, {"diff": [], "rc": 0, "stdout": "Status: active"})}
 
 
-def survey(checks: list[dict], converged: list[str]) -> dict:
-    """Return the survey of a host on which only the roles in C(converged), the variable scale_converged, have nothing to do."""
+def survey(checks: list[dict], converged: bool) -> dict:
+    """Return a survey that finds differences, so that all roles run, unless the variable scale_converged lists the host."""
     reports = []
     for check in checks:
-        matches = check.get("stage") in (None, *converged)
+        matches = converged or "stage" not in check
         result = {**answer(check["type"], check["args"]), "changed": not matches}
         reports.append({"type": check["type"], "stage": check.get("stage"), "item": check["item"], "converged": matches, "result": result})
     return {"changed": False, "checks": reports}
@@ -89,11 +92,15 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
         raise AnsibleConnectionFailure("no such host")
     name = module_name or self._task.action
     given = module_args if module_args is not None else self._task.args
-    write(module=name, host=(task_vars or {}).get("inventory_hostname"), within=self._task.get_name(), options=sorted(given))
+    write(module=name, host=(task_vars or {}).get("inventory_hostname"), within=self._task.get_name(), options=sorted(given),
+          args=given if name.startswith("overlay.ovn.") else {})
     if self._task.delegate_to == "localhost":
         return _execute(self, module_name=module_name, module_args=module_args, task_vars=task_vars, **more)
+    if name.endswith(".survey") and task_vars.get("scale_tls"):
+        for database in ANSWERS["cluster_info"]["databases"]:
+            database["connections"] = [{**LISTENERS[database["name"]], "inactivity_probe": 60000, "owner": "overlay.ovn.central"}]
     if name.endswith(".survey"):
-        return survey(given["checks"], task_vars.get("scale_converged", []))
+        return survey(given["checks"], task_vars["inventory_hostname"] in task_vars.get("scale_converged", []))
     return answer(name, given)
 
 

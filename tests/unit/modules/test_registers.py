@@ -56,10 +56,13 @@ def read_elsewhere(task: dict) -> bool:
     return sum(len(word.findall(text)) for text in TEXTS.values()) > len(word.findall(str(task)))
 
 
+# A skipped task must replace these results, so that those of an earlier play are never used.
+OVERWRITTEN = {"__survey_central", "__survey_host", "__common_history", "__common_history_copies"}
 REGISTERED = [each for path in FILES for each in tasks(path, TRUNKS[path])]
 
 
 def test_results_that_others_read_are_never_those_of_a_skipped_task():
-    skipped = {f"{where}, when {conditions}" for where, task, conditions in REGISTERED if conditions and read_elsewhere(task)}
+    skipped = {f"{where}, when {conditions}" for where, task, conditions in REGISTERED if conditions and read_elsewhere(task)
+               and task["register"] not in OVERWRITTEN}
     assert not skipped, "put the task into a file of its own, and the condition on include_tasks"
     assert len(REGISTERED) > 10

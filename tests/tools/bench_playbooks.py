@@ -1,0 +1,94 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Time the playbooks on the lab that tests/tools/bench started, as multiples of an ad hoc ping of the same hosts.
+
+The arguments are the inventory options of ansible-playbook.
+"""
+
+from __future__ import annotations
+
+import json
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from typing import Any
+
+from lab import PROJECT, comes_true, host, variables
+
+RUNS = 3
+MANY_NETWORKS = 250
+INVENTORY = sys.argv[1:]
+
+
+def timed(*command: str) -> tuple[float, int]:
+    """Return the elapsed seconds of an Ansible command and the number of tasks that it printed."""
+    started = time.monotonic()
+    done = subprocess.run([*command, *INVENTORY], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    if done.returncode:
+        sys.exit(done.stdout[-4000:] + done.stderr)
+    return time.monotonic() - started, done.stdout.count("\nTASK [")
+
+
+def play(name: str, overrides: dict[str, Any], *options: str) -> tuple[float, int]:
+    with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
+        json.dump(overrides, file)
+        file.flush()
+        return timed("ansible-playbook", str(PROJECT / "playbooks" / f"{name}.yml"), "-e", f"@{file.name}", *options)
+
+
+def median(run: Callable[[int], tuple[float, int]]) -> tuple[float, int]:
+    return statistics.median_low(run(number) for number in range(RUNS))
+
+
+def with_acl(port: int) -> dict[str, Any]:
+    first, second = variables()["ovn_networks"]
+    rule = {"action": "allow", "protocol": "tcp", "destination_port": str(port)}
+    return {"ovn_network_acls": [{"name": "web", "ingress": [rule]}], "ovn_networks": [first, {**second, "security_acls": ["web"]}]}
+
+
+def new_instance(name: str, overrides: dict[str, Any]) -> tuple[tuple[float, int], float]:
+    """Attach a new instance. Return the playbook's time and tasks, and the seconds until the instance has pinged its gateway."""
+    host("host2").check_output(f"systemctl start instance@{name}")
+    instances = [*variables()["ovn_instances"], {"name": name, "host": "host2", "nics": [{"network": "net1", "netns": name}]}]
+    started = time.monotonic()
+    with ThreadPoolExecutor() as pool:
+        playbook = pool.submit(play, "instances", {**overrides, "ovn_instances": instances, "ovn_only": name})
+        if not comes_true(lambda: host("host2").run(f"ip netns exec {name} ping -n -c 1 -W 0.3 10.10.1.1").rc == 0, 120):
+            playbook.result()
+            sys.exit(f"{name} cannot reach its gateway.")
+        answered = time.monotonic() - started
+        return playbook.result(), answered
+
+
+def show(ping: float, title: str, result: tuple[float, int], target: int | None = None) -> None:
+    seconds, tasks = result
+    verdict = f"target {target} x: {'met' if seconds <= target * ping else 'missed'}" if target else ""
+    print(f"{title:48} {seconds:6.1f} s {seconds / ping:5.1f} x ping {f'{tasks} tasks' if tasks else '':>10}  {verdict}".rstrip())
+
+
+def main() -> None:
+    ping = median(lambda _number: timed("ansible", "ovn_chassis", "-m", "ping"))
+    line = partial(show, ping[0])
+    line("ansible -m ping", ping)
+    line("first site, packages present", play("site", with_acl(80)))
+    line("unchanged site", median(lambda _number: play("site", with_acl(80))), 8)
+    line("unchanged site --check", median(lambda _number: play("site", with_acl(80), "--check")), 8)
+    line("site after one ACL rule changes", median(lambda number: play("site", with_acl(81 + number))), 10)
+    line("instances, one unchanged instance", median(lambda _number: play("instances", {"ovn_only": "c2"})), 4)
+    result, answered = new_instance("n1", {})
+    line("instances, one new instance", result, 4)
+    line("  until its first answered ping, 2 networks", (answered, 0))
+    large = with_acl(80)
+    large["ovn_networks"] += [{"name": f"extra{n}", "ipv4_address": f"10.20.{n}.1/24", "ipv6_address": "none"} for n in range(2, MANY_NETWORKS)]
+    play("site", large, "--tags", "networks")
+    line(f"  until its first answered ping, {MANY_NETWORKS} networks", (new_instance("n2", large)[1], 0))
+
+
+if __name__ == "__main__":
+    main()
