@@ -175,8 +175,9 @@ def _preview(place: Places, source: Path) -> dict:
     lines = differences(place, source, schema)
     if lines is None:
         lines = ["cannot be compared with the backup, because its server on this host is down or has no quorum"]
+    compared = "chassis" if place.database == "OVN_Southbound" else "configuration"
     targets = [(row or {}).get("target", "") for each in transactions for row in each.get("Connection", {}).values()]
-    return {**result(), "preview": [f"{place.database} {line}" for line in lines or ["has no differences from the backup"]],
+    return {**result(), "preview": [f"{place.database} {line}" for line in lines or [f"has the same {compared} as the backup"]],
             "tls": any(target.startswith("pssl:") for target in targets)}
 
 

@@ -20,7 +20,7 @@ Rows = dict[str, dict[str, Any]]
 # Status columns that the daemons write again after a restore.
 STATUS_COLUMNS = {"up", "status", "is_connected", "nb_cfg", "sb_cfg", "hv_cfg", "nb_cfg_timestamp", "sb_cfg_timestamp", "hv_cfg_timestamp"}
 # The first of these columns that has a value identifies a row to the user.
-LABEL_COLUMNS = ("name", "match", "external_ip", "ip_prefix", "cidr", "chassis_name", "target")
+LABEL_COLUMNS = ("name", "match", "external_ip", "ip_prefix", "dst_ip", "cidr", "chassis_name", "target")
 
 
 def differences(place: Places, source: Path, schema: dict[str, Any]) -> list[str] | None:
