@@ -1,0 +1,38 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The network change is already applied, so a host that cannot store the history must not fail the run. It catches up with the next change.
+- name: Replicate the undo history to all central hosts
+  run_once: true
+  ignore_unreachable: true
+  ignore_errors: true  # noqa: ignore-errors
+  diff: false
+  vars:
+    __common_replicas: "{{ __common_central_hosts | reject('in', __common_lost + [__common_northbound_host]) | list }}"
+  block:
+    - name: Export the undo history from the host that applied the change
+      overlay.ovn.undo_history:
+        path: "{{ __common_undo_dir }}"
+        export: true
+      delegate_to: "{{ __common_northbound_host }}"
+      register: __common_history
+
+    - name: Copy the undo history to the other central hosts
+      overlay.ovn.undo_history:
+        path: "{{ __common_undo_dir }}"
+        keep: "{{ __common_undo_keep }}"
+        records: "{{ __common_history.records | default({}) }}"
+        export: true
+      loop: "{{ __common_replicas }}"
+      delegate_to: "{{ item }}"
+      register: __common_history_copies
+
+    - name: Distribute undo records that only some central hosts have
+      overlay.ovn.undo_history:
+        path: "{{ __common_undo_dir }}"
+        keep: "{{ __common_undo_keep }}"
+        records: "{{ __common_missed }}"
+      loop: "{{ [__common_northbound_host] + __common_replicas if __common_missed else [] }}"
+      delegate_to: "{{ item }}"
+      vars:
+        __common_missed: "{{ __common_history_copies.results | default([]) | map(attribute='records', default={}) | combine }}"
