@@ -69,6 +69,8 @@
       when: inventory_hostname in groups[ovn_central_group | default('ovn_central')] and ovn_manage_services | default(true) | bool
 
 - name: Configure TLS certificates
+  vars:
+    __pki_is_planned: "{{ __pki_plan.faults | default(none) == '' }}"
   hosts: >-
     {{ '!all' if hostvars.localhost.__survey_plan.idle.pki | default(false)
        else [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]

@@ -9,5 +9,8 @@
 
 - name: Check which required packages are installed
   overlay.ovn.package_facts:
-    names: "{{ ['*ovn*-central', 'ovn25.03-host'] + __common_central_packages + __common_chassis_packages + common_packages | default([]) }}"
+    names: >-
+      {{ ['*ovn*-central', 'ovn25.03-host', 'openssl', 'nftables'] + __common_central_packages + __common_chassis_packages
+         + common_packages | default([]) }}
+  register: __common_packages_seen
   when: __common_manages_packages

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Find the certificate authorities (CAs)
-  ansible.builtin.import_tasks: plan.yml
+  ansible.builtin.include_tasks: plan.yml
+  when: not __pki_is_planned | default(false)
 
 - name: Create missing CAs
   ansible.builtin.include_tasks: authorities.yml
