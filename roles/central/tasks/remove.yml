@@ -34,7 +34,7 @@
 - name: Show the remaining manual steps
   ansible.builtin.debug:
     msg: >-
-      Delete {{ __central_removal.hosts | join(', ') }} from the group {{ ovn_central_group | default('ovn_central') }}; otherwise the
+      Delete {{ __central_removal.hosts | join(', ') }} from the group {{ ovn_central_group }}; otherwise the
       playbook site joins it to the cluster again. If the host is also a chassis that will not return, run the playbook decommission for
       it. Then run site without --tags and --limit to update the database endpoints on all hosts, before you remove another central host.
   when: __central_removal.hosts | length > 0

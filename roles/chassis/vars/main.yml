@@ -30,7 +30,7 @@ __chassis_arguments: >-
     'ovs_connection': ovn_ovs_connection | default(none),
     'system_id': __common_system_id,
     'remote': southbound,
-    'encap_type': [ovn_encap_type | default('geneve')] | flatten,
+    'encap_type': [ovn_encap_type] | flatten,
     'encap_ip': __chassis_encap_ips,
     'integration_bridge': ovn_integration_bridge | default('br-int'),
     'datapath_type': ovn_bridge_datapath_type | default(none, true),

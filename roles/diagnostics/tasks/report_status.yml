@@ -8,7 +8,7 @@
 - name: Report the status of the deployment
   run_once: true
   vars:
-    __diagnostics_others: "{{ __common_client_hosts + groups[ovn_dns_group | default('ovn_dns')] | default([]) }}"
+    __diagnostics_others: "{{ __common_client_hosts + groups[ovn_dns_group] | default([]) }}"
     __diagnostics_told: >-
       {{ __diagnostics_status | overlay.ovn.status(hostvars, __common_central_hosts, __common_chassis_hosts, __diagnostics_others) }}
     __diagnostics_unmet: "{{ [__diagnostics_reached.msg] if (__diagnostics_reached | default({})).msg is defined else [] }}"

@@ -27,7 +27,7 @@
     origin: "{{ __common_origin | default(omit) }}"
     prune: "{{ __network_prune.prune | default(omit) }}"
     ignore: "{{ __network_prune.ignore | default(omit) }}"
-    max_deletes: "{{ ovn_prune_max_deletes | default(20) | string }}"
+    max_deletes: "{{ ovn_prune_max_deletes | string }}"
     allow_empty: "{{ ovn_prune_allow_empty | default(omit) }}"
     state: "{{ ovn_state | default(omit) }}"
     force: "{{ ovn_networks_force | default(omit) }}"
@@ -42,7 +42,7 @@
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
     # Judging waits for nothing, and the library that waiting needs may only come with the real run.
-    wait: "{{ 'none' if __network_judging or ansible_check_mode and __network_library_comes else ovn_wait | default('sb') }}"
+    wait: "{{ 'none' if __network_judging or ansible_check_mode and __network_library_comes else ovn_wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     timeout: "{{ 1 if __network_judging and __common_remembered.document is not defined else omit }}"
   check_mode: "{{ ansible_check_mode or __network_judging }}"

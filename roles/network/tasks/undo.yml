@@ -50,7 +50,7 @@
     backup_comment: "{{ __common_who }}, rollback of {{ ovn_undo | default('?') }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
-    wait: "{{ 'none' if __network_undo_shown else ovn_wait | default('sb') }}"
+    wait: "{{ 'none' if __network_undo_shown else ovn_wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
   check_mode: "{{ __network_undo_shown }}"
   diff: true

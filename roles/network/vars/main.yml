@@ -19,7 +19,7 @@ __network_judging: false
 __network_finds_orphans: "{{ __common_origin is defined and ovn_state | default('present') == 'present' }}"
 # The input of the filter _prune_scope.
 __network_run:
-  requested: "{{ ovn_prune | default(false) | bool }}"
+  requested: "{{ ovn_prune | bool }}"
   ignore: "{{ ovn_prune_ignore | default([], true) | overlay.ovn.names }}"
   only: "{{ __common_only }}"
   tags: "{{ __common_run_tags }}"
@@ -59,11 +59,11 @@ __network_history: >-
      | map('first') | list }}
 __network_unreplicated: >-
   {{ __network_kept.files | map(attribute='path') | map('basename') | map('splitext') | map('first') | difference(__network_history) }}
-__network_undo_shown: "{{ ansible_check_mode or not ovn_undo_confirm | default(false) | bool }}"
+__network_undo_shown: "{{ ansible_check_mode or not ovn_undo_confirm | bool }}"
 # The instances that are on these hosts.
 __network_staying: "{{ __network_document | overlay.ovn.instances_on(__network_chosen) }}"
 # Whether a decommission only says what it would do.
-__network_dry: "{{ ansible_check_mode or not ovn_decommission_confirm | default(false) | bool }}"
+__network_dry: "{{ ansible_check_mode or not ovn_decommission_confirm | bool }}"
 
 # What the tunnels leave to the networks.
 __network_underlay: "{{ hostvars | overlay.ovn.tunnel_underlay(__common_chassis_hosts) }}"

@@ -5,14 +5,14 @@ __pki_authorities: [central, chassis]
 # Who may have the authorities.
 __pki_keepers: "{{ (__common_central_hosts + [ovn_pki_host | default('')]) | select | unique }}"
 __pki_missed: "{{ __common_certified | difference(ansible_play_hosts) | sort }}"
-__pki_force: "{{ ovn_central_force | default(false) | bool }}"
+__pki_force: "{{ ovn_central_force | bool }}"
 
 # Who the host is towards others, each with the authorities whose hosts it lets in, or connects to.
 __pki_central:
   name: central
   common_name: "{{ inventory_hostname[:64] }}"
   names: >-
-    {{ ([__common_central_addresses[inventory_hostname] | default(''), inventory_hostname] + ovn_pki_names | default([]))
+    {{ ([__common_central_addresses[inventory_hostname] | default(''), inventory_hostname] + ovn_pki_names)
        | select | unique }}
   trusts: [central, chassis]
 __pki_chassis:
@@ -23,7 +23,7 @@ __pki_chassis:
 # The northbound database knows no difference between those that it lets in. Name servers read the networks there.
 __pki_northbound: >-
   {{ __common_central_hosts + __common_client_hosts + [ovn_northbound_host | default('')]
-     + groups[ovn_dns_group | default('ovn_dns')] | default([]) }}
+     + groups[ovn_dns_group] | default([]) }}
 __pki_identities: >-
   {{ ([__pki_central] if inventory_hostname in __pki_northbound else [])
      + ([__pki_chassis] if inventory_hostname in __common_chassis_hosts else []) }}

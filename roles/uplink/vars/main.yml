@@ -5,7 +5,7 @@ __uplink_is_gateway: "{{ inventory_hostname in __common_gateway_hosts }}"
 
 # The uplinks as this host has them.
 __uplink_wishes: >-
-  {{ __common_input_uplinks | overlay.ovn.uplink_wishes(ovn_uplink_parents | default({}), ovn_state | default('present') == 'absent') }}
+  {{ __common_input_uplinks | overlay.ovn.uplink_wishes(ovn_uplink_parents, ovn_state | default('present') == 'absent') }}
 
 # The uplinks that this run pruned from the northbound database.
 __uplink_pruned: >-

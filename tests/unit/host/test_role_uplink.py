@@ -15,6 +15,8 @@ import pytest
 
 import ansible_collections.overlay.ovn as collection
 
+from ...support.role_defaults import role_defaults
+
 yaml = pytest.importorskip("yaml")
 pytestmark = pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="templates are Ansible's")
 ROLES = Path(next(iter(collection.__path__))) / "roles"
@@ -29,6 +31,7 @@ def templated(folder: Path, name: str, **variables):
     """The value of one of the role's variables."""
     task = {"ansible.builtin.copy": {"dest": str(folder / "out"), "content": f"{{{{ {name} | to_json }}}}"}}
     given = {"ansible_python_interpreter": sys.executable, **variables}
+    given = {**role_defaults("common"), **role_defaults("uplink"), **given}
     play = [{"hosts": "localhost", "gather_facts": False, "vars_files": VARIABLES, "vars": given, "tasks": [task]}]
     (folder / "play.yml").write_text(json.dumps(play))
     command = [sys.executable, "-m", "ansible", "playbook", "-i", "localhost,", "-c", "local", str(folder / "play.yml")]

@@ -18,6 +18,8 @@ import yaml
 import ansible_collections.overlay.ovn as collection
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import gateway_members
 
+from ...support.role_defaults import role_defaults
+
 pytestmark = pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="templates are Ansible's")
 PLACE = Path(next(iter(collection.__path__)))
 HERE = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
@@ -28,8 +30,9 @@ def play(folder: Path, hosts: dict[str, dict], tasks: list[dict], roles: tuple[s
     book = [{"hosts": "all", "gather_facts": False, "tasks": tasks,
              "vars_files": [str(file) for role in roles for file in (PLACE / "roles" / role / "vars").rglob("*.yml")]}]
     known = {name: {**HERE, **its} for name, its in hosts.items()}
+    defaults = {name: value for role in roles for name, value in role_defaults(role).items()}
     (folder / "play.yml").write_text(json.dumps(book))
-    (folder / "hosts.json").write_text(json.dumps({"all": {"children": {
+    (folder / "hosts.json").write_text(json.dumps({"all": {"vars": defaults, "children": {
         "ovn_chassis": {"hosts": known}, "ovn_central": {"hosts": {next(iter(known)): {}}}}}}))
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(PLACE.parents[2]), "ANSIBLE_NOCOLOR": "1", "HOME": str(folder)}
     command = [sys.executable, "-m", "ansible", "playbook", "-i", str(folder / "hosts.json"), str(folder / "play.yml"), *arguments]

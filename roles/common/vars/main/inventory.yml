@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # What several roles derive from the inventory. Internal: set the variables that meta/argument_specs.yml of each role lists.
-__common_central_hosts: "{{ groups[ovn_central_group | default('ovn_central')] | default([]) }}"
-__common_chassis_hosts: "{{ groups[ovn_chassis_group | default('ovn_chassis')] | default([]) }}"
-__common_gateway_hosts: "{{ groups[ovn_gateways_group | default('ovn_gateways')] | default([], true) or __common_chassis_hosts }}"
+__common_central_hosts: "{{ groups[ovn_central_group] | default([]) }}"
+__common_chassis_hosts: "{{ groups[ovn_chassis_group] | default([]) }}"
+__common_gateway_hosts: "{{ groups[ovn_gateways_group] | default([], true) or __common_chassis_hosts }}"
 
 # The hosts, and the instances, that a playbook for some of them is run for: a list, or a text with commas or lines.
 __common_asked: "{{ ovn_hosts | default([]) | overlay.ovn.names }}"
@@ -50,9 +50,9 @@ __common_pki: /etc/ovn/pki
 # Whether chassis connect with its certificates, and may change what is their own only.
 __common_rbac: "{{ __common_tls and 'ssl:' in ovn_southbound_connection | default('ssl:') | string }}"
 # Not below /etc/ovn: ovn-ctl gives all of that to the user of the daemons.
-__common_authorities: "{{ ovn_pki_folder | default('/etc/overlay-ovn/authorities') }}"
+__common_authorities: "{{ ovn_pki_folder }}"
 # The hosts that the playbook site gives certificates.
-__common_client_hosts: "{{ groups[ovn_clients_group | default('ovn_clients')] | default([]) }}"
+__common_client_hosts: "{{ groups[ovn_clients_group] | default([]) }}"
 __common_certified: "{{ (__common_central_hosts + __common_chassis_hosts + __common_client_hosts) | unique }}"
 # The environment of northbound tasks: what they show who they are with, on the host that they run on.
 __common_credentials: >-

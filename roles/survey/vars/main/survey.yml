@@ -39,7 +39,7 @@ __survey_networks:
   nics: "{{ __common_assigned.nics }}"
   nic_places: "{{ __common_nic_places }}"
   required: >-
-    {{ ovn_wait | default('sb') in __common_remembered.pending | default([])
+    {{ ovn_wait in __common_remembered.pending | default([])
        or ansible_check_mode and (__common_rehearsing or ovn_plan_graph is defined) }}
   expectations: "{{ ovn_expectations | default([], true) | length > 0 }}"
   removals: "{{ [__common_gateways_left, __network_unwired, __network_uplinks_gone] is any }}"

@@ -1,0 +1,33 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Defaults that several roles share. Every role depends on this one. Play keywords and hostvars cannot see role defaults, so the
+# playbooks repeat some of these values.
+ovn_central_group: ovn_central  # noqa: var-naming[no-role-prefix]
+ovn_chassis_group: ovn_chassis  # noqa: var-naming[no-role-prefix]
+ovn_gateways_group: ovn_gateways  # noqa: var-naming[no-role-prefix]
+ovn_clients_group: ovn_clients  # noqa: var-naming[no-role-prefix]
+ovn_dns_group: ovn_dns  # noqa: var-naming[no-role-prefix]
+ovn_manage_packages: true  # noqa: var-naming[no-role-prefix]
+ovn_manage_services: true  # noqa: var-naming[no-role-prefix]
+ovn_bridge_datapath_type: ""  # noqa: var-naming[no-role-prefix]
+ovn_central_force: false  # noqa: var-naming[no-role-prefix]
+ovn_pki_folder: /etc/overlay-ovn/authorities  # noqa: var-naming[no-role-prefix]
+ovn_wait: sb  # noqa: var-naming[no-role-prefix]
+
+# The variables below stay undefined, because the roles or modules distinguish "not set" from a value. Effective defaults:
+# ovn_state: present
+# ovn_tls: true  # for a new site; an existing site keeps its transport
+# ovn_verify_host: true
+# ovn_system_id: "{{ inventory_hostname }}"
+# ovn_integration_bridge: br-int
+# ovn_ovs_connection: [unix:/var/run/openvswitch/db.sock]
+# ovn_wait_timeout: 60
+# ovn_uplinks: []
+# ovn_networks: []
+# ovn_instances: []
+# ovn_expectations: []
+# ovn_simulate: warn
+# ovn_undo_history: true  # false if ovn_northbound_host is set
+# ovn_undo_dir: /var/lib/overlay-ovn/backups
+# ovn_undo_keep: 50

@@ -1,0 +1,7 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# meta/argument_specs.yml describes every variable. Defaults that several roles share are in the common role.
+
+# The variables below stay undefined, because the roles or modules distinguish "not set" from a value. Effective defaults:
+# ovn_only: []

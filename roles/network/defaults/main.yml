@@ -1,0 +1,20 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# meta/argument_specs.yml describes every variable. Defaults that several roles share are in the common role.
+ovn_decommission_confirm: false  # noqa: var-naming[no-role-prefix]
+ovn_evacuate_force: false  # noqa: var-naming[no-role-prefix]
+ovn_prune: false  # noqa: var-naming[no-role-prefix]
+ovn_prune_ignore: []  # noqa: var-naming[no-role-prefix]
+ovn_prune_max_deletes: 20  # noqa: var-naming[no-role-prefix]
+ovn_undo_confirm: false  # noqa: var-naming[no-role-prefix]
+
+# The variables below stay undefined, because the roles or modules distinguish "not set" from a value. Effective defaults:
+# ovn_network_acls: []
+# ovn_network_address_sets: []
+# ovn_network_forwards: []
+# ovn_network_load_balancers: []
+# ovn_network_peers: []
+# ovn_networks_force: false
+# ovn_prune_allow_empty: false
+# ovn_undo_since: false

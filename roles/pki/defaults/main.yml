@@ -1,0 +1,8 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# meta/argument_specs.yml describes every variable. Defaults that several roles share are in the common role.
+ovn_pki_names: []  # noqa: var-naming[no-role-prefix]
+
+# The variables below stay undefined, because the roles or modules distinguish "not set" from a value. Effective defaults:
+# ovn_rotate: certificates  # only for the rotate entry point

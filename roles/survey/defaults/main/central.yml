@@ -1,0 +1,1 @@
+../../../central/defaults/main.yml

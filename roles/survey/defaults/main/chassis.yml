@@ -1,0 +1,1 @@
+../../../chassis/defaults/main.yml

@@ -1,0 +1,1 @@
+../../../network/defaults/main.yml

@@ -1,0 +1,1 @@
+../../../uplink/defaults/main.yml

@@ -1,0 +1,5 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# meta/argument_specs.yml describes every variable. Defaults that several roles share are in the common role.
+ovn_uplink_parents: {}  # noqa: var-naming[no-role-prefix]

@@ -1,0 +1,84 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Role defaults are defined once, match the documentation and are visible wherever a role needs them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+import yaml
+
+from ...support.role_defaults import ROLES, role_defaults
+
+jinja2 = pytest.importorskip("jinja2")
+LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+NAMES = sorted(path.name for path in ROLES.iterdir())
+# The survey role only links to the defaults of other roles.
+DEFAULTS = [item for role in NAMES if role != "survey" for item in role_defaults(role).items()]
+CONDITIONS = {"when", "that", "until", "failed_when", "changed_when"}
+# Variables without a default that a role reads only after setting them or after a separate condition.
+GUARDED = {
+    "common": {"ovn_extra"},
+    "diagnostics": {"ovn_drift", "ovn_expectations"},
+    "instance_nic": {"ovn_expectations"},
+    "network": {"ovn_expectations", "ovn_plan_graph", "ovn_undo"},
+    "pki": {"ovn_pki_files"},
+    "survey": {"ovn_pki_files"},
+}
+
+
+def templates(value: Any, condition: bool = False) -> Iterator[str]:
+    """Yield each string of a YAML document as a Jinja template."""
+    if isinstance(value, dict):
+        for key, item in value.items():
+            yield from templates(item, key in CONDITIONS)
+    elif isinstance(value, list):
+        for item in value:
+            yield from templates(item, condition)
+    elif isinstance(value, str):
+        yield "{{ " + value + " }}" if condition else value
+
+
+def required_variables(template: str) -> set[str]:
+    """Return the ovn_* variables that a template reads without a fallback and without testing whether they are defined."""
+    tree, nodes = jinja2.Environment().parse(template), jinja2.nodes
+    optional: list[Any] = []
+    for node in tree.find_all((nodes.Filter, nodes.Test)):
+        if node.name in ("default", "defined", "undefined"):
+            is_alias_chain = isinstance(node.node, nodes.Filter) and node.node.name == "default"
+            optional += node.node.args if is_alias_chain else [node.node]
+    return {node.name for node in tree.find_all(nodes.Name) if node.name.startswith("ovn_") and node not in optional}
+
+
+@pytest.mark.parametrize("role", NAMES)
+def test_variables_without_a_fallback_have_a_visible_default(role: str) -> None:
+    files = [file for folder in ("tasks", "handlers", "vars") for file in (ROLES / role / folder).rglob("*.yml")]
+    texts = [text for file in files for text in templates(yaml.load(file.read_text(), LOADER))]
+    texts += [file.read_text() for file in (ROLES / role).glob("templates/*")]
+    required = {name for text in texts if "ovn_" in text for name in required_variables(text)}
+    assert required - {*role_defaults("common"), *role_defaults(role)} == GUARDED.get(role, set())
+
+
+def test_each_default_is_defined_once() -> None:
+    assert [name for name, _value in DEFAULTS] == list(dict(DEFAULTS))
+
+
+def test_defaults_match_the_argument_specs() -> None:
+    defaults = {name: value for name, value in DEFAULTS if "{{" not in str(value)}
+    for file in ROLES.glob("*/meta/argument_specs.yml"):
+        for entry_point in yaml.load(file.read_text(), LOADER)["argument_specs"].values():
+            documented = {name: option.get("default") for name, option in entry_point.get("options", {}).items() if name in defaults}
+            assert documented == {name: defaults[name] for name in documented}, file
+
+
+def test_only_playbooks_and_hostvars_repeat_a_default_and_with_the_same_value() -> None:
+    defaults = dict(DEFAULTS)
+    for file in [*ROLES.rglob("*.yml"), *ROLES.rglob("*.j2"), *ROLES.parent.glob("playbooks/*.yml")]:
+        for attribute, name, fallback in re.findall(r"(\.?)\b(ovn_\w+) \| default\(([^(),]*)\)", file.read_text()):
+            if name in defaults:
+                assert attribute or file.parent.name == "playbooks", (file, name)
+                assert yaml.safe_load(fallback) == defaults[name], (file, name)
