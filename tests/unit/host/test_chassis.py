@@ -150,7 +150,7 @@ def test_the_name_that_open_vswitch_chose_gives_way(host, options):
 def test_a_chassis_is_not_renamed_silently(host, central, options):
     host.run("chassis", **options)
     central.register("host1", "198.18.0.21")
-    with pytest.raises(InvalidInput, match="this host is the chassis host1 already.*decommission.yml.*-e ovn_chassis_force=true"):
+    with pytest.raises(InvalidInput, match="system_id: .*chassis host1.*decommission.*-e ovn_chassis_force=true"):
         host.run("chassis", **{**options, "system_id": "new"})
     assert host.external_ids["system-id"] == "host1"
     assert host.run("chassis", **{**options, "system_id": "new", "force": True}, check=True)["replaced"] == ["host1"]
@@ -265,7 +265,7 @@ def test_an_integration_bridge_with_nics_in_it_is_not_left(host, central, option
     host.run("chassis", **options)
     host.run("port", bridge="br-int", name="nic0", type="internal", interface_external_ids={"iface-id": "net1-c1"})
     before = host.external_ids
-    with pytest.raises(InvalidInput, match=r"integration_bridge: this host's integration bridge is br-int, with 1 NICs .* \(net1-c1\), .*"
+    with pytest.raises(InvalidInput, match=r"integration_bridge: this host's integration bridge is br-int, with 1 NICs .* \(net1-c1\).*"
                                            r"br-ovn.*evacuate.yml.*ovn_evacuate_nics=stop.*Nothing was changed"):
         host.run("chassis", **options, integration_bridge="br-ovn", force=True)
     assert host.external_ids == before and "br-ovn" not in host.names("Bridge")

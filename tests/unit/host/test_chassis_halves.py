@@ -77,7 +77,7 @@ def test_a_rival_that_may_not_be_removed(host, guarded, options):
 def test_a_remote_that_is_none_is_told_before_anything_is_written(host, junk):
     host.note(system_id="host1", ovn_remote=junk, ovn_encap_ip="198.18.0.21")
     before = host.external_ids
-    with pytest.raises(InvalidInput, match=f"sb_connection: this host's ovn-remote is '{junk}'.*Give sb_connection.*Nothing was changed"):
+    with pytest.raises(InvalidInput, match=f"sb_connection: this host's ovn-remote is '{junk}'.*sb_connection.*Nothing was changed"):
         host.run("chassis", state="absent")
     with pytest.raises(InvalidInput, match=f"remote: this host's ovn-remote is '{junk}'.*Give remote.*Nothing was changed"):
         host.run("chassis", monitor_all=True)

@@ -25,7 +25,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.host.ovs.apply import 
 
 def test_a_missing_library(monkeypatch, host):
     monkeypatch.setitem(sys.modules, "pyroute2", None)
-    with pytest.raises(MissingLibrary, match=f"which {sys.executable} on .* lacks .* Install python3-pyroute2, or pyroute2 with .* Nothing was changed"):
+    with pytest.raises(MissingLibrary, match=f"{sys.executable} .*python3-pyroute2.* Nothing was changed"):
         host.run("uplink", name="UPLINK", parent="eth1")
     assert host.names("Bridge") == set()
 

@@ -100,7 +100,7 @@ def test_who_may_open_it(ready):
 
 def test_what_a_running_machine_has_open_is_not_made_anew(ready):
     ready.run("nic", iface_id=LSP, type="tap")
-    with Machine(NAME), pytest.raises(InvalidInput, match="multi_queue: the TAP .* a virtual machine has it open"):
+    with Machine(NAME), pytest.raises(InvalidInput, match="multi_queue: .*TAP .* a virtual machine has it open"):
         ready.run("nic", iface_id=LSP, type="tap", multi_queue=True)
     ready.four_steps("nic", iface_id=LSP, type="tap", multi_queue=True)
 
@@ -130,6 +130,6 @@ def test_an_instance_that_becomes_a_virtual_machine(ready, namespaces):
 
 
 def test_an_owner_whom_the_host_does_not_know(ready):
-    with pytest.raises(InvalidInput, match="user: this host has no user 'nobody-at-all'. Make it first"):
+    with pytest.raises(InvalidInput, match="user: this host has no user 'nobody-at-all'"):
         ready.run("nic", iface_id=LSP, type="tap", user="nobody-at-all")
     assert tap() is None

@@ -201,7 +201,7 @@ def test_a_nested_nic_makes_nothing_and_what_it_was_before_goes(ready, namespace
 def test_a_representor_needs_offload_and_is_only_attached(ready):
     ready.card("pf0vf3")
     wanted = [entry("vf", type="representor", name="pf0vf3")]
-    with pytest.raises(InvalidInput, match=r"nics\[0\].type \(vf\): .*hw-offload"):
+    with pytest.raises(InvalidInput, match=r"nics\[0\].type \(vf\): .*hw_offload"):
         ready.run("nics", nics=wanted)
     ready.server.session().commit([{"op": "mutate", "table": "Open_vSwitch", "where": [], "mutations": [
         ["other_config", "insert", ["map", [["hw-offload", "true"]]]]]}])

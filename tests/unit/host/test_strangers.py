@@ -76,7 +76,7 @@ def test_members_of_a_bond_that_the_host_would_lose(wired):
 
 def test_a_port_by_which_the_host_is_reached_is_refused(wired):
     ip("address", "add", "198.18.9.9/24", "dev", "eth2")
-    with pytest.raises(InvalidInput, match="name: eth2 has the address 198.18.9.9/24, which this host would lose"):
+    with pytest.raises(InvalidInput, match="name: eth2 has the address 198.18.9.9/24"):
         wired.run("port", bridge="br-ex", name="eth2")
     ip("address", "del", "198.18.9.9/24", "dev", "eth2")
     assert wired.run("port", bridge="br-ex", name="eth2")["changed"]

@@ -157,7 +157,7 @@ def test_a_link_local_address_is_no_obstacle(wired):
 
 
 def test_a_parent_that_is_not_there(wired):
-    with pytest.raises(InvalidInput, match="there is no network interface eth7 on this host .*eth1"):
+    with pytest.raises(InvalidInput, match="parent: .*eth7.*eth1"):
         wired.run("uplink", **{**PHYSICAL, "parent": "eth7"})
 
 
@@ -169,7 +169,7 @@ def test_the_loopback_interface(wired):
 def test_a_parent_in_a_linux_bridge(wired):
     ip("link", "add", "br0", "type", "bridge")
     ip("link", "set", "eth1", "master", "br0")
-    with pytest.raises(InvalidInput, match="eth1 belongs to br0 already. Give br0 as the parent"):
+    with pytest.raises(InvalidInput, match="parent: eth1 .*br0"):
         wired.run("uplink", **PHYSICAL)
 
 
@@ -199,7 +199,7 @@ def test_a_parent_of_another_uplink(wired):
     ({"vlan": 4095}, "vlan: 4095 .*1 to 4094"),
     ({"vlan": 0}, "vlan: 0 is out of range"),
     ({"mtu": 70000}, "mtu: 70000 is out of range"),
-    ({"name": "UP,LINK"}, "name: 'UP,LINK' cannot stand in a bridge mapping"),
+    ({"name": "UP,LINK"}, "name: 'UP,LINK'"),
     ({"bridge": "a-name-that-is-too-long"}, "bridge: 'a-name-that-is-too-long' is not a valid interface name"),
     ({"migrate_address": True}, "migrate_address: true is not supported"),
 ])

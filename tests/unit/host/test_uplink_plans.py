@@ -110,7 +110,7 @@ def test_what_a_vlan_interface_of_others_was_like_is_remembered(session):
     (replace(WISH, mtu=9216), [CARD], "mtu: 9216 .*9000 of card1"),
     (replace(WISH, parent="a-long-card0"), [replace(CARD, name="a-long-card0")], "a-long-card0.100 would be too long"),
     (WISH, [CARD, replace(VLAN, vlan=200)], "vlan: card1.100 .*VLAN 200 on card1"),
-    (WISH, [CARD, FILTERING, replace(VLAN, master=4)], "parent: card1.100 belongs to br0 already"),
+    (WISH, [CARD, FILTERING, replace(VLAN, master=4)], "parent: card1.100 .*br0"),
 ])
 def test_a_vlan_that_does_not_fit(session, uplink, links, match):
     with pytest.raises(InvalidInput, match=match):

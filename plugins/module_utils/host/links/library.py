@@ -8,7 +8,6 @@ Importing pyroute2 takes as long as the rest of a host task, so only tasks that 
 
 from __future__ import annotations
 
-from importlib import import_module
 from typing import Any
 
 from ...errors import MissingLibrary
@@ -38,7 +37,7 @@ def netns_id(socket: Any, descriptor: int) -> int | None:
     """Return the ID that the socket's network namespace uses for the namespace open at `descriptor`."""
     if hasattr(socket, "get_netnsid"):
         return socket.get_netnsid(fd=descriptor)["nsid"]
-    request = import_module("pyroute2.netlink.rtnl.nsidmsg").nsidmsg()
+    request = pyroute2().netlink.rtnl.nsidmsg.nsidmsg()
     request["attrs"] = [("NETNSA_FD", descriptor)]
     (reply,) = socket.nlm_request(request, RTM_GETNSID, NLM_F_REQUEST)
     return reply.get_attr("NETNSA_NSID")
