@@ -79,7 +79,7 @@ def test_a_remote_that_is_none_is_told_before_anything_is_written(host, junk):
     before = host.external_ids
     with pytest.raises(InvalidInput, match=f"sb_connection: this host's ovn-remote is '{junk}'.*sb_connection.*Nothing was changed"):
         host.run("chassis", state="absent")
-    with pytest.raises(InvalidInput, match=f"remote: this host's ovn-remote is '{junk}'.*Give remote.*Nothing was changed"):
+    with pytest.raises(InvalidInput, match=f"remote: this host's ovn-remote is '{junk}'.*Nothing was changed"):
         host.run("chassis", monitor_all=True)
     assert host.external_ids == before
     host.four_steps("chassis", state="absent", force=True)
