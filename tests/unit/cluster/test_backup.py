@@ -100,7 +100,8 @@ def test_the_preview_lists_changed_rows_without_restoring(host):
     nbctl = ["ovn-nbctl", "--no-leader-only"]
     host.run([*nbctl, "lr-add", "edge"])
     source = Path(back_up(host)["path"], host.file.name)
-    host.run([*nbctl, *"ls-del kept -- ls-add later -- set Logical_Router edge enabled=false -- set NB_Global . nb_cfg=7".split()])
+    for command in ("ls-del kept", "ls-add later", "set Logical_Router edge enabled=false", "set NB_Global . nb_cfg=7"):
+        host.run([*nbctl, *command.split()])
     before, found = host.run(ROW), restore(host, source, preview=True, force=True)
     assert found["preview"] == [
         f"{NAME} Logical_Router: 1 to revert (edge)", f"{NAME} Logical_Switch: 1 to delete (later)", f"{NAME} Logical_Switch: 1 to recreate (kept)"]

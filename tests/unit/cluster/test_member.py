@@ -226,7 +226,7 @@ def test_the_server_that_the_quorum_rests_on_is_not_let_go(members):
         time.sleep(0.1)
     with pytest.raises(Refused, match="1 of 2 members"):
         leader.member(state="absent", server_id=name)
-    with pytest.raises(InvalidInput, match="is no id of a server"):
+    with pytest.raises(InvalidInput, match="server_id: 'tcp:"):
         leader.member(state="absent", server_id=living.address)
 
 
@@ -273,7 +273,7 @@ def test_a_cluster_that_waits_for_the_schema_of_new_packages_says_how_it_gets_it
     assert f"the cluster has the schema {old}, but the packages on this host have 99.0.0" in findings[0]
     subprocess.run(re.search(r"\((ovsdb-client convert .*)\)", findings[0])[1].split(), check=True, timeout=30)
     assert first.look(schema_folder=newer)[1] == second.look(schema_folder=newer)[1] == []
-    assert "Install the packages here that the other central hosts have" in first.look(schema_folder=older)[1][0]
+    assert "Upgrade the packages" in first.look(schema_folder=older)[1][0]
 
 
 def test_what_is_no_database_is_told(hosts):
