@@ -7,14 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: bridge_mapping
-short_description: Map a physical network to a bridge of this host
+short_description: Map a physical network to an Open vSwitch bridge
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one entry of C(ovn-bridge-mappings), by which ovn-controller connects C(localnet) ports
-    of that network to a bridge. Other entries stay as they are.
-  - A bridge that does not exist (yet) gets its mapping all the same, with a warning.
+  - Creates, updates or deletes one entry in the host's C(ovn-bridge-mappings) setting, which ovn-controller uses to connect the C(localnet)
+    ports of a physical network to a bridge. Other mappings are not modified.
+  - If the bridge does not exist or is an Open vSwitch fake bridge, the mapping is written with a warning.
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
+  - ovsdbapp (Python library), to wait until changes are applied
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -26,34 +26,34 @@ extends_documentation_fragment:
 options:
   network:
     description:
-      - The physical network's name, as in the C(network_name) of a C(localnet) port.
+      - The name of the physical network, as used in the C(network_name) option of a C(localnet) port.
     type: str
     required: true
   bridge:
     description:
-      - The bridge that carries the network on this host. It is needed with O(state=present).
-      - With O(state=absent) a mapping to another bridge is left alone.
+      - The Open vSwitch bridge that connects the host to the physical network. Required with O(state=present).
+      - With O(state=absent), the mapping is kept if it points to a different bridge.
     type: str
   force:
     description:
-      - Whether to move a network that is mapped to another bridge. Without it that is an error.
+      - Whether to replace an existing mapping of the physical network to a different bridge. If V(false), such a mapping is an error.
     type: bool
     default: false
 seealso:
   - module: overlay.ovn.uplink
   - module: overlay.ovn.ovs_bridge
   - name: ovn-controller(8)
-    description: What ovn-controller reads in the host's database.
+    description: Reference for the ovn-controller configuration keys.
     link: https://www.ovn.org/support/dist-docs/ovn-controller.8.html
 """
 
 EXAMPLES = r"""
-- name: The physical network physnet1 is on br-ex
+- name: Map physnet1 to the bridge br-ex
   overlay.ovn.bridge_mapping:
     network: physnet1
     bridge: br-ex
 
-- name: This host has physnet1 no longer
+- name: Delete the bridge mapping for physnet1
   overlay.ovn.bridge_mapping:
     network: physnet1
     state: absent
@@ -61,21 +61,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as command lines, those of C(ovs-vsctl) and C(ip) among them. Empty when nothing changes.
+  description: The equivalent shell commands for the change, such as C(ovs-vsctl) and C(ip). Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: What changes, row by row and link by link. The same in check mode and after.
+  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 plan:
   description:
-    - How many rows and links the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
+      mode returns the same value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -7,28 +7,30 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: chassis
-short_description: Make this host a chassis of OVN
+short_description: Configure a host as an OVN chassis
 version_added: 0.1.0
 description:
-  - Writes what ovn-controller reads in the host's Open_vSwitch database, and makes the integration bridge by name.
-    Values that are not given stay as they are, and so do keys that this module does not know.
-  - Options that are lists stand for the whole value; with O(append=true) their entries are added. Options that are maps are merged entry
-    by entry, and an entry whose value is null is removed; with O(replace=true) O(bridge_mappings), O(chassis_mac_mappings), O(cms_options)
-    and O(dynamic_routing_port_mapping) hold exactly the entries given. O(external_ids) and O(other_config) are always merged, as others
-    keep their notes there.
-  - An empty text or list removes a key. Numbers and switches go back to OVN's default through O(external_ids), with null for the key.
-  - Keys are checked against the release that C(ovn-controller --version) on the host tells. A key that this release does not read is
-    written, with a warning. Where the program is not found, as on hosts that run it in a container, nothing is checked.
-  - Before anything is written, the southbound database is asked whether another host has this name or tunnel address.
-    Two hosts with one name take each other's ports away again and again.
-  - With O(state=absent) the host is no chassis any longer. Of O(bridge_mappings), O(chassis_mac_mappings), O(cms_options),
-    O(dynamic_routing_port_mapping), O(external_ids) and O(other_config) only the named entries are removed. The keys C(system-id) and
-    C(hostname) stay, they are the host's. The integration bridge goes if this module or ovn-controller made it and no port is left in it. The chassis is taken
-    out of the southbound database, unless another host has its name. Stop ovn-controller before, or it registers again.
-  - Where the southbound database does not answer or refuses then, the host's row keeps a note of it (C(external_ids:overlay_left)), and the
-    next run with O(state=absent) removes the chassis there.
+  - Writes the ovn-controller settings to the host's Open_vSwitch database and creates the integration bridge. Omitted options and unknown
+    keys keep their current values.
+  - A list option replaces the current list. With O(append=true), its items are added instead.
+  - A dictionary option is merged key by key, and a null value deletes the key. With O(replace=true), unlisted keys are deleted from
+    O(bridge_mappings), O(chassis_mac_mappings), O(cms_options) and O(dynamic_routing_port_mapping). O(external_ids) and O(other_config) are
+    always merged, because other software also stores keys there.
+  - An empty string or list deletes a setting. To reset an integer or boolean setting to OVN's default, set its key to null in
+    O(external_ids).
+  - Settings are checked against the version that C(ovn-controller --version) reports. An unsupported setting is written with a warning. The
+    check is skipped if the program is not found, for example because it runs in a container.
+  - Before writing, the module checks in the southbound database that no other host uses the same system ID or tunnel address. Two hosts
+    with the same system ID would repeatedly claim each other's ports.
+  - O(state=absent) removes the OVN settings from the host, except C(system-id) and C(hostname). Only the listed keys are removed from
+    O(bridge_mappings), O(chassis_mac_mappings), O(cms_options), O(dynamic_routing_port_mapping), O(external_ids) and O(other_config). The
+    integration bridge is deleted if this module or ovn-controller created it and no ports remain.
+  - O(state=absent) also deletes the chassis from the southbound database, unless another host uses its name. Stop ovn-controller first, or
+    it registers the chassis again.
+  - If the southbound database is unreachable or rejects the deletion of the chassis, the module records this in
+    C(external_ids:overlay_left) on the host. The next run with O(state=absent) retries the deletion.
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
+  - ovsdbapp (Python library), to wait until changes are applied
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -43,46 +45,49 @@ extends_documentation_fragment:
 options:
   system_id:
     description:
-      - The chassis' name, unique among all hosts. It is needed unless the host has one.
-      - A host that is a chassis already cannot be renamed, unless its former name was removed or O(force=true).
+      - The name of the chassis, which must be unique among all hosts. Required unless the host already has a system ID.
+      - To rename an existing chassis, remove the old chassis first or set O(force=true).
     type: str
   hostname:
     description:
-      - The host's name, for people to read.
+      - The human-readable host name of the chassis.
     type: str
   remote:
     description:
-      - The endpoints of the southbound database. They are needed unless the host has some.
+      - The southbound database endpoints that ovn-controller connects to. Required unless they are already configured on the host.
     type: list
     elements: str
   remote_probe_interval:
     description:
-      - Milliseconds of silence before the connection to the southbound database is probed, V(1000) or more. V(0) switches that off.
-      - OVN's default is V(5000). Busy servers and many chassis want more, such as V(60000).
+      - The inactivity probe interval of the southbound database connection, in milliseconds. Use at least V(1000), or V(0) to disable
+        probes.
+      - OVN's default is V(5000). Use a higher value, such as V(60000), for busy servers or many chassis.
     type: int
   openflow_probe_interval:
     description:
-      - Seconds of silence before the connection to the integration bridge is probed, V(5) or more. V(0) switches that off.
-      - OVN up to 23.09. Newer releases do not probe.
+      - The inactivity probe interval of the OpenFlow connection to the integration bridge, in seconds. Use at least V(5), or V(0) to
+        disable probes.
+      - Only OVN 23.09 and earlier use this setting.
     type: int
   monitor_all:
     description:
-      - Whether ovn-controller follows the whole southbound database. It costs memory on the host, and relieves the server.
-      - OVN's default is V(false). V(true) is better where most hosts have instances in most networks.
+      - Whether ovn-controller monitors the whole southbound database. This uses more memory on the host but reduces the load on the
+        database server.
+      - OVN's default is V(false). Use V(true) if most hosts have instances in most networks.
     type: bool
   match_northd_version:
     description:
-      - Whether ovn-controller stops to follow the database while ovn-northd is of another version, for upgrades out of order.
-      - OVN's default is V(false).
+      - Whether ovn-controller stops processing database changes while its version differs from that of ovn-northd. This protects against
+        upgrades in the wrong order. OVN's default is V(false).
     type: bool
   integration_bridge:
     description:
-      - The integration bridge. It is made if it does not exist, as ovn-controller would make it.
-      - A host that has none yet gets C(br-int). All hosts of a cluster should have one name.
+      - The name of the integration bridge. A missing bridge is created with the settings that ovn-controller would use.
+      - The default for a new chassis is C(br-int). Use the same name on all hosts. The bridge cannot be changed while NICs are attached.
     type: str
   datapath_type:
     description:
-      - The integration bridge's datapath, V(system) in the kernel or V(netdev) in user space. Empty leaves it to OVN.
+      - The datapath of the integration bridge, V(system) for the kernel or V(netdev) for userspace. An empty string selects OVN's default.
     type: str
     choices:
       - ''
@@ -90,19 +95,20 @@ options:
       - netdev
   bridge_remote:
     description:
-      - Where ovn-controller finds the management socket of the integration bridge. OVN's default is C(unix:BRIDGE.mgmt) in Open vSwitch's
-        run directory.
-      - OVN 24.09 and newer.
+      - The OpenFlow management socket of the integration bridge that ovn-controller connects to. OVN's default is C(unix:BRIDGE.mgmt) in
+        the Open vSwitch run directory.
+      - Requires OVN 24.09 or later.
     type: str
   bridge_remote_probe_interval:
     description:
-      - Milliseconds of silence before that connection is probed. OVN's default is V(0), never.
-      - OVN 24.09 and newer.
+      - The inactivity probe interval of the connection to the integration bridge, in milliseconds. OVN's default is V(0), which disables
+        probes.
+      - Requires OVN 24.09 or later.
     type: int
   encap_type:
     description:
-      - The kinds of tunnels to other chassis. A host that has none yet gets V(geneve).
-      - V(stt) works with OVN up to 25.03.
+      - The encapsulation types for tunnels to other chassis. The default for a new chassis is V(geneve).
+      - V(stt) requires OVN 25.03 or earlier.
     type: list
     elements: str
     choices:
@@ -111,172 +117,188 @@ options:
       - stt
   encap_ip:
     description:
-      - The addresses where tunnels of other chassis end. They are needed unless the host has some.
+      - The host's tunnel endpoint IP addresses, which other chassis connect to. Required unless they are already configured on the host.
     type: list
     elements: str
   encap_ip_default:
     description:
-      - Which of several addresses in O(encap_ip) is used where nothing says which one. An empty text leaves it to OVN.
-      - OVN 24.09 and newer.
+      - The default tunnel endpoint address if O(encap_ip) lists several. With an empty string, OVN chooses the address.
+      - Requires OVN 24.09 or later.
     type: str
   encap_csum:
     description:
-      - Whether other chassis shall send tunnel packets with checksums. OVN's default is V(true).
+      - Whether other chassis use checksums in the tunnel packets that they send to this chassis. OVN's default is V(true).
     type: bool
   encap_tos:
     description:
-      - The type of service of tunnel packets, V(0) to V(255), V(inherit) to take it from the packet inside, or V(none), OVN's default.
+      - The type of service (ToS) of tunnel packets. Use V(0) to V(255), V(inherit) to copy the value from the inner packet, or V(none),
+        which is OVN's default.
     type: str
   encap_df_default:
     description:
-      - Whether tunnel packets forbid to be fragmented. Open vSwitch's default is V(true).
+      - Whether to set the Don't Fragment (DF) bit on tunnel packets. The Open vSwitch default is V(true).
     type: bool
   set_local_ip:
     description:
-      - Whether tunnels begin at the address in O(encap_ip) whatever the host's routes say.
-      - OVN up to 24.03. Newer releases always do that.
+      - Whether tunnels use O(encap_ip) as their source address, regardless of the host's routing table.
+      - Only OVN 24.03 and earlier use this setting. Later releases always set the source address.
     type: bool
   enable_flow_based_tunnels:
     description:
-      - Whether all chassis share one tunnel port of each kind. Experimental, without BFD, so without failover of gateways.
-        OVN's default is V(false).
-      - OVN 26.03 and newer.
+      - Whether to use one shared tunnel port per encapsulation type instead of one per remote chassis. OVN's default is V(false).
+      - Flow-based tunnels are experimental and do not support BFD, so gateway failover does not work.
+      - Requires OVN 26.03 or later.
     type: bool
   transport_zones:
     description:
-      - Tunnels are made only among chassis that share a zone. An empty list stands for all chassis.
+      - The transport zones of the chassis. Tunnels are created only between chassis that share a zone. An empty list selects the default
+        zone, which contains all chassis without zones.
     type: list
     elements: str
   is_interconn:
     description:
-      - Whether this host is a gateway between OVN deployments. OVN's default is V(false).
+      - Whether the chassis is an interconnection gateway between OVN deployments. OVN's default is V(false).
     type: bool
   bridge_mappings:
     description:
-      - Which bridge carries which physical network, merged entry by entry.
+      - A dictionary that maps physical network names to Open vSwitch bridges. It is merged with the existing mappings.
     type: dict
   chassis_mac_mappings:
     description:
-      - Which Ethernet address stands for this host on which physical network, merged entry by entry.
+      - A dictionary that maps physical network names to the MAC address that the chassis uses on each network. It is merged with the
+        existing mappings.
     type: dict
   cms_options:
     description:
-      - Notes of a cloud management system, merged entry by entry.
-      - A value of V(true) stands for an entry without a value, such as C(enable-chassis-as-gw).
+      - Options for a cloud management system (C(ovn-cms-options)). They are merged with the existing options.
+      - Use the value V(true) for a flag that has no value, such as C(enable-chassis-as-gw).
     type: dict
   enable_lflow_cache:
     description:
-      - Whether ovn-controller keeps what it worked out of logical flows. OVN's default is V(true).
+      - Whether to enable the logical flow cache of ovn-controller. OVN's default is V(true).
     type: bool
   limit_lflow_cache:
     description:
-      - The most entries of that cache. OVN's default is no limit.
+      - The maximum number of entries in the logical flow cache. By default there is no limit.
     type: int
   memlimit_lflow_cache_kb:
     description:
-      - The most memory of that cache, in KB. OVN's default is no limit.
+      - The maximum size of the logical flow cache, in KB. By default there is no limit.
     type: int
   trim_limit_lflow_cache:
     description:
-      - The number of entries from which memory is given back when the cache shrinks. OVN's default is V(10000).
+      - The number of entries that the logical flow cache must reach before ovn-controller releases memory when the cache shrinks. OVN's
+        default is V(10000).
     type: int
   trim_wmark_perc_lflow_cache:
     description:
-      - To which share of its highest number of entries the cache must shrink for that, in percent, V(0) to V(100). OVN's default is V(50).
+      - Release memory when the logical flow cache shrinks below this percentage of its peak size, from V(0) to V(100). OVN's default is
+        V(50).
     type: int
   trim_timeout_ms:
     description:
-      - Milliseconds without any change after which memory is given back in any case. OVN's default is V(30000).
+      - The idle time after which ovn-controller releases unused memory, in milliseconds. OVN's default is V(30000).
     type: int
   ofctrl_wait_before_clear:
     description:
-      - Milliseconds that a starting ovn-controller keeps the flows of the one before it. OVN's default is V(0).
-      - OVN up to 25.03. Newer releases keep them until the new ones are ready.
+      - The time that ovn-controller waits after starting before it clears the existing OpenFlow flows, in milliseconds. OVN's default is
+        V(0).
+      - Only OVN 25.03 and earlier use this setting. Later releases keep the existing flows until the new ones are ready.
     type: int
   garp_max_timeout_sec:
     description:
-      - Seconds between announcements of addresses on physical networks at most, without end. OVN's default is V(0), a few announcements
-        at the beginning only. V(30) helps where switches forget addresses.
-      - OVN 23.09 and newer.
+      - Send gratuitous ARP announcements on physical networks continuously, at most this many seconds apart.
+      - OVN's default is V(0), which sends only a few initial announcements. A value such as V(30) helps if physical switches age out the
+        addresses.
+      - Requires OVN 23.09 or later.
     type: int
   arp_nd_max_timeout_sec:
     description:
-      - Seconds at most between questions for the Ethernet address of a route's next hop. OVN's default is V(0), it asks without pause.
-      - OVN 25.03 and newer.
+      - The maximum interval between the ARP or neighbor discovery requests that resolve an ECMP next hop, in seconds. By default OVN
+        repeats the requests indefinitely, with exponential backoff.
+      - Requires OVN 25.03 or later.
     type: int
   ct_zone_range:
     description:
-      - The zones of connection tracking that ovn-controller may use, two numbers of V(1) to V(65535) with a dash between them.
-        OVN's default is all of them.
-      - OVN 24.09 and newer.
+      - The range of connection tracking zones that ovn-controller may use, as V(MIN-MAX) with values from V(1) to V(65535). By default all
+        zones are available.
+      - Requires OVN 24.09 or later.
     type: str
   dynamic_routing_port_mapping:
     description:
-      - Which interface of this host learns the routes for which name (C(dynamic-routing-port-name) of router ports), merged entry by entry.
-      - OVN 25.03 and newer.
+      - A dictionary that maps the C(dynamic-routing-port-name) values of router ports to the host interfaces on which routes are learned.
+        It is merged with the existing mappings.
+      - Requires OVN 25.03 or later.
     type: dict
   cleanup_on_exit:
     description:
-      - Whether ovn-controller takes its chassis out of the southbound database when it ends. OVN's default is V(false).
-      - OVN 25.09 and newer.
+      - Whether ovn-controller deletes its chassis from the southbound database when it exits. OVN's default is V(true). An exit with
+        C(--restart) always keeps the chassis.
+      - Requires OVN 25.09 or later.
     type: bool
   evpn_vxlan_ports:
     description:
-      - The UDP ports of EVPN's tunnels.
-      - OVN 25.09 and newer.
+      - The destination UDP ports of EVPN VXLAN tunnels.
+      - Requires OVN 25.09 or later.
     type: list
     elements: str
   evpn_local_ip:
     description:
-      - Where EVPN's tunnels begin, as C(ADDRESS), or as C(VNI-ADDRESS) for one VXLAN network.
-      - OVN 25.09 and newer, more than one with 26.03 and newer.
+      - The source IP addresses of EVPN tunnels, each as C(ADDRESS), or as C(VNI-ADDRESS) for a single VXLAN network.
+      - Requires OVN 25.09 or later. More than one address requires OVN 26.03 or later.
     type: list
     elements: str
   hw_offload:
     description:
-      - Whether Open vSwitch hands flows to network cards that can take them (C(other_config:hw-offload)). The default is V(false).
-      - It takes effect when ovs-vswitchd is started again; see RV(restart_needed). The module does not do that, as it interrupts traffic.
+      - Whether Open vSwitch offloads flows to network adapters that support hardware offload (C(other_config:hw-offload)). The Open vSwitch
+        default is V(false).
+      - A change takes effect when ovs-vswitchd restarts, see RV(restart_needed). The module does not restart the daemon, because that
+        interrupts traffic.
     type: bool
   vlan_limit:
     description:
-      - How many VLAN tags of a packet are looked at (C(other_config:vlan-limit)). V(0) for as many as Open vSwitch can, as networks with
-        VLANs inside of VLANs need. ovn-controller sets V(0) when it starts.
+      - The maximum number of VLAN tags that Open vSwitch matches in a packet (C(other_config:vlan-limit)).
+      - V(0) selects the supported maximum, which stacked VLANs (QinQ) require. ovn-controller sets V(0) when it starts.
     type: int
   external_ids:
     description:
-      - Other keys of the host's row, merged key by key. A key whose value is null is removed, one with an option of its own too.
-      - C(KEY-CHASSIS), such as C(ovn-encap-ip-host1), stands for C(KEY) where several ovn-controllers run on a host (OVN 23.03 and newer).
-        ovn-controller prefers it. A task that sets an option whose key is hidden by one of these warns.
+      - Additional keys for the C(external_ids) column of the host's Open_vSwitch table. They are merged with the existing keys. A null
+        value deletes a key, even one that has its own module option.
+      - In OVN 23.03 and later, a chassis-specific key C(KEY-CHASSIS), such as C(ovn-encap-ip-host1), overrides C(KEY) so that several
+        ovn-controller processes can share a host. The module warns if such a key overrides an option of the task.
+      - Unknown C(ovn-*) keys and likely misspellings are stored with a warning.
     type: dict
   other_config:
     description:
-      - Other settings of Open vSwitch, in C(other_config) of the host's row, merged key by key. A key whose value is null is removed.
+      - Additional settings for the C(other_config) column of the host's Open_vSwitch table. They are merged with the existing keys, and a
+        null value deletes a key. Likely misspellings are stored with a warning.
     type: dict
   force:
     description:
-      - Whether to rename a chassis, and to take a name or a tunnel address that another chassis has.
-      - The chassis in the way are removed from the southbound database. One whose host still runs comes back.
-      - With O(state=absent), whether the host's settings go though its C(ovn-remote) names no database that could be asked to remove the
-        chassis.
+      - Allow renaming the chassis, or using a system ID or tunnel address that another chassis has.
+      - Conflicting chassis are deleted from the southbound database. A deleted chassis registers again if its host is still running.
+      - With O(state=absent), remove the host's settings even if C(ovn-remote) names no usable database from which to delete the chassis.
     type: bool
     default: false
   rbac:
     description:
-      - Whether the southbound database lets this host change its own chassis only. Rows that are in its way are then left to somebody
-        with more rights, and named in RV(stale); while there are any, the module does not wait.
+      - Set this to V(true) if the southbound database uses role-based access control (RBAC), which lets a host modify only its own chassis.
+      - The module then returns conflicting chassis records in RV(stale) instead of deleting them, and does not wait for registration while
+        any exist.
     type: bool
     default: false
   system_id_file:
     description:
-      - The file from which Open vSwitch's service takes the C(system-id) at each start, over what the database holds.
-      - It is kept equal if its directory exists.
+      - The file from which the Open vSwitch service reads the system ID at startup, overriding the value in the database.
+      - The module keeps the file in sync with the system ID if its directory exists. The file must not be a symbolic link.
     type: path
     default: /etc/openvswitch/system-id.conf
   sb_connection:
     description:
-      - Where the southbound database is asked about other chassis. By default at O(remote).
-      - When it is given and nothing answers there, that is an error; otherwise it is a warning.
-      - If not given, the environment variable E(OVN_SB_DB) is used; there, separate endpoints by commas.
+      - The southbound database endpoints that the module uses to check for conflicting chassis.
+      - If this option is not set, the comma-separated endpoints in the environment variable E(OVN_SB_DB) are used. If neither is set,
+        O(remote) is used.
+      - An unreachable database is an error if the endpoints were set explicitly, and a warning if they come from O(remote).
     type: list
     elements: str
   wait:
@@ -286,7 +308,7 @@ options:
     default: false
   wait_timeout:
     description:
-      - Seconds to wait at most.
+      - The maximum time to wait for the chassis to register, in seconds.
     type: int
     default: 60
 seealso:
@@ -294,12 +316,12 @@ seealso:
   - module: overlay.ovn.bridge_mapping
   - module: overlay.ovn.chassis_info
   - name: ovn-controller(8)
-    description: The keys and what they do.
+    description: Reference for the ovn-controller configuration keys.
     link: https://www.ovn.org/support/dist-docs/ovn-controller.8.html
 """
 
 EXAMPLES = r"""
-- name: This host is a chassis
+- name: Configure the host as a chassis and wait for it to register
   overlay.ovn.chassis:
     system_id: "{{ inventory_hostname }}"
     remote:
@@ -308,14 +330,14 @@ EXAMPLES = r"""
       - 198.18.0.21
     wait: true
 
-- name: It may be a gateway, and has physnet1 on br-ex
+- name: Mark the chassis as a gateway and map physnet1 to br-ex
   overlay.ovn.chassis:
     cms_options:
       enable-chassis-as-gw: true
     bridge_mappings:
       physnet1: br-ex
 
-- name: It has tunnels on two networks, and knows how its switches behave
+- name: Configure two tunnel endpoints and tune ovn-controller
   overlay.ovn.chassis:
     encap_ip:
       - 198.18.0.21
@@ -325,45 +347,46 @@ EXAMPLES = r"""
     monitor_all: true
     garp_max_timeout_sec: 30
 
-- name: These mappings and no others
+- name: Replace all bridge mappings
   overlay.ovn.chassis:
     bridge_mappings:
       physnet1: br-ex
     replace: true
 
-- name: Its cards take the flows
+- name: Enable hardware offload
   overlay.ovn.chassis:
     hw_offload: true
   register: offload
 
-- name: Which ovs-vswitchd reads only when it starts
+- name: Restart Open vSwitch to apply hardware offload
   ansible.builtin.service:
     name: openvswitch-switch
     state: restarted
   when: offload.restart_needed
 
-- name: It leaves OVN
+- name: Remove the host from OVN
   overlay.ovn.chassis:
     state: absent
 """
 
 RETURN = r"""
 commands:
-  description: The change as command lines, those of C(ovs-vsctl) and C(ip) among them. Empty when nothing changes.
+  description: The equivalent shell commands for the change, such as C(ovs-vsctl) and C(ip). Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: What changes, row by row and link by link. The same in check mode and after.
+  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 plan:
   description:
-    - How many rows and links the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
+      mode returns the same value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -374,12 +397,12 @@ plan:
     names: {add: ["Bridge br-ex"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Bridge br-ex)."
 ovn_version:
-  description: The version of the host's ovn-controller. Null where the program is not found.
+  description: The version of ovn-controller on the host. Null if the program is not found.
   returned: when O(state=present)
   type: str
   sample: 25.03.0
 replaced:
-  description: What the host was called before, and the chassis that O(force=true) took away.
+  description: The previous system ID of a renamed host, and the names of conflicting chassis that O(force=true) deleted.
   returned: when O(state=present)
   type: list
   elements: str
@@ -389,23 +412,25 @@ registered:
   returned: when O(state=present)
   type: bool
 stale:
-  description: With O(rbac), the chassis that M(overlay.ovn.chassis_removal) has to remove before this one can register as it is now.
+  description:
+    - With O(rbac=true), the conflicting chassis records that you must delete with M(overlay.ovn.chassis_removal) before this host can
+      register.
   returned: when O(state=present)
   type: list
   elements: str
   sample: []
 restart_needed:
-  description: Whether the task changes what ovs-vswitchd reads only when it starts.
+  description: Whether ovs-vswitchd must be restarted for the changes to take effect.
   returned: when O(state=present)
   type: bool
   sample: false
 system_id:
-  description: The chassis' name.
+  description: The system ID (name) of the chassis.
   returned: success
   type: str
   sample: host1
 uplinks:
-  description: The uplinks that the host is wired to by bridges that M(overlay.ovn.uplink) made.
+  description: The names of the uplinks for which M(overlay.ovn.uplink) created a bridge on the host.
   returned: when O(state=present)
   type: list
   elements: str

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: chassis_info
-short_description: Look at a host as a chassis of OVN
+short_description: Get the configuration and state of an OVN chassis
 version_added: 0.1.0
 description:
-  - Returns the settings, bridges, mappings, tunnels and ports of the host, from its Open_vSwitch database.
-  - Adds what the southbound database knows of the chassis, when it is given.
-  - Says how the host differs from the settings that it should have, when these are given.
+  - Returns the OVN settings, bridges, bridge mappings, tunnels and ports of a host from its Open_vSwitch database.
+  - With O(sb_connection), the module also returns the chassis registration and port bindings from the southbound database.
+  - With O(expected), the module reports how the host differs from the desired settings.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -23,34 +23,34 @@ extends_documentation_fragment:
 options:
   expected:
     description:
-      - How the host should be, in the options of M(overlay.ovn.chassis) that set something. Options that are not given are not looked at.
-      - The chassis' name, O(ignore:remote) and O(ignore:encap_ip) must be given where the host has none.
+      - The desired chassis settings to compare the host with, as options of M(overlay.ovn.chassis). Omitted options are not compared.
+      - C(system_id), C(remote) and C(encap_ip) are required if they are not configured on the host.
     type: dict
   sb_connection:
     description:
-      - Where the southbound database listens. Without it, what only that knows is left out.
-      - If not given, the environment variable E(OVN_SB_DB) is used; there, separate endpoints by commas.
+      - The endpoints of the southbound database. Without an endpoint, the chassis registration and port bindings are not returned.
+      - If this option is not set, the comma-separated endpoints in the environment variable E(OVN_SB_DB) are used.
     type: list
     elements: str
 notes:
-  - The module runs on the host that it looks at.
+  - Run the module on the host that you want to inspect.
 seealso:
   - module: overlay.ovn.chassis
   - module: overlay.ovn.networks_info
 """
 
 EXAMPLES = r"""
-- name: All that there is to see
+- name: Get the chassis state, including southbound data
   overlay.ovn.chassis_info:
     sb_connection:
       - tcp:198.18.0.11:6642
   register: here
 
-- name: Tunnels over which no answer comes
+- name: Show the remote chassis whose BFD session is not up
   ansible.builtin.debug:
     msg: "{{ here.tunnels | rejectattr('bfd', 'none') | rejectattr('bfd.state', 'equalto', 'up') | map(attribute='chassis') }}"
 
-- name: Has somebody changed the settings by hand?
+- name: Fail if the chassis settings have drifted
   overlay.ovn.chassis_info:
     expected:
       encap_ip:
@@ -63,56 +63,58 @@ EXAMPLES = r"""
 
 RETURN = r"""
 settings:
-  description: What the host's row holds, as options of M(overlay.ovn.chassis). Keys that have no option there are left out.
+  description: The current chassis settings, as options of M(overlay.ovn.chassis). Keys without a corresponding option are omitted.
   returned: success
   type: dict
   sample: {system_id: host1, encap_ip: [198.18.0.21], encap_type: [geneve], bridge_mappings: {physnet1: br-ex}}
 drift:
   description:
-    - What applying O(expected) would change, in the form of a diff. Empty when the host is as it should be, and without O(expected).
+    - The differences between the host and O(expected), as a diff. Empty if the host matches or O(expected) is not set.
   returned: success
   type: list
   elements: dict
   sample: []
 versions:
-  description: What is installed.
+  description: The versions of OVN and Open vSwitch on the host.
   returned: success
   type: dict
   contains:
     ovn_controller:
-      description: What C(ovn-controller --version) says. Null where the program is not found.
+      description: The version that C(ovn-controller --version) reports. Null if the program is not found.
       type: str
     open_vswitch:
-      description: The version of Open vSwitch that its service wrote down.
+      description: The Open vSwitch version, as recorded in the database by the Open vSwitch service.
       type: str
     database:
-      description: The version of the database's schema that its service wrote down.
+      description: The database schema version, as recorded by the Open vSwitch service.
       type: str
 vswitchd_is_behind:
-  description: Whether ovs-vswitchd has not done yet what the database says. For more than a moment, it is stopped or stuck.
+  description:
+    - Whether ovs-vswitchd has not yet applied the latest database changes. If the value stays V(true), the daemon is stopped or
+      unresponsive.
   returned: success
   type: bool
   sample: false
 registration:
-  description: The chassis in the southbound database. Null without O(sb_connection).
+  description: The registration of the chassis in the southbound database. Null without O(sb_connection).
   returned: success
   type: dict
   contains:
     registered:
-      description: Whether there is a chassis of the host's name.
+      description: Whether a chassis with the host's system ID is registered.
       type: bool
     hostname:
-      description: Its host's name.
+      description: The host name of the registered chassis.
       type: str
     encaps:
-      description: Its tunnel addresses, with their C(type) and C(ip).
+      description: The registered tunnel endpoints of the chassis, each with C(type) and C(ip).
       type: list
       elements: dict
     nb_cfg:
-      description: The number of the last change that the chassis has carried out, of those that are counted.
+      description: The latest northbound configuration sequence number that the chassis has applied.
       type: int
 bridges:
-  description: The bridges, with their C(name), C(datapath_type), C(fail_mode) and C(ports).
+  description: The host's Open vSwitch bridges, each with C(name), C(datapath_type), C(fail_mode) and C(ports).
   returned: success
   type: list
   elements: dict
@@ -130,63 +132,66 @@ tunnels:
   elements: dict
   contains:
     name:
-      description: The interface.
+      description: The name of the tunnel interface.
       type: str
     chassis:
-      description: The chassis at the other end.
+      description: The remote chassis of the tunnel.
       type: str
     type:
-      description: The kind of tunnel.
+      description: The encapsulation type of the tunnel.
       type: str
     local_ip:
-      description: The address of this end.
+      description: The IP address of the local tunnel endpoint.
       type: str
     remote_ip:
-      description: The address of the other end.
+      description: The IP address of the remote tunnel endpoint.
       type: str
     error:
-      description: Why ovs-vswitchd cannot use it. Null when it can.
+      description: The error that ovs-vswitchd reports for the interface, or null if there is none.
       type: str
     statistics:
-      description: What Open vSwitch has counted, such as C(rx_packets) and C(tx_dropped). It is some seconds old.
+      description: The interface counters from Open vSwitch, such as C(rx_packets) and C(tx_dropped). The values can be a few seconds old.
       type: dict
     bfd:
       description:
-        - Whether the other end answers. The C(state), whether it is C(forwarding), the C(diagnostic) and how often it changed (C(flap_count)).
-        - Null where OVN does not ask, as there are no two gateways that watch each other.
+        - The BFD status of the tunnel, with C(state), C(forwarding), C(diagnostic) and the number of state changes in C(flap_count).
+        - Null if BFD is not enabled on the tunnel. OVN enables BFD only for failover between two or more gateways.
       type: dict
 ports:
-  description: The logical ports of the interfaces on this host, then those that are bound to it without one, such as gateways.
+  description:
+    - The logical ports that have an interface on the host, followed by ports that are bound to the chassis without an interface, such as
+      gateway ports.
   returned: success
   type: list
   elements: dict
   contains:
     lsp:
-      description: The logical port.
+      description: The name of the logical port.
       type: str
     interface:
-      description: The interface. Null when the port needs none.
+      description: The name of the port's host interface. Null if the port does not need one.
       type: str
     error:
-      description: Why ovs-vswitchd cannot use the interface. Null when it can.
+      description: The error that ovs-vswitchd reports for the interface, or null if there is none.
       type: str
     link_state:
-      description: V(up) or V(down).
+      description: The link state of the interface, V(up) or V(down).
       type: str
     mtu:
       description: The MTU of the interface.
       type: int
     statistics:
-      description: What Open vSwitch has counted, such as C(rx_packets) and C(tx_dropped). It is some seconds old.
+      description: The interface counters from Open vSwitch, such as C(rx_packets) and C(tx_dropped). The values can be a few seconds old.
       type: dict
     installed:
       description: Whether ovn-controller has installed all flows of the interface.
       type: bool
     type:
-      description: The kind of port, empty for that of an instance. Null without O(sb_connection), or when OVN has no such port.
+      description:
+        - The OVN port type, which is empty for an instance port. Null without O(sb_connection), or if the port does not exist in OVN.
       type: str
     chassis:
-      description: The chassis that the port is bound to. Null without O(sb_connection), or when it is bound nowhere.
+      description: The chassis that the port is bound to. Null without O(sb_connection), or if the port is unbound.
       type: str
     up:
       description: Whether the port is up. Null without O(sb_connection).

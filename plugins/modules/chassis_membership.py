@@ -7,16 +7,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: chassis_membership
-short_description: Take a chassis out of all gateway groups, and bring it back
+short_description: Evacuate a gateway chassis or return it to service
 version_added: 0.1.0
 description:
-  - A chassis is the gateway of a network, or stands by for it, as a member of the network's HA chassis group or, the older
-    way, by rows of Gateway_Chassis at a router port. This module takes one chassis out of all of them in one transaction, and
-    brings it back to where it was.
-  - Only what this collection made (C(external_ids:overlay_*)) is left. What others made is named in a warning, and left only
-    if O(ha_chassis_groups) or O(router_ports) name it.
-  - What an evacuated chassis left is noted in C(NB_Global:external_ids:overlay_evacuated_NAME). As long as the note is there,
-    M(overlay.ovn.network) and M(overlay.ovn.networks) do not let the chassis join, whoever runs them.
+  - Removes a chassis from all HA chassis groups and from the C(Gateway_Chassis) lists of router ports in one transaction, so that its
+    gateways fail over to other chassis. The module can later restore these memberships.
+  - By default, only memberships that this collection created (C(external_ids:overlay_*)) are removed. Other memberships cause a warning,
+    and are removed only if O(ha_chassis_groups) or O(router_ports) lists them.
+  - The memberships of an evacuated chassis are recorded in C(NB_Global:external_ids:overlay_evacuated_NAME). While that record exists,
+    M(overlay.ovn.network) and M(overlay.ovn.networks) do not add the chassis as a gateway.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,15 +28,15 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The chassis' name, its C(system-id).
+      - The system ID of the chassis.
     type: str
     required: true
   state:
     description:
-      - With V(evacuated) it leaves, and what it left is noted.
-      - With V(present) it joins again what it left. In a network's group it gets the priority that it has there by
-        M(overlay.ovn.network), elsewhere the one that it had.
-      - With V(absent) it leaves for good, and the note goes.
+      - V(evacuated) removes the gateway memberships of the chassis and records them for V(present).
+      - V(present) restores the recorded memberships. In a network's HA chassis group, the chassis gets the priority that
+        M(overlay.ovn.network) assigns. Elsewhere it gets its previous priority.
+      - V(absent) removes the gateway memberships permanently and deletes the evacuation record.
     type: str
     choices:
       - present
@@ -46,37 +45,38 @@ options:
     default: present
   networks:
     description:
-      - With O(state=present), networks that it joins beside those it left, because they came while it was away.
-      - With O(state=absent), the only networks that it leaves, as when it loses the uplink that they are on. Those that are not there are
-        left already. A chassis that is evacuated stays so, and does not come back to them.
+      - With O(state=present), additional networks for which the chassis becomes a gateway, such as networks created while it was evacuated.
+      - With O(state=absent), remove the chassis only from these networks, for example because it is no longer connected to their uplink.
+        Networks that do not exist are ignored. An evacuated chassis remains evacuated and does not rejoin these networks later.
     type: list
     elements: str
   ha_chassis_groups:
     description:
-      - HA chassis groups to leave although this collection did not make them.
+      - HA chassis groups to remove the chassis from, even though this collection did not create them.
     type: list
     elements: str
   router_ports:
     description:
-      - Router ports whose Gateway_Chassis rows of this chassis go although this collection did not make them.
+      - Router ports to remove the chassis from, even though this collection did not create their C(Gateway_Chassis) rows.
     type: list
     elements: str
   force:
     description:
-      - Whether it may leave a group although no other member of it is registered in the southbound database, so that networks
-        lose their uplink.
+      - Allow removing the chassis from an HA chassis group that has no other registered member. The affected networks lose their uplink
+        connectivity.
     type: bool
     default: false
   wait:
     description:
-      - Whether to wait until the gateways have moved. With O(state=present), until those networks have it as their gateway in
-        whose group it comes first.
-      - Needs the Python libraries C(ovs) and C(ovsdbapp). In check mode nothing is waited for.
+      - Whether to wait for gateway failover to complete. With O(state=present), the module waits until the chassis is the active gateway of
+        each network in which it has the highest priority.
+      - Waiting requires the Python libraries C(ovs) and C(ovsdbapp), and is skipped in check mode.
     type: bool
     default: false
   wait_timeout:
     description:
-      - Seconds to wait. When they have passed the task fails and names the gateways that did not move; what it wrote stays.
+      - The maximum time to wait for gateway failover, in seconds. On timeout, the task fails and lists the pending gateways. The database
+        changes are not rolled back.
     type: int
     default: 60
 seealso:
@@ -86,24 +86,24 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Nothing passes through host3 any more
+- name: Evacuate all gateways from host3
   overlay.ovn.chassis_membership:
     name: host3
     state: evacuated
     wait: true
 
-- name: It is back
+- name: Return host3 to service
   overlay.ovn.chassis_membership:
     name: host3
     wait: true
 
-- name: It has no way any more to the uplink of these networks
+- name: Remove host3 from the gateways of net1
   overlay.ovn.chassis_membership:
     name: host3
     state: absent
     networks: [net1]
 
-- name: It is gone for good, and was in a group of somebody else
+- name: Remove host3 permanently, including from an unmanaged HA chassis group
   overlay.ovn.chassis_membership:
     name: host3
     state: absent
@@ -112,7 +112,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -120,7 +120,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- remove HA_Chassis_Group 1d3f1b5a-8d1c-5c0d-9a0a-6f5a5b1f2c11 ha_chassis 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -131,8 +131,9 @@ diff:
       after: {}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -143,26 +144,27 @@ plan:
     names: {add: ["HA_Chassis host3"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add HA_Chassis host3)."
 gateways:
-  description: What the chassis left, or is a member of now, and where the gateways are.
+  description: The gateways that the chassis was removed from or is now a member of, each with its active chassis.
   returned: success
   type: list
   elements: dict
   contains:
     name:
-      description: The network, group or router port.
+      description: The network, HA chassis group or router port that the gateway belongs to.
       type: str
       sample: network net1
     port:
-      description: The port in the southbound database.
+      description: The name of the gateway port in the southbound database.
       type: str
       sample: cr-overlay-net1-lr-lrp-ext
     chassis:
-      description: The chassis that it is on. Null if on none.
+      description: The active gateway chassis, or null if there is none.
       type: str
       sample: host2
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description:
+    - Rollback data. To undo the change, pass this dictionary to M(overlay.ovn.topology) as O(overlay.ovn.topology#module:topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: chassis_membership_info
-short_description: Tell which chassis are gateways, of what, and which were evacuated
+short_description: List active, standby and evacuated gateway chassis
 version_added: 0.1.0
 description:
-  - Reads from the northbound database who stands by for which gateway, and from the southbound database who is at work.
+  - Returns the gateway memberships of each chassis from the northbound database, and the active gateways from the southbound database.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -24,71 +24,71 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Where are the gateways?
+- name: Get the state of all gateways
   overlay.ovn.chassis_membership_info:
   register: gateways
 
-- name: Networks whose uplink nobody carries
+- name: Show gateway ports without an active chassis
   ansible.builtin.debug:
     msg: "{{ gateways.gateways | selectattr('active_chassis', 'none') | map(attribute='port') }}"
 """
 
 RETURN = r"""
 chassis:
-  description: Every chassis that is registered, a member of a group, or evacuated.
+  description: All chassis that are registered, have a gateway membership, or are evacuated.
   returned: success
   type: list
   elements: dict
   contains:
     name:
-      description: The chassis' name, its C(system-id).
+      description: The system ID of the chassis.
       type: str
     registered:
-      description: Whether the southbound database knows it. One whose ovn-controller crashed stays registered.
+      description: Whether the chassis is registered in the southbound database. A chassis remains registered if its ovn-controller crashes.
       type: bool
     remote:
-      description: Whether it is a chassis of another zone (OVN interconnection). Such a one has a database of its own.
+      description: Whether the chassis belongs to another OVN interconnection zone, which has its own databases.
       type: bool
     evacuated:
-      description: Whether it was evacuated by M(overlay.ovn.chassis_membership).
+      description: Whether the chassis was evacuated with M(overlay.ovn.chassis_membership).
       type: bool
     left:
-      description: The groups and router ports that it left when it was evacuated.
+      description: The HA chassis groups and router ports that the chassis was removed from during evacuation.
       type: list
       elements: str
     member_of:
-      description: The HA chassis groups, and router ports by Gateway_Chassis, that it is a member of.
+      description: The HA chassis groups that contain the chassis, and the router ports that list it in C(Gateway_Chassis).
       type: list
       elements: str
     active_for:
-      description: The ports in the southbound database whose gateway it is now.
+      description: The southbound ports for which the chassis is the active gateway.
       type: list
       elements: str
 gateways:
-  description: Every port that has a gateway.
+  description: All ports that have gateway chassis assigned.
   returned: success
   type: list
   elements: dict
   contains:
     port:
-      description: The port in the southbound database.
+      description: The name of the gateway port in the southbound database.
       type: str
       sample: cr-overlay-net1-lr-lrp-ext
     network:
-      description: The network, if it is one of M(overlay.ovn.networks).
+      description: The name of the gateway's network, if M(overlay.ovn.networks) manages it.
       type: str
     group:
-      description: The HA chassis group. Null for a router port with rows of Gateway_Chassis.
+      description: The HA chassis group of the gateway port. Null for a router port that uses C(Gateway_Chassis) rows.
       type: str
     chassis:
-      description: The members with their priorities.
+      description: The chassis that can host the gateway, with their failover priorities.
       type: list
       elements: dict
     active_chassis:
-      description: The chassis that is the gateway now. Null if none is.
+      description: The active gateway chassis, or null if there is none.
       type: str
 evacuated:
-  description: The chassis that were evacuated.
+  description: The system IDs of the evacuated chassis.
   returned: success
   type: list
   elements: str

@@ -7,15 +7,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: chassis_removal
-short_description: Remove a chassis whose host is gone from OVN's southbound database
+short_description: Delete a stale chassis from the OVN southbound database
 version_added: 0.1.0
 description:
-  - Removes the rows of one chassis in the southbound tables Chassis and Chassis_Private. Its rows of Encap go with them, and the
-    other chassis take down their tunnels to it.
-  - The host itself is not needed. Where it can be reached, M(overlay.ovn.chassis) with C(state=absent) does the same, and
-    clears the host too.
-  - Refused while the chassis is a member of a gateway group, see M(overlay.ovn.chassis_membership).
-  - An ovn-controller that still runs registers its chassis again. That is watched for, and an error.
+  - Deletes the C(Chassis), C(Chassis_Private) and C(Encap) rows of one chassis from the southbound database. The other chassis then remove
+    their tunnels to it.
+  - The host of the chassis does not need to be reachable. For a reachable host, M(overlay.ovn.chassis) with C(state=absent) deletes the
+    chassis and also removes the host's settings.
+  - The task fails if the chassis still has gateway memberships. Remove them first with M(overlay.ovn.chassis_membership).
+  - The task also fails if a running ovn-controller registers the chassis again within O(settle) seconds.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,23 +27,23 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The chassis' name, its C(system-id).
+      - The system ID of the chassis to delete.
     type: str
     required: true
   force:
     description:
-      - Whether to remove it although it is still a member of gateway groups.
+      - Whether to delete the chassis even if it still has gateway memberships.
     type: bool
     default: false
   missing_ok:
     description:
-      - Whether it is no reason for a warning when nobody knows a chassis of that name.
+      - Whether to suppress the warning when no chassis with the given name exists.
     type: bool
     default: false
   settle:
     description:
-      - For how many seconds to watch that it does not come back. V(0) does without, and without the Python libraries C(ovs) and
-        C(ovsdbapp).
+      - The number of seconds to watch for the deleted chassis registering again. V(0) skips this check, which requires the Python libraries
+        C(ovs) and C(ovsdbapp).
     type: int
     default: 5
 seealso:
@@ -52,20 +52,20 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: What would go?
+- name: Preview the deletion of a chassis
   overlay.ovn.chassis_removal:
     name: host9
   check_mode: true
   diff: true
 
-- name: Its host burnt down
+- name: Delete the chassis of a permanently failed host
   overlay.ovn.chassis_removal:
     name: host9
 """
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-sbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-sbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -73,7 +73,7 @@ commands:
     - "ovn-sbctl \\"
     - "  -- destroy Chassis 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -84,8 +84,9 @@ diff:
       after: {}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -97,8 +98,8 @@ plan:
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Chassis_Private host9)."
 ports:
   description:
-    - Switch ports that are meant for the chassis (C(options:requested-chassis)). They stay, and are down until they are meant for
-      another one.
+    - The logical switch ports that are assigned to the deleted chassis through C(options:requested-chassis). The ports are kept, and remain
+      down until they are assigned to another chassis.
   returned: success
   type: list
   elements: str

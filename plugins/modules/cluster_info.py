@@ -7,13 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_info
-short_description: Look at the databases of a central host, and at the clusters they are in
+short_description: Get the database and RAFT cluster status of an OVN central host
 version_added: 0.1.0
 description:
-  - Says of the northbound and the southbound database of a host whether they stand alone or are members of a cluster, who leads it, which
-    servers it counts, and what is wrong.
-  - It reads the files of the databases and asks the daemons over their control sockets, as C(ovs-appctl) does. So it also tells of
-    databases whose server does not run, or whose cluster has lost its leader.
+  - Reports whether the host's northbound and southbound databases are standalone or members of a RAFT cluster, together with the leader,
+    the members and any problems.
+  - The module reads the database files and queries the daemons through their control sockets, like C(ovs-appctl). It therefore also works
+    when a database server is stopped or the cluster has no leader.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,59 +28,64 @@ options:
     default: false
   rows:
     description:
-      - Whether to look if databases that stand alone have rows, for which their whole files are read.
+      - Whether to check if standalone databases contain user data, see RV(databases[].has_rows). This reads the whole database files.
     type: bool
     default: false
   logs:
     description:
-      - Whether to look where the logs of members end, for which their whole files are read.
+      - Whether to return the position of the last RAFT log entry of clustered databases in RV(databases[].log_end). This reads the whole
+        database files.
     type: bool
     default: false
   peers:
     description:
-      - Addresses of other hosts, for RV(sources).
+      - IP addresses of other hosts. RV(sources) returns the local source addresses that this host uses to reach them.
     type: list
     elements: str
     default: []
   wait_for:
     description:
-      - V(leader) waits until the members that run know their leader, and have caught up with it. V(members) also waits for members to
-        start. V(all) waits for databases that stand alone, and for ovn-northd, too.
+      - The condition to wait for, for up to O(wait_timeout) seconds.
+      - V(leader) waits until the host's running RAFT members know their leader and have caught up with it. V(members) also waits for
+        stopped members to start. V(all) also waits for standalone databases and ovn-northd.
     type: str
     choices: [leader, members, all]
     default: leader
   wait_timeout:
     description:
-      - How many seconds to wait at most. The module does not fail when they are over, see RV(ready).
+      - The maximum time to wait for the O(wait_for) condition, in seconds. A timeout does not fail the task, so check RV(ready).
     type: int
     default: 0
   options_file:
     description:
-      - Where the daemons' options are, for RV(behind).
+      - The file that contains the startup options of the OVN central daemons. Daemons started before it was last modified are returned in
+        RV(behind).
     type: path
     default: /etc/default/ovn-central
   northd_options_file:
     description:
-      - Where the databases of ovn-northd are, for RV(behind).
+      - The file that contains the database endpoints of ovn-northd. If it was modified after ovn-northd started, the daemon is returned in
+        RV(behind).
     type: path
     default: /etc/ovn/ovn-northd-db-params.conf
   certificate_folder:
     description:
-      - The O(overlay.ovn.pki_certificate#module:folder) of the daemons, for RV(behind) and RV(has_certificate).
+      - The directory in which M(overlay.ovn.pki_certificate) stores the certificate of the central daemons. It is used for RV(behind) and
+        RV(has_certificate).
     type: path
     default: /etc/ovn/pki/central
 notes:
-  - The module runs on the central host that it looks at, as a user who may open the control sockets.
+  - Run the module on the central host that you want to inspect, as a user with access to the control sockets.
 seealso:
   - module: overlay.ovn.cluster_member
 """
 
 EXAMPLES = r"""
-- name: Look at the databases
+- name: Get the status of the OVN databases
   overlay.ovn.cluster_info:
   register: here
 
-- name: Fail when something is wrong with them
+- name: Fail if the databases have problems
   ansible.builtin.assert:
     that: here.findings | length == 0
     fail_msg: "{{ here.findings | join('; ') }}"
@@ -105,130 +110,140 @@ configuration:
       description: Whether the module ran as root.
       type: bool
 databases:
-  description: The northbound and the southbound database.
+  description: The status of the northbound and southbound databases.
   returned: success
   type: list
   elements: dict
   contains:
     name:
-      description: V(OVN_Northbound) or V(OVN_Southbound).
+      description: The name of the database, V(OVN_Northbound) or V(OVN_Southbound).
       type: str
     model:
-      description: What its file is, V(absent), V(standalone), V(clustered), or V(damaged) where it cannot be read.
+      description: The type of the database file, which is V(absent), V(standalone), V(clustered), or V(damaged) if the file cannot be read.
       type: str
     has_rows:
-      description: Whether a standalone database holds more than the daemons put there by themselves. Null without O(rows).
+      description: Whether a standalone database contains data beyond the rows that the daemons create automatically. Null without O(rows).
       type: bool
     spoilt:
-      description: Whether the server cannot start, as the log in its file lacks entries, or takes back what was committed.
+      description:
+        - Whether a corrupt RAFT log prevents the server from starting, because entries are missing or committed entries are truncated.
       type: bool
     running:
-      description: Whether its server runs.
+      description: Whether the database server is running.
       type: bool
     cluster_id:
-      description: The cluster. Empty for a database that stands alone, or has not joined yet.
+      description: The RAFT cluster ID. Empty if the database is standalone or has not joined its cluster yet.
       type: str
     server_id:
-      description: The server's own id in the cluster.
+      description: The RAFT server ID of this member.
       type: str
     address:
-      description: Where the other servers of the cluster reach it.
+      description: The RAFT address at which other cluster members reach this server.
       type: str
       sample: tcp:198.18.0.11:6643
     status:
-      description: V(cluster member), or what keeps the server from being one. Null where the server does not run or is in no cluster.
+      description:
+        - The membership status, which is V(cluster member) or the reason why the server is not a member. Null if the server is stopped or
+          standalone.
       type: str
     role:
-      description: V(leader), V(follower) or V(candidate).
+      description: The RAFT role of the server, which is V(leader), V(follower) or V(candidate).
       type: str
     term:
-      description: How many times a leader was to be elected.
+      description: The current RAFT term, which increases with each leader election.
       type: int
     leader:
-      description: The first four digits of the leader's id. Empty while there is none.
+      description: The first four characters of the RAFT leader's server ID. Empty if there is no leader.
       type: str
     election_timer:
-      description: After how many milliseconds without a word from the leader another one is elected.
+      description: The RAFT election timeout, in milliseconds. Members start an election if the leader is silent for this long.
       type: int
     index:
-      description: The number of the last entry of its log. A new cluster begins with the time in milliseconds.
+      description: The index of the last RAFT log entry. A new cluster uses its creation time in milliseconds as the initial index.
       type: int
     log_length:
-      description: How many entries the log has since it was last compacted.
+      description: The number of RAFT log entries since the last compaction.
       type: int
     unapplied:
-      description: How many of them are not in the rows yet.
+      description: The number of RAFT log entries that are not yet applied to the database.
       type: int
     log_end:
-      description: The C(term) and C(index) of the last entry in the file of a member. Null without O(logs).
+      description: The C(term) and C(index) of the last RAFT log entry in the database file. Null without O(logs).
       type: dict
     file_size:
-      description: The size of its file, in bytes.
+      description: The size of the database file, in bytes.
       type: int
     clients:
-      description: How many clients are connected.
+      description: The number of clients connected to the database server.
       type: int
     storage:
-      description: V(ok), or why the server cannot write.
+      description: The storage status, which is V(ok) or the error that prevents the server from writing.
       type: str
     servers:
-      description: The servers that the cluster counts, with the first four digits of their C(id), their C(address), and whether this one is
-        C(connected) to them. The leader also knows their C(lag), in entries of the log.
+      description:
+        - The members of the RAFT cluster, each with C(id) (the first four characters), C(address), and whether this server is C(connected)
+          to the member. The leader also reports each member's C(lag) in log entries.
       type: list
       elements: dict
     remotes:
-      description: Where the server was told to listen by its options. V(db:) stands for the rows that say more.
+      description: The listeners set in the server's startup options. A V(db:) item refers to listeners that are configured in the database.
       type: list
       elements: str
       sample: ["db:OVN_Southbound,SB_Global,connections", "ptcp:6642:198.18.0.11", "punix:/var/run/ovn/ovnsb_db.sock"]
     connections:
-      description: The rows that V(db:) stands for, those of M(overlay.ovn.nb_connection) and M(overlay.ovn.sb_connection).
+      description:
+        - The listeners configured in the database's C(Connection) table, see M(overlay.ovn.nb_connection) and M(overlay.ovn.sb_connection).
       type: list
       elements: dict
       sample: [{target: "pssl:6642:198.18.0.11", role: ovn-controller, inactivity_probe: 60000, owner: overlay.ovn.central}]
     schema_version:
-      description: The version of the schema that the server has. Empty where it does not run, or has not joined its cluster yet.
+      description: The schema version of the running database. Empty if the server is stopped or has not joined its cluster yet.
       type: str
       sample: 20.41.0
     installed_schema_version:
-      description: The version of the schema that the host's packages have. A cluster keeps its own until it is converted.
+      description: The schema version of the installed OVN packages. A clustered database keeps its current schema until it is converted.
       type: str
       sample: 20.41.0
 northd:
-  description: V(active), V(standby), V(paused), or V(busy) where it does not answer in time. Null where ovn-northd does not run.
+  description:
+    - The state of ovn-northd, which is V(active), V(standby), V(paused), or V(busy) if it does not respond in time. Null if it is not
+      running.
   returned: success
   type: str
 ready:
-  description: Whether both databases are served, as working members where they are in a cluster, and ovn-northd runs.
+  description: Whether ovn-northd and both database servers are running, and each clustered database is a working RAFT member.
   returned: success
   type: bool
 guarded:
-  description: Whether the kernel has the rules with which the role P(overlay.ovn.central#role) guards a cluster. Null where it has written none.
+  description:
+    - Whether the firewall rules that the P(overlay.ovn.central#role) role creates for the cluster are loaded. Null if the role has not
+      created any.
   returned: success
   type: bool
 has_certificate:
-  description: Whether there is one in O(certificate_folder).
+  description: Whether O(certificate_folder) contains a certificate.
   returned: success
   type: bool
 admitted:
-  description: The addresses that the rules of RV(guarded) let in; none where these are not loaded.
+  description: The source addresses that the cluster's firewall rules allow. Empty if the rules are not loaded.
   returned: success
   type: list
   elements: str
 sources:
-  description: The addresses from which this host connects to O(peers).
+  description: The local source addresses that this host uses to connect to O(peers).
   returned: success
   type: list
   elements: str
 behind:
   description:
-    - The daemons that were started before their options were written, or an authority was retired. V(ovn-northd), or the name of a database.
+    - The daemons that need a restart because their options changed or a CA was retired after they started. Each item is V(ovn-northd) or a
+      database name.
   returned: success
   type: list
   elements: str
   sample: []
 findings:
-  description: What is wrong, in words. Empty when all is well.
+  description: One message for each database or cluster problem. Empty if there are no problems.
   returned: success
   type: list
   elements: str

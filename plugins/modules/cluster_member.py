@@ -7,14 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_member
-short_description: Make a database a member of a cluster
+short_description: Manage the RAFT cluster membership of an OVN database
 version_added: 0.1.0
 description:
-  - Founds a cluster with the northbound or the southbound database of a host, or lets the database join one.
-  - Ends the server of the database for that, which is to be started afterwards, with options that name this cluster. The file that was
-    there stays beside the new one.
-  - A database that is a member already stays as it is.
-  - The role P(overlay.ovn.central#role) finds out who is to do what, and uses this module.
+  - Bootstraps a RAFT cluster from the host's northbound or southbound database, joins an existing cluster, or removes a member.
+  - To bootstrap or join a cluster, the module stops the database server and saves the previous database file next to the new one. Start the
+    server with the cluster's options afterwards.
+  - With O(state=present), a database that is already a cluster member is not changed.
+  - The P(overlay.ovn.central#role) role uses this module and decides automatically which hosts bootstrap or join the cluster.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -24,7 +24,7 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The database.
+      - The name of the database whose cluster membership to manage.
     type: str
     choices:
       - OVN_Northbound
@@ -32,34 +32,36 @@ options:
     required: true
   address:
     description:
-      - Where the other servers of the cluster reach this one. Needed with O(state=present).
+      - The RAFT address at which other cluster members reach this server, such as V(tcp:198.18.0.12:6643). Required with O(state=present).
     type: str
   remotes:
     description:
-      - Servers of the cluster to join.
-      - Without them a new cluster is founded, with the rows of the database that stood alone here.
+      - The RAFT addresses of existing members of the cluster to join.
+      - If the list is empty, a new cluster is bootstrapped with the contents of the host's standalone database.
     type: list
     elements: str
     default: []
   cluster_id:
     description:
-      - The cluster that is meant. Another one is refused.
+      - The expected RAFT cluster ID. A cluster with a different ID is rejected.
     type: str
   discard:
     description:
-      - The id of a server that its cluster no longer counts. If its file is here, the host joins anew.
+      - The ID of a server that was removed from the cluster. If the local database file belongs to that server, the host rejoins as a new
+        member.
     type: str
   election_timer:
     description:
-      - For a new cluster, after how many milliseconds without a word from the leader another one is elected.
+      - The RAFT election timeout of a new cluster, in milliseconds. Members start an election if the leader is silent for this long.
     type: int
     default: 4000
   state:
     description:
-      - With V(present) the host's database becomes a member.
-      - With V(absent) the cluster no longer counts the server O(server_id), which may be any of them, and whose host may be dead.
-      - With V(left) this host's server leaves its cluster and ends, and its file is put aside.
-      - With V(standalone) it ends, and its database stands alone, with the rows that it has. Start it without the options of a member then.
+      - V(present) makes the host's database a cluster member.
+      - V(absent) removes the member O(server_id) from the cluster. This works for any member, including one whose host has failed.
+      - V(left) makes the local server leave its cluster, stops the server, and moves its database file to a backup.
+      - V(standalone) stops the local server and converts its database to a standalone database with the same contents. Start the server
+        without cluster options afterwards.
     type: str
     choices:
       - present
@@ -69,34 +71,34 @@ options:
     default: present
   server_id:
     description:
-      - With O(state=absent), the server that the cluster is to count no longer, by its id or the first four digits of that.
-      - The module waits until it is gone. For that, more than half of the servers must reach each other.
+      - With O(state=absent), the server ID of the member to remove, in full or as its first four characters.
+      - The module waits until the member is removed, which requires the cluster to have a quorum.
     type: str
   force:
     description:
-      - With O(state=left), the file is put aside without a word to the cluster, whatever it holds.
-      - With O(state=standalone), the cluster may have other servers, and this one need not run.
+      - With O(state=left), move the database file to a backup regardless of its contents, without notifying the cluster.
+      - With O(state=standalone), convert the database even if the cluster has other members or the local server is stopped.
     type: bool
     default: false
 attributes:
   diff_mode:
     details:
-      - It says in a sentence what changes.
+      - The diff is a one-sentence description of the change.
 notes:
-  - The module runs on a central host, as a user who may write its databases.
+  - Run the module on a central host, as a user with write access to the database files.
 seealso:
   - module: overlay.ovn.cluster_info
 """
 
 EXAMPLES = r"""
-- name: Join the cluster of another host
+- name: Join an existing northbound RAFT cluster
   overlay.ovn.cluster_member:
     name: OVN_Northbound
     address: tcp:198.18.0.12:6643
     remotes:
       - tcp:198.18.0.11:6643
 
-- name: Let the cluster forget a server whose disk is gone
+- name: Remove a failed member from the cluster
   overlay.ovn.cluster_member:
     name: OVN_Northbound
     server_id: "3796"
@@ -105,7 +107,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 backup:
-  description: The file that was there before. Null where there was none.
+  description: The path of the saved copy of the previous database file. Null if there was no previous file.
   returned: success
   type: str
   sample: /var/lib/ovn/ovnnb_db.db.backup-20260101T120000

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: database_backup
-short_description: Back up the databases of a central host
+short_description: Back up the OVN northbound and southbound databases
 version_added: 0.1.0
 description:
-  - Writes the northbound and the southbound database into a new folder, as standalone files with their schemas and the UUIDs of their rows
-    (C(backup) of ovsdb-client(1)), while the servers run. Any working member of a cluster will do; one that is cut off is refused.
-  - The folder gets its name, and older ones go, only when both files were read back.
+  - Creates an online backup of both OVN databases in a new directory, like C(ovsdb-client backup). The backup consists of standalone
+    database files that include the schemas and row UUIDs.
+  - You can back up a RAFT cluster on any working member. The task fails on a member that is disconnected from its cluster.
+  - The module verifies both files before it gives the backup its final name and deletes older backups.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -22,54 +23,55 @@ extends_documentation_fragment:
 options:
   folder:
     description:
-      - Where the backups are.
+      - The directory on the central host that holds the backups. Each backup is a subdirectory.
     type: path
     default: /var/backups/ovn
   name:
     description:
-      - What the backup is called. By default it is the time, such as V(20260101T120000Z).
+      - The name of the backup. The default is a UTC timestamp, such as V(20260101T120000Z).
     type: str
   keep:
     description:
-      - How many backups stay of those that are named by their time. Others are never removed.
+      - The number of timestamp-named backups to keep. Backups with other names are never deleted.
     type: int
     default: 14
   compact:
     description:
-      - Whether the servers write their files anew afterwards, without their logs. A leader hands over its lead for that.
+      - Whether to compact the live database files after the backup, which discards their transaction logs. A RAFT leader transfers
+        leadership before it compacts.
     type: bool
     default: false
   timeout:
     description:
-      - How many seconds a server may take.
+      - The maximum time to wait for a database server, in seconds.
     type: int
     default: 300
 attributes:
   diff_mode:
     details:
-      - It names the folders that come and go.
+      - The diff lists the backup directories that are created and deleted.
   idempotent:
     details:
-      - A backup of the same O(name) stays as it is. Without one, each run makes another.
+      - An existing backup with the same O(name) is not overwritten. Without O(name), every run creates a new backup.
 notes:
-  - The module runs on a central host, as a user who may open the sockets of the databases.
+  - Run the module on a central host, as a user with access to the database sockets.
 seealso:
   - module: overlay.ovn.database_restore
 """
 
 EXAMPLES = r"""
-- name: A backup before the upgrade
+- name: Back up the databases before an upgrade
   overlay.ovn.database_backup:
     name: before-upgrade
 """
 
 RETURN = r"""
 path:
-  description: The folder of the backup, with C(ovnnb_db.db) and C(ovnsb_db.db).
+  description: The directory of the backup, which contains C(ovnnb_db.db) and C(ovnsb_db.db).
   returned: success
   type: str
 removed:
-  description: The names of the backups that went.
+  description: The names of the old backups that were deleted.
   returned: success
   type: list
   elements: str

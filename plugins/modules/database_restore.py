@@ -7,13 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: database_restore
-short_description: Put a backup in the place of a database
+short_description: Restore an OVN database from a backup
 version_added: 0.1.0
 description:
-  - Checks that the backup is whole and of this database, and makes it the host's database, which stands alone then. Rows keep their UUIDs,
-    so datapaths and flows stay, which C(restore) of ovsdb-client(1) would not do.
-  - The file that was there stays beside the new one. The server is to be started afterwards, without the options of a cluster's member.
-  - The playbook C(central_restore) does all of it, also for a cluster.
+  - Verifies that a backup is intact and matches the database name, then installs it as the host's standalone database.
+  - Unlike C(ovsdb-client restore), the module preserves row UUIDs, so datapaths and flows are not recreated.
+  - The previous database file is saved next to the new one. Start the database server without cluster options afterwards.
+  - The C(central_restore) playbook performs the complete restore procedure, including for a RAFT cluster.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -23,18 +23,19 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The database.
+      - The name of the database to restore.
     type: str
     choices: [OVN_Northbound, OVN_Southbound]
     required: true
   src:
     description:
-      - The file of the backup, on the host.
+      - The path of the backup file on the central host.
     type: path
     required: true
   convert:
     description:
-      - Whether a backup with another schema than the packages have is converted. What the new one has no place for is lost.
+      - Whether to convert a backup whose schema differs from that of the installed OVN packages. Data that the installed schema does not
+        support is lost.
     type: bool
     default: false
   preview:
@@ -44,21 +45,21 @@ options:
     default: false
   force:
     description:
-      - Whether a server that runs is ended, and the file of a cluster's member is replaced.
+      - Allow the module to stop a running database server and to replace the database file of a RAFT cluster member.
     type: bool
     default: false
 attributes:
   diff_mode:
     details:
-      - It says in a sentence what changes.
+      - The diff is a one-sentence description of the change.
 notes:
-  - The module runs on a central host, as a user who may write its databases.
+  - Run the module on a central host, as a user with write access to the database files.
 seealso:
   - module: overlay.ovn.database_backup
 """
 
 EXAMPLES = r"""
-- name: Back to before the upgrade
+- name: Restore the northbound database from a backup
   overlay.ovn.database_restore:
     name: OVN_Northbound
     src: /var/backups/ovn/before-upgrade/ovnnb_db.db
@@ -78,7 +79,7 @@ tls:
   returned: when O(preview=true)
   type: bool
 backup:
-  description: The file that was there before. Null where there was none.
+  description: The path of the saved copy of the previous database file. Null if there was no previous file.
   returned: success
   type: str
 """

@@ -7,12 +7,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: drift_info
-short_description: Say what differs in the OVN networks from how they are meant to be
+short_description: Detect configuration drift in OVN networks
 version_added: 0.1.0
 description:
-  - Tells, a line each, of rows that somebody changed, removed or hung into the networks, and whose they are as far as marks tell.
-  - With O(document) also of entries that are in it and not in the database, the other way round, or in both with other options; of the first 1000.
-  - The playbook C(drift) tells the same of an inventory, and asks the hosts, too.
+  - Reports database rows of managed networks that were changed, deleted or added outside this collection, with one line per difference. The
+    report names the system that manages a row if it can be identified.
+  - With O(document), the module also reports up to 1,000 resources that are missing from the database, exist only in the database, or have
+    different options.
+  - Pending format updates for networks that an earlier release of the collection wrote cause a warning and do not count as drift.
+  - To compare an inventory with both the databases and the hosts, use the C(drift) playbook.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -22,59 +25,60 @@ extends_documentation_fragment:
 options:
   document:
     description:
-      - All that O(owner) is meant to have; the lines call it the inventory.
-      - Without it, the rows are only compared with the entries that the database remembers.
+      - The complete desired network configuration for O(owner). The report refers to it as the inventory.
+      - If omitted, the database rows are compared only with the configuration that earlier tasks stored in the database.
     type: dict
     suboptions:
       uplinks:
         description:
-          - Uplinks, as O(overlay.ovn.networks#module:uplinks) takes them.
+          - The desired uplinks, in the format of O(overlay.ovn.networks#module:uplinks).
         type: list
         elements: dict
       networks:
         description:
-          - Networks, as O(overlay.ovn.networks#module:networks) takes them.
+          - The desired networks, in the format of O(overlay.ovn.networks#module:networks).
         type: list
         elements: dict
       network_address_sets:
         description:
-          - Address sets, as O(overlay.ovn.networks#module:network_address_sets) takes them.
+          - The desired address sets, in the format of O(overlay.ovn.networks#module:network_address_sets).
         type: list
         elements: dict
       network_acls:
         description:
-          - ACLs, as O(overlay.ovn.networks#module:network_acls) takes them.
+          - The desired ACLs, in the format of O(overlay.ovn.networks#module:network_acls).
         type: list
         elements: dict
       network_forwards:
         description:
-          - Forwards, as O(overlay.ovn.networks#module:network_forwards) takes them.
+          - The desired forwards, in the format of O(overlay.ovn.networks#module:network_forwards).
         type: list
         elements: dict
       network_load_balancers:
         description:
-          - Load balancers, as O(overlay.ovn.networks#module:network_load_balancers) takes them.
+          - The desired load balancers, in the format of O(overlay.ovn.networks#module:network_load_balancers).
         type: list
         elements: dict
       network_peers:
         description:
-          - Pairs of networks, as O(overlay.ovn.networks#module:network_peers) takes them.
+          - The desired network peerings, in the format of O(overlay.ovn.networks#module:network_peers).
         type: list
         elements: dict
       network_nics:
         description:
-          - NICs of instances, as O(overlay.ovn.networks#module:network_nics) takes them.
+          - The desired instance NICs, in the format of O(overlay.ovn.networks#module:network_nics).
         type: list
         elements: dict
   owner:
     description:
-      - Whose entries are compared.
+      - Compare only resources that were created with this C(owner) value.
     type: str
     default: ansible
   sb_connection:
     description:
-      - Where the southbound database listens. With it, Ethernet addresses are told that routers have learnt, and that are not true.
-      - If not given, the environment variable E(OVN_SB_DB) is used; there, separate endpoints by commas.
+      - The endpoints of the southbound database. With an endpoint, the module also reports incorrect MAC bindings that routers have
+        learned.
+      - If this option is not set, the comma-separated endpoints in the environment variable E(OVN_SB_DB) are used.
     type: list
     elements: str
 seealso:
@@ -83,10 +87,10 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Has somebody changed rows by hand?
+- name: Detect manual changes in the northbound database
   overlay.ovn.drift_info:
 
-- name: Fail unless this is all there is
+- name: Fail if the database differs from the desired configuration
   overlay.ovn.drift_info:
     document:
       networks:
@@ -97,17 +101,17 @@ EXAMPLES = r"""
 
 RETURN = r"""
 differences:
-  description: What differs. Empty where all agree.
+  description: One message for each detected difference. Empty if there is no drift.
   returned: success
   type: list
   elements: str
-  sample: ["Logical_Switch_Port probe hangs at Logical_Switch overlay-db-ls-int, and bears nobody's mark."]
+  sample: ["Logical_Switch_Port probe is attached to Logical_Switch overlay-db-ls-int and is unmanaged."]
 others:
-  description: What other systems have in these networks, which is no difference.
+  description: Rows that other known systems, such as OpenStack, have added to the networks. These rows do not count as drift.
   returned: success
   type: list
   elements: str
-  sample: ["Logical_Switch_Port vm7 hangs at Logical_Switch overlay-db-ls-int: OpenStack (external_ids:neutron:port_name)."]
+  sample: ["Logical_Switch_Port vm7 is attached to Logical_Switch overlay-db-ls-int: OpenStack (external_ids:neutron:port_name)."]
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module

@@ -7,17 +7,18 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: network
-short_description: Manage a whole OVN network, as LXD builds one
+short_description: Manage an OVN network with routing, DHCP and NAT
 version_added: 0.1.0
 description:
-  - Makes, changes or removes everything that one network needs in the northbound database, in one transaction. A group of
-    gateway chassis, a router with its ports, default routes, address translation and policies against spoofed sources, a
-    switch for the instances and one to the uplink, DHCP and router advertisements, baseline rules, address sets, a port group.
-  - The options are LXD's network options with underscores for dots. The rows are the ones that LXD writes.
-  - All names follow from the base name. V(overlay-NAME) gives V(overlay-NAME-lr), V(overlay-NAME-ls-int),
-    V(overlay-NAME-ls-ext), V(overlay-NAME-lr-lrp-ext) and so on.
-  - Rows of the network that do not follow from the options any more are removed. Rows of others are not touched. So a network is
-    given whole. An option that is left out is back at its default, whatever an earlier task said of it.
+  - Creates, updates or deletes a complete virtual network in the OVN northbound database, in one transaction.
+  - A network consists of a logical router (with ports, default routes, NAT rules and anti-spoofing policies), a logical switch for the
+    instances, a logical switch for the uplink, an HA chassis group for gateway failover, DHCP and router advertisement settings, baseline
+    ACLs, address sets and a port group.
+  - The options are LXD's network options, with underscores instead of dots. The module writes the same OVN objects as LXD.
+  - The names of all OVN objects are derived from O(base_name). For example, V(overlay-NAME) results in V(overlay-NAME-lr),
+    V(overlay-NAME-ls-int), V(overlay-NAME-ls-ext) and V(overlay-NAME-lr-lrp-ext).
+  - Each task must specify the complete network. An omitted option is reset to its default, even if an earlier task set it.
+  - The module deletes the network's database rows that the options no longer require. Unmanaged rows are not modified.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -32,152 +33,169 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The network's name.
+      - The name of the network.
     type: str
     required: true
   base_name:
     description:
-      - What all names in OVN begin with, V(overlay-) and the network's name by default.
-      - Naming the base of a network that another system made, such as V(lxd-net5) or V(incus-net5), takes its rows over.
+      - The prefix of the names of the network's OVN objects. The default is V(overlay-) followed by the network name.
+      - To take over a network that LXD or Incus created, use its prefix, such as V(lxd-net5) or V(incus-net5).
     type: str
   renamed_from:
     description:
-      - The name that the network had before. If there is a network of that name and none of O(name), it becomes this one.
-      - Its rows keep their names and UUIDs, so nothing is made anew and no packet is lost. What belongs to it or speaks of it follows,
-        such as its NICs, forwards, load balancers, peers, and the rules of ACLs that name its peers.
-      - Once that is done it changes nothing. Leave it there, or set O(base_name) to what the result says, so that the rows go on to be
-        known by the old names. Leave it out where the network is made anew.
+      - The previous name of the network. If a network with that name exists and none is called O(name), the network is renamed.
+      - Renaming keeps the names and UUIDs of the OVN objects, so traffic is not interrupted. References from NICs, forwards, load
+        balancers, peerings and ACL rules are updated.
+      - After the rename, keep this option or set O(base_name) to the returned base name, so that the OVN objects keep their original names.
+        Omit this option when you create the network from scratch.
     type: str
   flavor:
     description:
-      - Whose rows are written where LXD and Incus differ. V(incus) reserves the last address of the IPv4 subnet, turns multicast
-        snooping on, sends the search list by DHCPv4 too, says by DHCPv6 whether addresses are handed out, and gives the router as
-        name server in a family for which the uplink has none.
+      - Whether the network follows the behavior of LXD or of Incus where the two differ.
+      - V(incus) reserves the last address of the IPv4 subnet, enables multicast snooping, also sends the DNS search list through DHCPv4,
+        and marks DHCPv6 as stateful or stateless. It also advertises the router as DNS server for an address family in which the uplink has
+        no DNS server.
     type: str
     choices: [lxd, incus]
     default: lxd
   network:
     description:
-      - The uplink, one of O(uplinks) or one that the database remembers. V(none) makes a network that reaches no
-        other; when it has no subnets either, it is a switch alone.
-      - LXD picks the uplink itself when there is one only. Here it has to be named; unset is V(none), so that a second uplink
-        changes nothing.
+      - The name of the uplink that connects the network to the physical network. The uplink must be listed in O(uplinks) or already be
+        stored in the northbound database.
+      - V(none) creates an isolated network. An isolated network without subnets consists of a logical switch only.
+      - Unlike in LXD, the uplink is never selected automatically, so adding a second uplink does not affect existing networks.
     type: str
     default: none
   uplinks:
     description:
-      - The uplinks that networks may use. It is fine to give all of them.
-      - The options are those of LXD's networks of type physical and bridge. What a network uses is remembered in the database, so
-        that later tasks need not give it again. With O(state=absent) it goes with the last network on it.
+      - Definitions of the uplinks (external physical networks) that the network can connect to. The list may include unused uplinks.
+      - The suboptions correspond to the options of LXD's C(physical) and C(bridge) network types.
+      - The uplink that the network uses is stored in the northbound database, so later tasks do not need to repeat it. With
+        O(state=absent), the uplink is deleted together with its last network.
     type: list
     elements: dict
     suboptions:
       name:
         description:
-          - The uplink's name, which is also the name of the physical network in the chassis' bridge mappings.
+          - The name of the uplink. It is also the physical network name in the bridge mappings of each chassis.
         type: str
         required: true
       type:
         description:
-          - LXD's type, which says how the gateway is given. V(physical) is a gateway somewhere outside, V(bridge) a bridge of the
-            hosts whose own address is the gateway. What C(parent) is each host sees for itself, see M(overlay.ovn.uplink).
+          - The LXD network type of the uplink, which determines where the gateway is. With V(physical), the gateway is an external router.
+            With V(bridge), the gateway is the address of a bridge on the hosts.
+          - Each host detects the type of the parent interface independently of this option, see M(overlay.ovn.uplink).
         type: str
         choices: [physical, bridge]
         default: physical
       parent:
         description:
-          - The uplink's interface on the hosts, see M(overlay.ovn.uplink). It does not change the network's rows, but that with V(none)
-            a network with O(flavor=incus) has no gateways.
+          - The host interface or bridge that carries the uplink, see M(overlay.ovn.uplink).
+          - The parent does not change the network's OVN configuration, except that V(none) leaves a network with O(flavor=incus) without
+            gateway chassis.
         type: str
       mtu:
         description:
-          - The MTU of the uplink's interface on the hosts, in bytes, V(576) to V(65535). It does not change the network's rows.
+          - The MTU of the uplink's host interface, from V(576) to V(65535) bytes. This is a host setting and does not change the network's
+            OVN configuration.
         type: int
       vlan:
         description:
-          - The VLAN of the uplink on the hosts' interface, V(1) to V(4094). It does not change the network's rows.
+          - The VLAN ID of the uplink on its host interface, from V(1) to V(4094). This is a host setting and does not change the network's
+            OVN configuration.
         type: int
       gvrp:
         description:
-          - Whether the hosts announce the VLAN by GVRP. It does not change the network's rows.
+          - Whether the hosts register the uplink's VLAN through GVRP. This is a host setting and does not change the network's OVN
+            configuration.
         type: bool
       ipv4_address:
         description:
-          - Address and prefix length of an uplink of O(uplinks[].type=bridge), which is the gateway, or V(none).
+          - For an uplink with O(uplinks[].type=bridge), the IPv4 address of the bridge in CIDR notation, or V(none). Networks use this
+            address as their gateway.
         type: str
       ipv4_gateway:
         description:
-          - Address and prefix length of the gateway of an uplink of O(uplinks[].type=physical), such as V(198.18.1.1/24).
-            Without it networks get no IPv4 there.
+          - For an uplink with O(uplinks[].type=physical), the IPv4 address of the upstream gateway in CIDR notation, such as
+            V(198.18.1.1/24). If omitted, networks have no IPv4 connectivity through the uplink.
         type: str
       ipv4_gateway_hwaddr:
         description:
-          - The gateway's Ethernet address, for routers that shall not ask for it.
+          - The static MAC address of the uplink's IPv4 gateway. OVN routers use it instead of resolving the gateway through ARP.
         type: str
       ipv4_ovn_ranges:
         description:
-          - Addresses that routers may take, as V(FIRST-LAST). Needed with the gateway.
-          - The gateway's, the network's and the broadcast address may lie in them, and no router gets these.
+          - The IPv4 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. Required if the uplink has
+            an IPv4 gateway.
+          - The ranges may include the gateway, network and broadcast addresses, which are never allocated.
         type: list
         elements: str
       ipv4_dhcp_ranges:
         description:
-          - Addresses that a DHCP server of the uplink hands out, as V(FIRST-LAST). Routers must not have them.
+          - The IPv4 ranges, as V(FIRST-LAST), that an existing DHCP server on the uplink assigns. OVN routers must not use these addresses.
         type: list
         elements: str
       ipv4_routes:
         description:
-          - Prefixes that are routed to the uplink, such as V(203.0.113.0/24).
-          - Addresses of forwards and load balancers must lie in them. So must subnets without translation, when there are any.
+          - The IPv4 prefixes that the physical network routes to the uplink, such as V(203.0.113.0/24).
+          - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the subnets of
+            networks without NAT must also be within them.
         type: list
         elements: str
       ipv4_routes_anycast:
         description:
-          - Whether several networks may show the same addresses. Needs O(uplinks[].ovn_ingress_mode=routed).
+          - Whether several networks may use the same external IPv4 addresses on the uplink (anycast). Requires
+            O(uplinks[].ovn_ingress_mode=routed).
         type: bool
       ipv6_address:
         description:
-          - Address and prefix length of an uplink of O(uplinks[].type=bridge), which is the gateway, or V(none).
+          - For an uplink with O(uplinks[].type=bridge), the IPv6 address of the bridge in CIDR notation, or V(none). Networks use this
+            address as their gateway.
         type: str
       ipv6_gateway:
         description:
-          - Address and prefix length of the gateway of an uplink of O(uplinks[].type=physical), such as V(fd42:18:1::1/64).
-            Without it networks get no IPv6 there.
+          - For an uplink with O(uplinks[].type=physical), the IPv6 address of the upstream gateway in CIDR notation, such as
+            V(fd42:18:1::1/64). If omitted, networks have no IPv6 connectivity through the uplink.
         type: str
       ipv6_gateway_hwaddr:
         description:
-          - The gateway's Ethernet address, for routers that shall not ask for it.
+          - The static MAC address of the uplink's IPv6 gateway. OVN routers use it instead of resolving the gateway through neighbor
+            discovery.
         type: str
       ipv6_ovn_ranges:
         description:
-          - Addresses that routers may take, as V(FIRST-LAST). Without it a router's address follows from its Ethernet address.
-          - Needed with the gateway of a prefix longer than /64.
+          - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. If omitted, a router's
+            address is derived from its MAC address.
+          - Routers need these ranges if the uplink's IPv6 prefix is longer than /64.
         type: list
         elements: str
       ipv6_dhcp_ranges:
         description:
-          - Addresses that a DHCP server of the uplink hands out, as V(FIRST-LAST). Routers must not have them.
+          - The IPv6 ranges, as V(FIRST-LAST), that an existing DHCP server on the uplink assigns. OVN routers must not use these addresses.
         type: list
         elements: str
       ipv6_routes:
         description:
-          - Prefixes that are routed to the uplink, such as V(2001:db8:77::/64).
-          - Addresses of forwards and load balancers must lie in them. So must subnets without translation, when there are any.
+          - The IPv6 prefixes that the physical network routes to the uplink, such as V(2001:db8:77::/64).
+          - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the subnets of
+            networks without NAT must also be within them.
         type: list
         elements: str
       ipv6_routes_anycast:
         description:
-          - Whether several networks may show the same addresses. Needs O(uplinks[].ovn_ingress_mode=routed).
+          - Whether several networks may use the same external IPv6 addresses on the uplink (anycast). Requires
+            O(uplinks[].ovn_ingress_mode=routed).
         type: bool
       dns_nameservers:
         description:
-          - Name servers that instances are given. The gateways by default.
+          - The DNS servers that networks on this uplink advertise to their instances. The default is the uplink's gateway addresses.
         type: list
         elements: str
       ovn_ingress_mode:
         description:
-          - How the outside reaches addresses behind routers. With V(l2proxy) routers answer for them on the uplink, with V(routed)
-            the uplink's gateway has routes to them.
+          - How inbound traffic from the uplink reaches addresses behind OVN routers.
+          - With V(l2proxy), the routers answer ARP and neighbor discovery requests for these addresses. With V(routed), the upstream
+            gateway must have routes to them.
         type: str
         choices: [l2proxy, routed]
         default: l2proxy
@@ -187,276 +205,292 @@ options:
         type: str
       user:
         description:
-          - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
+          - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
         type: dict
   chassis:
     description:
-      - Chassis (their system-ids) that join the network's gateway group. Those in it already stay, unless the network gets another uplink.
-      - Each gets a priority that follows from the names of the network and the chassis alone, unless O(chassis_order) names it;
-        the chassis that is up and has the highest carries the network's traffic to the uplink.
-      - A chassis that was evacuated does not join. To take one out of all networks, see M(overlay.ovn.chassis_membership).
+      - The system IDs of the chassis to add to the network's HA chassis group as gateways. Existing members are kept unless the network
+        moves to another uplink.
+      - The available chassis with the highest priority carries the network's uplink traffic, and the others stand by for failover.
+        Priorities are derived from the network and chassis names, unless O(chassis_order) lists the chassis.
+      - An evacuated chassis is not added. To remove a chassis from all networks, use M(overlay.ovn.chassis_membership).
     type: list
     elements: str
   chassis_absent:
     description:
-      - Chassis that leave the network's gateway group. The way back of a change names those that joined by it.
-      - Where no other would be left they stay, with a warning, for the network would lose its uplink; unless O(chassis) is an empty list.
+      - The system IDs of the chassis to remove from the network's HA chassis group. Rollback data uses this option for the chassis that a
+        change added.
+      - If no gateway would remain, the module keeps the chassis and warns, because the network would lose its uplink. To remove them
+        anyway, set O(chassis) to an empty list.
     type: list
     elements: str
   chassis_order:
     description:
-      - Chassis in the order in which they shall be the gateway. The first of them that is up is it. Members that are not named
-        come after them.
-      - A chassis joins by O(chassis), not by this.
+      - The gateway chassis of the network in order of preference. The first available chassis is the active gateway, and unlisted members
+        have lower priorities.
+      - This option only sets priorities. Use O(chassis) to add a gateway chassis.
     type: list
     elements: str
   bridge_hwaddr:
     description:
-      - The Ethernet address of the router. It follows from the base name by default.
+      - The MAC address of the network's router. By default it is derived from O(base_name).
     type: str
   bridge_mtu:
     description:
-      - The MTU of the instances' interfaces, in bytes, V(68) to V(16384).
-      - By default what Geneve leaves of O(encap_mtu), and V(1500) at most.
+      - The MTU of the instances' interfaces, from V(68) to V(16384) bytes. The default is O(encap_mtu) minus the Geneve overhead, up to
+        V(1500).
+      - IPv6 needs an MTU of at least V(1280). A lower value on a network with IPv6 router advertisements causes a warning.
     type: int
   encap_mtu:
     description:
-      - The MTU of the interfaces that carry the tunnels between the chassis, in bytes; the smallest, if they differ.
-      - Geneve takes 58 bytes of it over IPv4 and 78 over IPv6. What was given last counts when it is left out, and V(1500) if none
-        ever was.
+      - The MTU of the underlay interfaces that carry the tunnels between chassis, in bytes. If the hosts differ, use the smallest value.
+      - The Geneve overhead is 58 bytes over IPv4 and 78 bytes over IPv6.
+      - If omitted, the previously set underlay MTU is kept, or V(1500) is used if none was set.
     type: int
   encap_ip:
     description:
-      - An address of the tunnels, of which only the family matters here. IPv4 by default.
+      - The IP address of any tunnel endpoint. Only its address family is used, to calculate the Geneve overhead. By default IPv4 is
+        assumed.
     type: str
   bridge_external_interfaces:
     description:
-      - Interfaces of hosts that are joined to the network, each with a port of its own.
-      - The host's side is a port of the integration bridge whose O(overlay.ovn.ovs_port#module:interface_external_ids) say
-        C(iface-id), the name C(BASE-external-CHASSIS-NAME), see M(overlay.ovn.ovs_port).
+      - Host interfaces to bridge into the network. Each interface gets its own logical switch port.
+      - On the host, add the interface to the integration bridge with M(overlay.ovn.ovs_port), and set C(iface-id) in
+        O(overlay.ovn.ovs_port#module:interface_external_ids) to C(BASE-external-CHASSIS-NAME), where BASE is the network's base name.
     type: list
     elements: dict
     suboptions:
       chassis:
         description:
-          - The host's chassis (its system-id).
+          - The system ID of the chassis that has the interface.
         type: str
         required: true
       name:
         description:
-          - The interface, at most 15 characters.
+          - The name of the host interface, up to 15 characters.
         type: str
         required: true
       parent:
         description:
-          - The interface that C(name) is a VLAN of. The database remembers it for whoever makes it on the host. It makes no rows.
+          - The parent interface, if the external interface is a VLAN interface. The value is only stored, so you must create the VLAN
+            interface on the host yourself.
         type: str
       vlan:
         description:
-          - The VLAN, with C(parent). Remembered like it.
+          - The VLAN ID of the external interface on C(parent). The value is only stored, so you must create the VLAN interface on the host
+            yourself.
         type: int
   bridge_multicast_snooping:
     description:
-      - Whether the switch learns who listens to which multicast group. Left to OVN by default, V(true) with O(flavor=incus).
+      - Whether to enable multicast (IGMP and MLD) snooping on the network's switch. The default is V(true) with O(flavor=incus), and OVN's
+        default otherwise.
     type: bool
   bridge_multicast_relay:
     description:
-      - Whether the router forwards multicast. Left to OVN by default, V(false) with O(flavor=incus).
+      - Whether the network's router forwards multicast traffic. The default is V(false) with O(flavor=incus), and OVN's default otherwise.
     type: bool
   dns_domain:
     description:
-      - The domain of the instances' names, V(ovn) by default.
+      - The DNS domain of the instances in the network. The default is V(ovn).
     type: str
   dns_search:
     description:
-      - The domains that instances search, O(dns_domain) by default.
+      - The DNS search domains to advertise to instances. The default is O(dns_domain).
     type: list
     elements: str
   dns_nameservers:
     description:
-      - Name servers that instances are given. Those of the uplink by default, and the router where there is no uplink.
+      - The DNS servers to advertise to instances. The default is the uplink's DNS servers, or the router's address if the network has no
+        uplink.
     type: list
     elements: str
   dns_mode:
     description:
-      - Whether OVN answers for the names of the instances.
+      - Whether OVN answers DNS queries for instance names (V(managed)) or not (V(none)). In both modes, instances are published in the
+        network's DNS zones.
     type: str
     choices: [managed, none]
     default: managed
   dns_zone_forward:
     description:
-      - Zones that the names of the instances are published in. They make no rows; the database remembers them.
+      - The forward DNS zones in which to publish the instance names. The zone names are stored for M(overlay.ovn.network_zone), which
+        writes the zone files.
     type: list
     elements: str
   dns_zone_reverse_ipv4:
     description:
-      - The zone that the IPv4 addresses of the instances are published in, below V(in-addr.arpa).
+      - The reverse DNS zone in which to publish the IPv4 addresses of the instances. The name must end in V(in-addr.arpa).
     type: str
   dns_zone_reverse_ipv6:
     description:
-      - The zone that the IPv6 addresses of the instances are published in, below V(ip6.arpa).
+      - The reverse DNS zone in which to publish the IPv6 addresses of the instances. The name must end in V(ip6.arpa).
     type: str
   ipv4_address:
     description:
-      - The router's address in the network, with the prefix length of the subnet, such as V(10.10.1.1/24). V(none) for no IPv4.
-      - V(auto), which is the default, keeps the subnet that the network has. A new network gets one that follows from its base
-        name and overlaps no other.
+      - The router's IPv4 address and the network's subnet in CIDR notation, such as V(10.10.1.1/24). V(none) disables IPv4.
+      - The default, V(auto), keeps the subnet of an existing network. A new network gets an unused subnet derived from O(base_name).
     type: str
   ipv4_dhcp:
     description:
-      - Whether instances get their addresses by DHCP.
+      - Whether OVN provides IPv4 addresses to instances through DHCP.
     type: bool
     default: true
   ipv4_dhcp_expiry:
     description:
-      - For how long instances get an address, such as V(90m) or V(1h30m). A bare number is seconds. V(1h) by default.
+      - The DHCP lease time, such as V(90m) or V(1h30m). A number without a unit means seconds. The default is V(1h).
     type: str
   ipv4_dhcp_gateway:
     description:
-      - The default gateway that instances are given, or V(none). The router by default.
+      - The default gateway that DHCP advertises to instances, or V(none) for no gateway. The default is the router's address.
     type: str
   ipv4_dhcp_ranges:
     description:
-      - Addresses to hand out, as V(FIRST-LAST). The whole subnet by default.
+      - The IPv4 ranges, as V(FIRST-LAST), from which NICs get automatic addresses. The default is the whole subnet.
     type: list
     elements: str
   ipv4_dhcp_routes:
     description:
-      - Routes that instances are given, each a network and its gateway, such as V(10.20.0.0/16,10.10.1.9).
-      - Many clients ignore the default gateway when they are given routes. Add it as V(0.0.0.0/0,10.10.1.1).
+      - Static routes that DHCP advertises to instances, each as a prefix and its next hop, such as V(10.20.0.0/16,10.10.1.9).
+      - Many DHCP clients ignore the default gateway when they receive static routes, so include a default route such as
+        V(0.0.0.0/0,10.10.1.1).
     type: list
     elements: str
   ipv4_l3only:
     description:
-      - Whether instances reach each other through the router only. Their addresses then are alone on their links.
-      - OVN sends the mask of the subnet before the one that says so. Clients that take the first, as dhcpcd and udhcpc do,
-        still reach each other directly.
+      - Whether IPv4 traffic between instances goes through the router (layer 3 only mode). DHCP then advertises a /32 netmask.
+      - OVN sends the subnet's netmask before the /32 netmask. DHCP clients that use the first one, such as dhcpcd and udhcpc, still
+        communicate directly.
     type: bool
     default: false
   ipv4_nat:
     description:
-      - Whether the router hides the subnet behind its own address on the uplink. By default only when O(ipv4_address=auto).
+      - Whether to apply source NAT (SNAT) to outbound IPv4 traffic, using the router's address on the uplink. The default is V(true) for a
+        network with an uplink and O(ipv4_address=auto), and V(false) otherwise.
     type: bool
   ipv4_nat_address:
     description:
-      - The address to hide the subnet behind instead. Needs an uplink whose C(ovn_ingress_mode) is V(routed).
+      - The IPv4 address to use for source NAT instead of the router's address on the uplink. Requires an uplink with
+        C(ovn_ingress_mode=routed).
     type: str
   ipv6_address:
     description:
-      - The router's address in the network, with the prefix length of the subnet, such as V(fd42:10:1::1/64). V(none) for no IPv6.
-      - V(auto), which is the default, keeps the subnet that the network has. A new network gets one that follows from its base
-        name and overlaps no other.
-      - OVN chooses addresses for NICs in a /64 alone. In a subnet of another length a NIC has the IPv6 address that
-        it is given.
+      - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
+      - The default, V(auto), keeps the subnet of an existing network. A new network gets an unused subnet derived from O(base_name).
+      - NICs get automatic IPv6 addresses only in a /64 subnet. With any other prefix length, a NIC needs a static IPv6 address.
     type: str
   ipv6_dhcp:
     description:
-      - Whether instances can ask by DHCPv6. Router advertisements are sent in any case, see O(ipv6_ra).
-      - Instances make addresses of their own in a /64 alone. A longer prefix needs V(false) here, a shorter one
-        V(false) or O(ipv6_dhcp_stateful=true).
+      - Whether OVN answers DHCPv6 requests from instances. Router advertisements are controlled separately by O(ipv6_ra).
+      - Stateless address autoconfiguration (SLAAC) works only in a /64 subnet. For a longer prefix, set this option to V(false). For a
+        shorter prefix, set it to V(false) or use O(ipv6_dhcp_stateful=true).
     type: bool
     default: true
   ipv6_dhcp_stateful:
     description:
-      - Whether instances get their addresses by DHCPv6 instead of making them from the advertised prefix.
+      - Whether instances get their IPv6 addresses through stateful DHCPv6 instead of stateless address autoconfiguration (SLAAC).
     type: bool
     default: false
   ipv6_l3only:
     description:
-      - Whether instances reach each other through the router only. Needs O(ipv6_dhcp_stateful) where O(ipv6_dhcp) is on.
+      - Whether IPv6 traffic between instances goes through the router (layer 3 only mode). Requires O(ipv6_dhcp_stateful=true) if
+        O(ipv6_dhcp) is enabled.
     type: bool
     default: false
   ipv6_nat:
     description:
-      - Whether the router hides the subnet behind its own address on the uplink. By default only when O(ipv6_address=auto).
+      - Whether to apply source NAT (SNAT) to outbound IPv6 traffic, using the router's address on the uplink. The default is V(true) for a
+        network with an uplink and O(ipv6_address=auto), and V(false) otherwise.
     type: bool
   ipv6_nat_address:
     description:
-      - The address to hide the subnet behind instead. Needs an uplink whose C(ovn_ingress_mode) is V(routed).
+      - The IPv6 address to use for source NAT instead of the router's address on the uplink. Requires an uplink with
+        C(ovn_ingress_mode=routed).
     type: str
   ipv6_ra:
     description:
-      - Whether the router advertises itself and its prefix.
+      - Whether the network's router sends IPv6 router advertisements.
     type: bool
     default: true
   l2proxy:
     description:
-      - How the router answers on an uplink whose C(ovn_ingress_mode) is V(l2proxy) for addresses behind it.
-      - V(dnat_and_snat), as LXD does it, is one translation of each address to itself. V(arp_proxy), as Incus does it, is one
-        option of a port for all of them. The default follows from O(flavor).
-      - With V(arp_proxy) all gateways of the network answer, not the one at work alone, so a switch on the wire may take a wrong one for
-        the router until the router sends something. V(dnat_and_snat) is the better choice where there are several.
+      - How the router implements proxy ARP and proxy neighbor discovery on an uplink with C(ovn_ingress_mode=l2proxy).
+      - V(dnat_and_snat) creates one NAT rule per address, which maps the address to itself. This is the default with O(flavor=lxd).
+      - V(arp_proxy) lists all addresses in one port option. This is the default with O(flavor=incus).
+      - Prefer V(dnat_and_snat) if the network has several gateway chassis. With V(arp_proxy), standby gateways also answer, so a physical
+        switch may send traffic to the wrong chassis until the router next sends a packet.
     type: str
     choices: [dnat_and_snat, arp_proxy]
   security_acls:
     description:
-      - ACLs that are in force on all NICs of the network, see M(overlay.ovn.network_acl).
+      - The names of the ACLs to apply to all NICs in the network, see M(overlay.ovn.network_acl).
     type: list
     elements: str
   security_acls_default_ingress_action:
     description:
-      - What becomes of a packet to an instance that no ACL names, V(reject) by default. Only where ACLs are in force.
+      - The action for packets to an instance that match no ACL rule. The default is V(reject). Applies only to NICs that have at least one
+        ACL.
     type: str
     choices: [allow, reject, drop]
   security_acls_default_ingress_logged:
     description:
-      - Whether such packets are logged.
+      - Whether to log packets to an instance that match no ACL rule.
     type: bool
   security_acls_default_egress_action:
     description:
-      - What becomes of a packet from an instance that no ACL names, V(reject) by default. Only where ACLs are in force.
+      - The action for packets from an instance that match no ACL rule. The default is V(reject). Applies only to NICs that have at least
+        one ACL.
     type: str
     choices: [allow, reject, drop]
   security_acls_default_egress_logged:
     description:
-      - Whether such packets are logged.
+      - Whether to log packets from an instance that match no ACL rule.
     type: bool
   tunnels:
     description:
-      - Tunnels to hosts outside that the network is extended to, as Incus describes them. The database remembers them for whoever
-        makes them on the hosts. As with Incus they change none of the network's rows.
+      - Definitions of tunnels that extend the network to external hosts, like the C(tunnel.*) options of Incus.
+      - The definitions are only stored and create no OVN objects. You must create the tunnels on the hosts yourself.
     type: list
     elements: dict
     suboptions:
       name:
         description:
-          - The tunnel's name.
+          - The name of the tunnel.
         type: str
         required: true
       protocol:
         description:
-          - How packets are wrapped.
+          - The encapsulation protocol of the tunnel.
         type: str
         choices: [gre, vxlan]
         required: true
       local:
         description:
-          - The address of the tunnel's end on our side. Needed with V(gre).
+          - The IP address of the local tunnel endpoint. Required for GRE tunnels.
         type: str
       remote:
         description:
-          - The addresses of the other ends. Needed with V(gre).
+          - The IP addresses of the remote tunnel endpoints. Required for GRE tunnels.
         type: list
         elements: str
       port:
         description:
-          - The UDP port of V(vxlan).
+          - The UDP port of a VXLAN tunnel.
         type: int
       id:
         description:
-          - The network identifier of V(vxlan).
+          - The network identifier (VNI) of a VXLAN tunnel.
         type: int
       group:
         description:
-          - The multicast group of V(vxlan), where C(remote) is not given.
+          - The multicast group address of a VXLAN tunnel, used if C(remote) is not set.
         type: str
       interface:
         description:
-          - The interface of the host for the multicast group.
+          - The host interface for the tunnel's multicast traffic.
         type: str
       ttl:
         description:
-          - The time to live of packets to the multicast group.
+          - The time to live (TTL) of the tunnel's multicast packets.
         type: int
   description:
     description:
@@ -464,25 +498,29 @@ options:
     type: str
   user:
     description:
-      - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
+      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
     type: dict
   volatile_bridge_hwaddr:
     description:
-      - The router's Ethernet address where O(bridge_hwaddr) is not given. A router that is taken over keeps the one it has.
+      - The MAC address of the network's router if O(bridge_hwaddr) is not set. A router taken over from LXD or Incus keeps its existing MAC
+        address.
     type: str
   volatile_network_ipv4_address:
     description:
-      - The router's address on the uplink. By default the first of the uplink's ranges that no router has, and kept from then on.
+      - The router's IPv4 address on the uplink. By default the router gets the first free address in the uplink's C(ipv4_ovn_ranges) and
+        keeps it.
     type: str
   volatile_network_ipv6_address:
     description:
-      - The router's address on the uplink. By default the first of the uplink's ranges that no router has, and kept from then on.
+      - The router's IPv6 address on the uplink. By default the router gets the first free address in the uplink's C(ipv6_ovn_ranges) and
+        keeps it.
     type: str
   force:
     description:
-      - With O(state=absent), remove the network although NICs, forwards, load balancers or peerings are left in it, and them too.
-      - Else let O(ipv4_dhcp_ranges), or the router's address, take addresses from NICs that OVN chose them for. It gives such an address
-        to the next NIC, and an instance uses it until its lease ends.
+      - With O(state=absent), delete the network together with its remaining NICs, forwards, load balancers and peerings.
+      - With O(state=present), allow a change of O(ipv4_dhcp_ranges) or of the router's address that releases automatically assigned NIC
+        addresses. This risks duplicate addresses, because a released address can go to another NIC while the instance still holds its DHCP
+        lease.
     type: bool
     default: false
 seealso:
@@ -490,18 +528,18 @@ seealso:
   - module: overlay.ovn.networks
   - module: overlay.ovn.uplink
   - name: LXD, OVN network
-    description: The configuration options whose names this module uses.
+    description: The LXD network options whose names this module follows.
     link: https://documentation.ubuntu.com/lxd/latest/reference/network_ovn/
   - name: LXD, physical network
-    description: The options of uplinks.
+    description: The LXD options that correspond to the uplink options.
     link: https://documentation.ubuntu.com/lxd/latest/reference/network_physical/
   - name: Incus, OVN network
-    description: The options that only Incus has, for multicast, name servers, leases, router advertisements and tunnels.
+    description: The Incus-specific options for multicast, DNS servers, DHCP leases, router advertisements and tunnels.
     link: https://linuxcontainers.org/incus/docs/main/reference/network_ovn/
 """
 
 EXAMPLES = r"""
-- name: A network behind the uplink UPLINK, with three gateway chassis
+- name: Create a dual-stack network with NAT and three gateway chassis
   overlay.ovn.network:
     name: net1
     network: UPLINK
@@ -517,12 +555,12 @@ EXAMPLES = r"""
     ipv6_address: fd42:10:1::1/64
     ipv6_nat: true
 
-- name: A network that is left to choose its subnets, and translates them
+- name: Create a network with automatic subnets and NAT
   overlay.ovn.network:
     name: net2
     network: UPLINK
 
-- name: A network whose addresses the outside has routes to
+- name: Create a routed network without NAT
   overlay.ovn.network:
     name: net3
     network: ROUTED
@@ -537,13 +575,13 @@ EXAMPLES = r"""
     ipv4_dhcp_expiry: 12h
     ipv6_address: none
 
-- name: A network that reaches no other
+- name: Create an isolated network
   overlay.ovn.network:
     name: quiet
     ipv4_address: 10.10.9.1/24
     ipv6_address: none
 
-- name: Remove a network
+- name: Delete a network
   overlay.ovn.network:
     name: net1
     state: absent
@@ -551,22 +589,25 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovn-nbctl \\", "  -- set Logical_Router_Port 7d0c 'mac=\"00:16:3e:aa:bb:cc\"'"]
 diff:
-  description: What changes, the options of the entries first, then row by row. The same in check mode and after.
+  description:
+    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
+      value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Logical_Router overlay-net1-lr", "before": {}, "after": {"name": "overlay-net1-lr"}}]
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
-    - C(plan.entries) is the same of the entries, in the words of the options.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
   returned: success
   type: dict
   sample:
@@ -577,24 +618,24 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 network:
-  description: What the network is, defaults and allocated addresses filled in.
+  description: The effective settings of the network, including defaults and allocated addresses.
   returned: when O(state=present)
   type: dict
   contains:
     name:
-      description: The network's name.
+      description: The name of the network.
       type: str
       returned: always
     network:
-      description: The uplink, or V(none).
+      description: The name of the network's uplink, or V(none).
       type: str
       returned: always
     base_name:
-      description: What all names in OVN begin with.
+      description: The prefix of the names of the network's OVN objects.
       type: str
       returned: always
     hwaddr:
-      description: The Ethernet address of the router.
+      description: The MAC address of the network's router.
       type: str
       returned: always
     mtu:
@@ -602,24 +643,24 @@ network:
       type: int
       returned: always
     ipv4_address:
-      description: The router's address in the network.
+      description: The router's IPv4 address in the network, in CIDR notation. Null if the network has no IPv4 subnet.
       type: str
       returned: always
     ipv6_address:
-      description: The router's address in the network.
+      description: The router's IPv6 address in the network, in CIDR notation. Null if the network has no IPv6 subnet.
       type: str
       returned: always
     uplink_ipv4_address:
-      description: The router's address on the uplink.
+      description: The router's IPv4 address on the uplink.
       type: str
       returned: always
     uplink_ipv6_address:
-      description: The router's address on the uplink.
+      description: The router's IPv6 address on the uplink.
       type: str
       returned: always
 previous:
-  description: The way back. As the options of M(overlay.ovn.networks) it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

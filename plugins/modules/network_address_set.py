@@ -7,12 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: network_address_set
-short_description: Manage a set of addresses for ACLs of OVN networks
+short_description: Manage a named set of IP addresses for network ACLs
 version_added: 0.1.0
 description:
-  - A set of addresses that rules of ACLs name as V($NAME). When it changes, no rule needs to.
-  - In OVN it is two address sets, C(overlay_set_NAME_ip4) and C(overlay_set_NAME_ip6), with dots for dashes.
-  - A set that a rule names cannot be removed.
+  - Creates, updates or deletes a set of IP addresses that ACL rules reference as V($NAME). You can change the addresses without editing the
+    rules.
+  - In OVN, the set is stored as the two address sets C(overlay_set_NAME_ip4) and C(overlay_set_NAME_ip6), with dashes in the name replaced
+    by dots.
+  - An address set cannot be deleted while an ACL rule references it.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -26,45 +28,45 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The set's name, 1 to 63 letters, digits and dashes, beginning with a letter and not ending with a dash.
+      - The name of the address set. Use 1 to 63 letters, digits and dashes, with no dash at the start or end.
     type: str
     required: true
   base_name:
     description:
-      - What the names of its rows begin with, C(overlay_set_NAME) by default. With V(incus_set1), the rows that Incus made for its
-        first set are taken over.
+      - The prefix of the names of the OVN address sets. The default is C(overlay_set_NAME).
+      - To take over an address set that Incus created, use its prefix, such as V(incus_set1).
     type: str
   description:
     description:
-      - What it is for. The database remembers it, OVN does nothing with it.
+      - A free-form description of the address set. It is stored in the northbound database and has no effect on traffic.
     type: str
   addresses:
     description:
-      - Addresses, networks in CIDR form, and ranges of up to 256 addresses such as V(10.0.0.10-10.0.0.19), of both families.
-        Exactly these.
+      - The complete list of IPv4 and IPv6 addresses in the set. Existing addresses that are not listed are removed.
+      - An item can be an IP address, a network in CIDR notation, or a range of up to 256 addresses such as V(10.0.0.10-10.0.0.19).
     type: list
     elements: str
   user:
     description:
-      - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
+      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
     type: dict
 seealso:
   - module: overlay.ovn.network_acl
   - module: overlay.ovn.networks
   - module: overlay.ovn.address_set
-    description: Address sets in OVN's own words.
+    description: Manage a single OVN address set row directly.
   - name: Incus, network address sets
-    description: The feature whose names this module uses.
+    description: The upstream feature whose option names this module follows.
     link: https://linuxcontainers.org/incus/docs/main/howto/network_address_sets/
 """
 
 EXAMPLES = r"""
-- name: The networks of the partners
+- name: Create an address set of partner networks
   overlay.ovn.network_address_set:
     name: partners
     addresses: [198.18.64.0/24, 198.18.70.10-198.18.70.19, "fd42:64::/64"]
 
-- name: An ACL that speaks of them
+- name: Allow HTTPS from the partner networks
   overlay.ovn.network_acl:
     name: web
     ingress:
@@ -73,16 +75,16 @@ EXAMPLES = r"""
         destination_port: 443
         source: $partners
 
-- name: One partner less
+- name: Remove an address range from the set
   overlay.ovn.network_address_set:
     name: partners
     addresses: [198.18.64.0/24, "fd42:64::/64"]
 
-- name: No rule speaks of them any more
+- name: Remove the ACL rule that references the set
   overlay.ovn.network_acl:
     name: web
 
-- name: Remove the set
+- name: Delete the address set
   overlay.ovn.network_address_set:
     name: partners
     state: absent
@@ -90,13 +92,15 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovn-nbctl \\", "  -- set Address_Set 4f1c addresses=198.18.64.0/24"]
 diff:
-  description: What changes, the options of the entries first, then row by row. The same in check mode and after.
+  description:
+    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
+      value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -107,9 +111,10 @@ diff:
       after: {addresses: [198.18.64.0/24]}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
-    - C(plan.entries) is the same of the entries, in the words of the options.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
   returned: success
   type: dict
   sample:
@@ -120,8 +125,8 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 previous:
-  description: The way back. As the options of M(overlay.ovn.networks) it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -7,14 +7,19 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: network_forward
-short_description: Manage an address whose packets go to instances of a network
+short_description: Manage a port forward or floating IP of an OVN network
 version_added: 0.1.0
 description:
-  - What comes to O(listen_address) goes to instances of the network, all of it or port by port. As LXD's network forwards do.
-  - It works from the outside, from other networks, and from the instances of the network itself.
-  - In OVN it is a load balancer for TCP and one for UDP, C(BASE-lb-ADDRESS-tcp) and C(BASE-lb-ADDRESS-udp), at the network's router and
-    at its switch. A network with C(flavor=incus) translates the default target's address instead and has a route to the address.
-  - Ports that are not named any more are closed. Other entries and rows of others are not touched.
+  - Forwards traffic for O(listen_address) to instances in a network, like an LXD network forward. You can forward individual ports or the
+    whole address (a floating IP).
+  - An external listen address is reachable from the uplink, from other networks and from the network's own instances.
+  - In OVN, a network forward consists of the load balancers C(BASE-lb-ADDRESS-tcp) and C(BASE-lb-ADDRESS-udp), where BASE is the network's
+    base name. They are attached to the network's router and switch.
+  - The OVN load balancers are also attached to the switch of a peer network if the listen address is internal, or if the peer uses the same
+    uplink without NAT and without anycast routes. The peer's egress ACL rules then see the target address.
+  - In a network with C(flavor=incus), the router also has a route to the listen address. The default target of an external address is then
+    a DNAT rule, plus the load balancer C(BASE-lb-ADDRESS-default) on the switch.
+  - Ports that the task does not list are no longer forwarded. Other resources and unmanaged rows are not modified.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,80 +33,84 @@ extends_documentation_fragment:
 options:
   network:
     description:
-      - The network whose instances answer, one of M(overlay.ovn.network).
+      - The name of the network that contains the target instances, see M(overlay.ovn.network).
     type: str
     required: true
   listen_address:
     description:
-      - The address that is listened on. It names the forward within its network.
-      - It lies in C(ipv4_routes) or C(ipv6_routes) of the network's uplink, or is the network's own router's on the uplink.
-        An address of the network's own subnet that nobody has is fine too, for what only the network and its peers reach.
-      - V(0.0.0.0) and V(::) mean the first address of the uplink's routes that nobody has. It is kept from then on.
-      - On an uplink with C(ovn_ingress_mode=l2proxy) routers answer on its wire for it, in the uplink's subnet or not.
-      - Nobody else on the uplink may have it, no other forward or load balancer, no router and no NIC, unless the uplink is routed
-        and has C(ipv4_routes_anycast) or C(ipv6_routes_anycast).
+      - The IP address on which the forward receives traffic. The address identifies the forward within its network.
+      - An external listen address must be within the uplink's C(ipv4_routes) or C(ipv6_routes), or be the uplink address of the network's
+        router. A new listen address cannot be the uplink's network or broadcast address.
+      - An unused address in the network's own subnet creates an internal forward, which only the network and its peers can reach.
+      - V(0.0.0.0) or V(::) allocates the first free address from the uplink's routes. Later runs keep the allocated address.
+      - On an uplink with C(ovn_ingress_mode=l2proxy), the router answers ARP and neighbor discovery requests for the listen address, even
+        if the address is outside the uplink's subnet.
+      - No other forward, load balancer, router or NIC on the uplink may use the listen address, unless the uplink is routed and has
+        C(ipv4_routes_anycast) or C(ipv6_routes_anycast) enabled.
     type: str
     required: true
   volatile_listen_address:
     description:
-      - The address that was chosen, or shall be, where O(listen_address) is V(0.0.0.0) or V(::).
+      - The actual listen address to use when O(listen_address) is V(0.0.0.0) or V(::). By default the address is allocated automatically.
     type: str
   description:
     description:
-      - What it is for. The database remembers it, OVN does nothing with it.
+      - A free-form description of the forward. It is stored in the northbound database and has no effect on traffic.
     type: str
   user:
     description:
-      - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
+      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
     type: dict
   target_address:
     description:
-      - Where packets go that no entry of O(ports) is for, whatever their protocol. By default they are not forwarded.
-      - It cannot be used where O(listen_address) is the address that the network's instances reach the outside with.
+      - The IP address of the default target, which receives traffic of any protocol that matches no item of O(ports). If omitted, only the
+        listed ports are forwarded.
+      - A default target is not allowed if O(listen_address) is the network's source NAT address.
     type: str
   ports:
     description:
-      - What goes where by port.
+      - The port mappings of the forward. Each item forwards listen ports to one target address.
     type: list
     elements: dict
     suboptions:
       protocol:
         description:
-          - Which packets.
+          - The transport protocol of the listen ports.
         type: str
         choices: [tcp, udp]
         required: true
       listen_port:
         description:
-          - Ports and ranges of ports that are listened on, such as V(80) and V(8000-8010).
+          - The ports and port ranges to listen on, such as V(80) or V(8000-8010). More than 1,024 ports in one mapping cause a warning.
         type: list
         elements: str
         required: true
       target_address:
         description:
-          - The address of the instance, in the network's subnet.
+          - The IP address of the instance to forward the ports to. The address must be in the network's subnet.
         type: str
         required: true
       target_port:
         description:
-          - The instance's ports, one for each of O(ports[].listen_port) in the same order, or one for all. The same ports by default.
+          - The destination ports on the target instance. Specify a single port, or one for each listen port in the same order. The default
+            is the listen ports.
         type: list
         elements: str
       description:
         description:
-          - What it is for.
+          - A free-form description of the port mapping.
         type: str
 seealso:
   - module: overlay.ovn.network
   - module: overlay.ovn.network_load_balancer
   - module: overlay.ovn.networks
   - name: LXD, network forwards
-    description: The feature whose names this module uses.
+    description: The upstream feature whose option names this module follows.
     link: https://documentation.ubuntu.com/lxd/latest/howto/network_forwards/
 """
 
 EXAMPLES = r"""
-- name: The web server, and a shell on another port
+- name: Forward web, SSH and UDP ports to three instances
   overlay.ovn.network_forward:
     network: web
     listen_address: 198.18.2.10
@@ -110,14 +119,14 @@ EXAMPLES = r"""
       - {protocol: tcp, listen_port: "2222", target_address: 10.1.1.11, target_port: "22"}
       - {protocol: udp, listen_port: "6000-6009", target_address: 10.1.1.12, target_port: "7000-7009"}
 
-- name: Everything that comes to an address, whichever is free
+- name: Allocate a floating IP and forward all its traffic to one instance
   overlay.ovn.network_forward:
     network: web
     listen_address: 0.0.0.0
     target_address: 10.1.1.20
   register: mail
 
-- name: Remove a forward
+- name: Delete a forward
   overlay.ovn.network_forward:
     network: web
     listen_address: 198.18.2.10
@@ -126,22 +135,25 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovn-nbctl \\", "  -- set Load_Balancer 7d0c 'vips:\"198.18.2.10:80\"=\"10.1.1.10:80\"'"]
 diff:
-  description: What changes, the options of the entries first, then row by row. The same in check mode and after.
+  description:
+    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
+      value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Load_Balancer overlay-web-lb-198.18.2.10-tcp", "before": {}, "after": {"name": "..."}}]
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
-    - C(plan.entries) is the same of the entries, in the words of the options.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
   returned: success
   type: dict
   sample:
@@ -152,13 +164,13 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 listen_address:
-  description: The address that is listened on.
+  description: The listen address of the forward. If automatic allocation was requested, this is the allocated address.
   returned: when O(state=present)
   type: str
   sample: 198.18.2.10
 previous:
-  description: The way back. As the options of M(overlay.ovn.networks) it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -7,16 +7,19 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: network_load_balancer
-short_description: Manage an address that several instances of a network answer at
+short_description: Manage a load balancer of an OVN network
 version_added: 0.1.0
 description:
-  - Connections to ports of O(listen_address) are spread over instances. As the network load balancers of LXD and Incus do.
-  - Who answers is a list of backends by address, or a pool of instances by name. A pool follows its instances' addresses.
-  - It works from the outside, from other networks, and from the instances of the network itself.
-  - In OVN it is a load balancer for TCP and one for UDP, C(BASE-lb-ADDRESS-tcp) and C(BASE-lb-ADDRESS-udp), at the network's router and
-    at its switch.
-  - Health checks come from the last address of the subnet that a host could have, which then no instance gets. In networks with
-    C(flavor=lxd), and from OVN 25.09.90 on, they come from the router's own address, which ACLs must let in.
+  - Distributes connections to the ports of O(listen_address) across several instances, like a network load balancer in LXD or Incus.
+  - Specify the targets by IP address in O(backends), or by instance name in O(pools). A pool is updated when the addresses of its instances
+    change.
+  - An external listen address is reachable from the uplink, from other networks and from the network's own instances.
+  - In OVN, a network load balancer consists of the load balancers C(BASE-lb-ADDRESS-tcp) and C(BASE-lb-ADDRESS-udp), where BASE is the
+    network's base name. They are attached to the network's router and switch.
+  - The OVN load balancers are also attached to the switch of a peer network if the listen address is internal, or if the peer uses the same
+    uplink without NAT and without anycast routes. The peer's egress ACL rules then see the target address.
+  - Health checks are sent from the last usable address of the subnet, which is then reserved. If the network has C(flavor=lxd) and OVN is
+    version 25.09.90 or later, they are sent from the router's address instead, and ACLs must allow that address.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -30,178 +33,182 @@ extends_documentation_fragment:
 options:
   network:
     description:
-      - The network whose instances answer, one of M(overlay.ovn.network).
+      - The name of the network that contains the target instances, see M(overlay.ovn.network).
     type: str
     required: true
   listen_address:
     description:
-      - The address that is listened on. It names the load balancer within its network.
-      - It lies in C(ipv4_routes) or C(ipv6_routes) of the network's uplink, or is the network's own router's on the uplink.
-        An address of the network's own subnet that nobody has is fine too, for what only the network and its peers reach.
-      - V(0.0.0.0) and V(::) mean the first address of the uplink's routes that nobody has. It is kept from then on.
-      - On an uplink with C(ovn_ingress_mode=l2proxy) routers answer on its wire for it, in the uplink's subnet or not.
-      - Nobody else on the uplink may have it, no other forward or load balancer, no router and no NIC, unless the uplink is routed
-        and has C(ipv4_routes_anycast) or C(ipv6_routes_anycast).
+      - The IP address on which the load balancer receives traffic. The address identifies the load balancer within its network.
+      - An external listen address must be within the uplink's C(ipv4_routes) or C(ipv6_routes), or be the uplink address of the network's
+        router. A new listen address cannot be the uplink's network or broadcast address.
+      - An unused address in the network's own subnet creates an internal load balancer, which only the network and its peers can reach.
+      - V(0.0.0.0) or V(::) allocates the first free address from the uplink's routes. Later runs keep the allocated address.
+      - On an uplink with C(ovn_ingress_mode=l2proxy), the router answers ARP and neighbor discovery requests for the listen address, even
+        if the address is outside the uplink's subnet.
+      - No other forward, load balancer, router or NIC on the uplink may use the listen address, unless the uplink is routed and has
+        C(ipv4_routes_anycast) or C(ipv6_routes_anycast) enabled.
     type: str
     required: true
   volatile_listen_address:
     description:
-      - The address that was chosen, or shall be, where O(listen_address) is V(0.0.0.0) or V(::).
+      - The actual listen address to use when O(listen_address) is V(0.0.0.0) or V(::). By default the address is allocated automatically.
     type: str
   description:
     description:
-      - What it is for. The database remembers it, OVN does nothing with it.
+      - A free-form description of the load balancer. It is stored in the northbound database and has no effect on traffic.
     type: str
   user:
     description:
-      - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
+      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
     type: dict
   backends:
     description:
-      - Who answers, by address.
+      - The backend servers of the load balancer, specified by IP address.
     type: list
     elements: dict
     suboptions:
       name:
         description:
-          - What O(ports[].target_backend) calls it.
+          - The name of the backend, for use in O(ports[].target_backend).
         type: str
         required: true
       target_address:
         description:
-          - The address of the instance, in the network's subnet.
+          - The IP address of the backend. The address must be in the network's subnet.
         type: str
         required: true
       target_port:
         description:
-          - The instance's ports, one for each that is listened on in the same order, or one for all. The same ports by default.
+          - The destination ports on the backend. Specify a single port, or one for each listen port in the same order. The default is the
+            listen ports.
         type: list
         elements: str
       description:
         description:
-          - What it is for.
+          - A free-form description of the backend.
         type: str
   healthcheck:
     description:
-      - Whether OVN probes the backends, and sends nothing to those that do not answer.
+      - Whether OVN runs health checks on O(backends) and stops sending traffic to those that fail.
     type: bool
     default: false
   healthcheck_interval:
     description:
-      - Seconds between probes.
+      - The interval between health checks, in seconds.
     type: int
     default: 10
   healthcheck_timeout:
     description:
-      - Seconds that an answer may take.
+      - The time to wait for a response to a health check, in seconds.
     type: int
     default: 30
   healthcheck_success_count:
     description:
-      - After how many answers in a row one counts as up.
+      - The number of consecutive successful health checks after which a backend is considered online.
     type: int
     default: 3
   healthcheck_failure_count:
     description:
-      - After how many probes without an answer one counts as down.
+      - The number of failed health checks after which a backend is considered offline.
     type: int
     default: 3
   pools:
     description:
-      - Instances that answer alike, by name.
+      - Pools of backend instances, specified by instance name instead of IP address.
     type: list
     elements: dict
     suboptions:
       name:
         description:
-          - What O(ports[].target_pool) calls it.
+          - The name of the pool, for use in O(ports[].target_pool).
         type: str
         required: true
       protocol:
         description:
-          - The protocol of the ports that it answers for.
+          - The transport protocol that the pool serves.
         type: str
         choices: [tcp, udp]
         default: tcp
       target_port:
         description:
-          - The port that the instances answer at.
+          - The destination port on the pool's instances.
         type: int
         required: true
       instances:
         description:
-          - Instances with a NIC in the network, see M(overlay.ovn.network_nic). One that goes later leaves the pool.
+          - The instances in the pool. Each must have a NIC in the network, see M(overlay.ovn.network_nic). An instance whose NIC is deleted
+            later is dropped from the pool.
         type: list
         elements: dict
         suboptions:
           name:
             description:
-              - The instance's name. Where it has several NICs in the network, all of them answer; stopped ones do not.
+              - The name of the instance. All of its enabled NICs in the network receive traffic.
             type: str
             required: true
           target_port:
             description:
-              - The port of this instance, O(pools[].target_port) by default.
+              - The destination port on this instance. The default is O(pools[].target_port).
             type: int
       description:
         description:
-          - What it is for.
+          - A free-form description of the pool.
         type: str
       healthcheck:
         description:
-          - Whether OVN probes the instances, and sends nothing to those that do not answer.
+          - Whether OVN runs health checks on the pool's instances and stops sending traffic to those that fail.
         type: bool
         default: true
       healthcheck_interval:
         description:
-          - Seconds between probes.
+          - The interval between health checks, in seconds.
         type: int
         default: 5
       healthcheck_timeout:
         description:
-          - Seconds that an answer may take.
+          - The time to wait for a response to a health check, in seconds.
         type: int
         default: 3
       healthcheck_success_count:
         description:
-          - After how many answers in a row one counts as up.
+          - The number of consecutive successful health checks after which a backend is considered online.
         type: int
         default: 1
       healthcheck_failure_count:
         description:
-          - After how many probes without an answer one counts as down.
+          - The number of failed health checks after which a backend is considered offline.
         type: int
         default: 1
   ports:
     description:
-      - Who answers at which ports.
+      - The port mappings of the load balancer. Each item maps listen ports to backends or to a pool.
     type: list
     elements: dict
     suboptions:
       protocol:
         description:
-          - Which packets.
+          - The transport protocol of the listen ports.
         type: str
         choices: [tcp, udp]
         required: true
       listen_port:
         description:
-          - Ports and ranges of ports that are listened on, such as V(80) and V(8000-8010).
+          - The ports and port ranges to listen on, such as V(80) or V(8000-8010). More than 1,024 ports in one mapping cause a warning.
         type: list
         elements: str
         required: true
       target_backend:
         description:
-          - Names of O(backends). Either this or O(ports[].target_pool) is needed.
+          - The names of the O(backends) that serve the listen ports. Either this option or O(ports[].target_pool) is required.
         type: list
         elements: str
       target_pool:
         description:
-          - The name of one of O(pools).
+          - The name of the pool in O(pools) that serves the listen ports.
         type: str
       description:
         description:
-          - What it is for.
+          - A free-form description of the port mapping.
         type: str
 seealso:
   - module: overlay.ovn.network
@@ -209,12 +216,12 @@ seealso:
   - module: overlay.ovn.network_nic
   - module: overlay.ovn.networks
   - name: LXD, network load balancers
-    description: The feature whose names this module uses.
+    description: The upstream feature whose option names this module follows.
     link: https://documentation.ubuntu.com/lxd/latest/howto/network_load_balancers/
 """
 
 EXAMPLES = r"""
-- name: Two web servers, probed every ten seconds
+- name: Balance HTTP across two backends with health checks
   overlay.ovn.network_load_balancer:
     network: web
     listen_address: 198.18.2.20
@@ -225,7 +232,7 @@ EXAMPLES = r"""
     ports:
       - {protocol: tcp, listen_port: "80", target_backend: [www1, www2]}
 
-- name: Instances by name, whatever their addresses
+- name: Balance DNS across a pool of named instances
   overlay.ovn.network_load_balancer:
     network: web
     listen_address: 198.18.2.21
@@ -239,7 +246,7 @@ EXAMPLES = r"""
     ports:
       - {protocol: udp, listen_port: "53", target_pool: resolvers}
 
-- name: Remove a load balancer
+- name: Delete a load balancer
   overlay.ovn.network_load_balancer:
     network: web
     listen_address: 198.18.2.20
@@ -248,22 +255,25 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovn-nbctl \\", "  -- set Load_Balancer 7d0c 'vips:\"198.18.2.10:80\"=\"10.1.1.10:80\"'"]
 diff:
-  description: What changes, the options of the entries first, then row by row. The same in check mode and after.
+  description:
+    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
+      value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Load_Balancer overlay-web-lb-198.18.2.20-tcp", "before": {}, "after": {"name": "..."}}]
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
-    - C(plan.entries) is the same of the entries, in the words of the options.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
   returned: success
   type: dict
   sample:
@@ -274,13 +284,13 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 listen_address:
-  description: The address that is listened on.
+  description: The listen address of the load balancer. If automatic allocation was requested, this is the allocated address.
   returned: when O(state=present)
   type: str
   sample: 198.18.2.10
 previous:
-  description: The way back. As the options of M(overlay.ovn.networks) it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -7,17 +7,21 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: network_nic
-short_description: Manage an instance's NIC in an OVN network
+short_description: Manage the logical port of an instance NIC in an OVN network
 version_added: 0.1.0
 description:
-  - Makes, changes or removes the northbound rows of one NIC. Its switch port with addresses and DHCP options, its name in DNS, its
-    place in the groups of its network and its ACLs, the routes to what is behind it, what makes the outside reach it, its limits.
-  - The NIC is attached to the instance on its host with M(overlay.ovn.nic), which needs what this module returns.
-  - When OVN assigns the addresses, the module waits for them and makes then what needs them. The diff shows the DNS record with the
-    words C(the addresses that OVN assigns), and nothing yet of the routes and translations.
-  - What the database remembers of the network and of the other NICs is what this one is checked against. Only rows that follow
-    from this NIC are touched, and a port keeps its UUID and its assigned addresses whatever changes but its Ethernet address.
-  - A NIC is given whole. An option that is left out is back at its default, whatever an earlier task said of it.
+  - Creates, updates or deletes the northbound configuration of one container or virtual machine NIC. This includes the logical switch port
+    with its addresses and DHCP options, the DNS record, port group memberships for the network and ACLs, routes, external access and
+    bandwidth limits.
+  - To attach the NIC to the instance on its host, pass the return values of this module to M(overlay.ovn.nic).
+  - The module allocates IP addresses for a NIC without static ones, and writes the port, DNS record, routes and NAT rules in one
+    transaction. Concurrent tasks never get the same address.
+  - Check mode shows the address that would be allocated but does not reserve it, so separate tasks can show the same address.
+  - The NIC is validated against the stored configuration of its network and of the other NICs. Only rows that depend on this NIC are
+    modified.
+  - The port keeps its UUID across updates. The NIC keeps its allocated IPv4 address as long as the address is within the network's subnet
+    and DHCP ranges, even if the NIC is moved, is disabled or gets another MAC address.
+  - Each task must specify the complete NIC. An omitted option is reset to its default, even if an earlier task set it.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -31,158 +35,167 @@ extends_documentation_fragment:
 options:
   network:
     description:
-      - The network's name, as given to M(overlay.ovn.network).
+      - The name of the network to connect the NIC to, see M(overlay.ovn.network).
     type: str
     required: true
   base_name:
     description:
-      - The network's base name. Give it to take over a port of that name that LXD or Incus made.
+      - The prefix of the names of the network's OVN objects, such as V(lxd-net5). Set it to take over a port that LXD or Incus created.
     type: str
   instance:
     description:
-      - The instance's name, which is also its name in DNS. DNS knows no case.
+      - The name of the container or virtual machine. It is also the instance's DNS name, which is case-insensitive.
     type: str
     required: true
   instance_id:
     description:
-      - What stands for the instance in the name of the port, C(BASE-instance-ID-NAME). LXD and Incus put the instance's UUID there.
-      - The default is O(instance).
+      - The instance identifier in the logical switch port name C(BASE-instance-ID-NAME). The default is O(instance). LXD and Incus use the
+        instance's UUID.
     type: str
   name:
     description:
-      - The NIC's name inside the instance.
-      - An instance has one NIC in a network, and any number of others inside that one, see O(nested).
+      - The name of the NIC inside the instance.
+      - An instance can have one regular NIC per network, plus any number of VLAN NICs nested in it, see O(nested).
     type: str
     default: eth0
   enabled:
     description:
-      - Whether the instance runs. The port of a stopped one stays and keeps its addresses, but nothing leads to it any more. Its
-        name, its routes and its place in groups go until it runs again.
-      - In a network with C(flavor=incus) a stopped NIC that has a O(requested_chassis) keeps its name, its groups and its limits,
-        as with Incus.
+      - Whether the NIC is active. Set this to V(false) for a stopped instance.
+      - A disabled NIC keeps its port and IP addresses. Its DNS record, routes and port group memberships are removed until it is enabled
+        again.
+      - In a network with C(flavor=incus), a disabled NIC with O(requested_chassis) keeps its DNS record, port group memberships and
+        bandwidth limits, as in Incus.
     type: bool
     default: true
   hwaddr:
     description:
-      - The NIC's Ethernet address. It follows from the names of network, instance and NIC by default.
+      - The MAC address of the NIC. By default it is derived from the network, instance and NIC names.
     type: str
   ipv4_address:
     description:
-      - A fixed address instead of one that OVN assigns. It must lie in the network's subnet, and the network needs C(ipv4_dhcp); one
-        with C(flavor=incus) does not.
-      - V(none) means that the NIC has no IPv4 address as far as OVN knows. Where the network has IPv6 too, O(ipv6_address) must be an
-        address or V(none) then.
-      - Without either OVN chooses one. It gives away neither the first address for hosts nor the last address of a subnet. A NIC for
-        which none is left is refused.
-      - Where ports of others have taken what seemed to be left, the NIC is written, the task does all the rest and fails then. The
-        NIC gets an address as soon as one is free, and tasks that do not name it go on, with a warning.
+      - A static IPv4 address for the NIC, within the network's subnet. The network must have C(ipv4_dhcp) enabled or use C(flavor=incus).
+      - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, O(ipv6_address) must then be an address or V(none).
+      - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges) or subnet. Allocation skips the first host
+        address, the broadcast address, and addresses used by the router, other ports, forwards, load balancers and health checks.
+      - If no IPv4 address is free, the task fails without changing anything.
     type: str
   ipv6_address:
     description:
-      - A fixed address. The network needs C(ipv6_dhcp_stateful), but for one with C(flavor=incus). Where there is IPv4, O(ipv4_address)
-        must be an address or V(none) too.
-      - V(none) means that the NIC has no IPv6 address as far as OVN knows, and needs the same of O(ipv4_address).
-      - A NIC with a fixed IPv4 address alone has the IPv6 address that it makes for itself out of its Ethernet address.
-      - In a subnet that is no /64 OVN chooses no address, so a NIC has a fixed one or none. What needs one, such as O(ipv6_routes), is
-        refused without it.
+      - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. In a dual-stack network, both require O(ipv4_address) to
+        be an address or V(none).
+      - For a static IPv6 address, the network must have C(ipv6_dhcp_stateful) enabled or use C(flavor=incus).
+      - If this option is omitted, the NIC gets the EUI-64 IPv6 address derived from its MAC address.
+      - IPv6 addresses are assigned automatically only in a /64 subnet. In other subnets, options such as O(ipv6_routes) require a static
+        address.
     type: str
   ipv4_address_external:
     description:
-      - The address that the NIC's connections to the outside come from, instead of the network's. It must be the listen address of a
-        forward or a load balancer of the network, which needs no targets.
+      - The IPv4 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
+      - The address must be the listen address of a forward or load balancer in the same network, which does not need to have targets.
     type: str
   ipv6_address_external:
     description:
-      - The same for IPv6.
+      - The IPv6 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
+      - The address must be the listen address of a forward or load balancer in the same network, which does not need to have targets.
     type: str
   ipv4_routes:
     description:
-      - Networks behind the NIC, which the network's router and those of its peers send there.
+      - IPv4 prefixes to route to the NIC from its own network and from peer networks.
     type: list
     elements: str
   ipv6_routes:
     description:
-      - The same for IPv6.
+      - IPv6 prefixes to route to the NIC from its own network and from peer networks.
     type: list
     elements: str
   ipv4_routes_external:
     description:
-      - Networks behind the NIC that the outside reaches too. They lie in what is routed to the uplink, out of its C(ipv4_ovn_ranges),
-        and nobody else has them unless the uplink's routes are anycast.
-      - With C(ovn_ingress_mode=l2proxy) the router answers for their addresses on the uplink. They are C(/26) at most then.
+      - IPv4 prefixes to route to the NIC and to make reachable from the uplink.
+      - The prefixes must be within the uplink's C(ipv4_routes) and outside its C(ipv4_ovn_ranges). No other resource may use them unless
+        the uplink has anycast routes.
+      - With C(ovn_ingress_mode=l2proxy), the router answers ARP requests for each address, and a prefix is limited to 64 addresses
+        (C(/26)).
     type: list
     elements: str
   ipv6_routes_external:
     description:
-      - The same for IPv6, C(/122) at most.
+      - IPv6 prefixes to route to the NIC and to make reachable from the uplink.
+      - The prefixes must be within the uplink's C(ipv6_routes) and outside its C(ipv6_ovn_ranges). No other resource may use them unless
+        the uplink has anycast routes.
+      - With C(ovn_ingress_mode=l2proxy), the router answers neighbor discovery requests for each address, and a prefix is limited to 64
+        addresses (C(/122)).
     type: list
     elements: str
   dns_domain:
     description:
-      - The domain of the instance's name, the network's by default.
+      - The domain of the instance's DNS record. The default is the network's C(dns_domain).
     type: str
   limits_ingress:
     description:
-      - The bandwidth to the instance, such as V(10Mbit). Units are C(bit), C(kbit), C(Mbit), C(Gbit) and so on, C(Kibit) and C(Mibit)
-        count by 1024. It is rounded down to whole kbit/s.
+      - The bandwidth limit for traffic to the instance, such as V(10Mbit). The value is rounded down to whole kbit/s.
+      - The units are C(bit), C(kbit), C(Mbit), C(Gbit) and so on. Binary units such as C(Kibit) and C(Mibit) are multiples of 1024.
     type: str
   limits_egress:
     description:
-      - The bandwidth from the instance.
+      - The bandwidth limit for traffic from the instance, such as V(10Mbit). The units are the same as for O(limits_ingress).
     type: str
   limits_max:
     description:
-      - Both at once.
+      - The bandwidth limit for each direction of the NIC's traffic, such as V(100Mbit). Cannot be combined with O(limits_ingress) or
+        O(limits_egress).
     type: str
   limits_priority:
     description:
-      - The priority of the limits among rules of the switch, 0 to 32767. The default is 100.
+      - The priority of the NIC's bandwidth limits among the QoS rules of the logical switch, from V(0) to V(32767). The default is V(100).
     type: int
   nested:
     description:
-      - The NIC of the same instance, in the same network, inside which this one is the VLAN O(vlan).
+      - The name of a parent NIC that carries this NIC's traffic, tagged with the VLAN ID O(vlan). The parent must belong to the same
+        instance and network.
     type: str
   vlan:
     description:
-      - The VLAN of a nested NIC, 1 to 4095.
+      - The VLAN ID of a nested NIC on its parent NIC, from V(1) to V(4095).
     type: int
   requested_chassis:
     description:
-      - The chassis (its system-id) that may bind the port. Any that has the interface, by default.
-      - For a move, set it when the instance runs on the other host. Then its port goes over at once.
-      - With O(state=absent), the chassis that the NIC shall leave. A NIC that asks for another one by now stays.
+      - The system ID of the only chassis that may bind the NIC's port. By default, any chassis that has the interface may bind it.
+      - To migrate an instance, change this option once the instance is running on the new host. The port moves immediately.
+      - With O(state=absent), the NIC is kept if it has since been assigned to a different chassis.
     type: str
   security_acls:
     description:
-      - ACLs of this NIC, beside those of its network. See M(overlay.ovn.network_acl).
+      - The names of the ACLs to apply to the NIC, in addition to the ACLs of its network. See M(overlay.ovn.network_acl).
     type: list
     elements: str
   security_acls_default_ingress_action:
     description:
-      - What is done with packets to the instance that no ACL is about. The default is the network's. Without any ACL all is allowed.
+      - The action for packets to the instance that match no ACL rule. The default is the network's setting. A NIC without any ACL allows
+        all traffic.
     type: str
     choices: [allow, reject, drop]
   security_acls_default_ingress_logged:
     description:
-      - Whether those packets are logged. The default is the network's.
+      - Whether to log packets to the instance that match no ACL rule. The default is the network's setting.
     type: bool
   security_acls_default_egress_action:
     description:
-      - What is done with packets from the instance that no ACL is about. The default is the network's.
+      - The action for packets from the instance that match no ACL rule. The default is the network's setting. A NIC without any ACL allows
+        all traffic.
     type: str
     choices: [allow, reject, drop]
   security_acls_default_egress_logged:
     description:
-      - Whether those packets are logged. The default is the network's.
+      - Whether to log packets from the instance that match no ACL rule. The default is the network's setting.
     type: bool
   security_promiscuous:
     description:
-      - Whether the NIC also gets packets to Ethernet addresses that are no port's.
+      - Whether the NIC also receives packets for unknown destination MAC addresses.
     type: bool
     default: false
   user:
     description:
-      - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
+      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
     type: dict
 seealso:
   - module: overlay.ovn.network
@@ -191,21 +204,21 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: A NIC of instance c1 in network net1
+- name: Create a NIC for instance c1 in network net1
   overlay.ovn.network_nic:
     network: net1
     instance: c1
     requested_chassis: host1
   register: c1_eth0
 
-- name: A NIC with a fixed address
+- name: Create a NIC with static MAC and IP addresses
   overlay.ovn.network_nic:
     network: net1
     instance: db
     hwaddr: 00:16:3e:00:00:50
     ipv4_address: 10.10.1.50
 
-- name: A NIC with networks behind it, one of which the outside reaches
+- name: Route an internal and an external prefix to a NIC
   overlay.ovn.network_nic:
     network: net1
     instance: gateway
@@ -215,7 +228,7 @@ EXAMPLES = r"""
     ipv4_routes_external:
       - 198.18.2.64/28
 
-- name: A NIC with rules of its own and no more than 100 Mbit/s
+- name: Create a NIC with an ACL and a 100 Mbit/s bandwidth limit
   overlay.ovn.network_nic:
     network: net1
     instance: web
@@ -224,7 +237,7 @@ EXAMPLES = r"""
     security_acls_default_egress_action: allow
     limits_max: 100Mbit
 
-- name: A second NIC inside the first, as VLAN 10
+- name: Create a nested NIC on VLAN 10
   overlay.ovn.network_nic:
     network: net1
     instance: gateway
@@ -232,7 +245,7 @@ EXAMPLES = r"""
     nested: eth0
     vlan: 10
 
-- name: Remove a NIC
+- name: Delete a NIC
   overlay.ovn.network_nic:
     network: net1
     instance: c1
@@ -242,23 +255,25 @@ EXAMPLES = r"""
 RETURN = r"""
 commands:
   description:
-    - The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
-    - The DNS records of addresses that OVN assigns are not in it, they are only known afterwards.
+    - The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovn-nbctl \\", "  -- destroy DNS 7d0c"]
 diff:
-  description: What changes, the options of the entries first, then row by row. The same in check mode and after.
+  description:
+    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
+      value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "DNS overlay-net1-instance-c1-eth0", "before": {}, "after": {"records": {"c1.ovn": "10.10.1.2"}}}]
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
-    - C(plan.entries) is the same of the entries, in the words of the options.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
   returned: success
   type: dict
   sample:
@@ -269,12 +284,12 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 lsp:
-  description: The name of the switch port, which is the C(iface-id) of the interface on the host.
+  description: The name of the NIC's logical switch port. Use it as the C(iface-id) of the host interface.
   returned: success
   type: str
   sample: overlay-net1-instance-c1-eth0
 hwaddr:
-  description: The NIC's Ethernet address.
+  description: The MAC address of the NIC.
   returned: when O(state=present)
   type: str
   sample: 00:16:3e:12:34:56
@@ -284,18 +299,18 @@ mtu:
   type: int
   sample: 1442
 ipv4_address:
-  description: The NIC's address; null when it has none, or none yet in check mode.
+  description: The IPv4 address of the NIC. Null if the NIC has none, or in check mode if the network does not exist yet.
   returned: when O(state=present)
   type: str
   sample: 10.10.1.2
 ipv6_address:
-  description: The NIC's address; null when it has none, or none yet in check mode.
+  description: The IPv6 address of the NIC. Null if the NIC has none, or in check mode if the network does not exist yet.
   returned: when O(state=present)
   type: str
   sample: fd42:10:1:0:216:3eff:fe12:3456
 previous:
-  description: The way back. As the options of M(overlay.ovn.networks) it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

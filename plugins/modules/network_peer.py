@@ -7,15 +7,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: network_peer
-short_description: Manage the direct way between two networks
+short_description: Manage a peering between two OVN networks
 version_added: 0.1.0
 description:
-  - Two networks reach each other directly, router to router, without leaving the hosts they are on and without translation.
-  - LXD wants a peer in each network, and joins them when both are there. Here one task makes both sides.
-  - In OVN both routers get a port, C(BASE-lr-lrp-peer-OTHER), routes to the other's subnets and to what lies behind the NICs in it,
-    and a policy against packets from the uplink that pretend to come from the other network.
-  - The routes follow when a subnet moves or a NIC with routes comes or goes.
-  - An address family that only one of the two networks has is not routed.
+  - Connects the routers of two networks, so that traffic between the networks bypasses the uplink and NAT.
+  - One task configures both directions, unlike in LXD, where each network needs its own peer definition.
+  - Each router gets the port C(BASE-lr-lrp-peer-OTHER), routes to the peer's subnets and to the prefixes routed to the peer's NICs, and a
+    policy that drops packets from the uplink that spoof the peer's addresses.
+  - The peering routes are updated automatically when a subnet changes, or when a NIC with routes is created or deleted.
+  - An address family is routed only if both networks use it.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,37 +29,38 @@ extends_documentation_fragment:
 options:
   network:
     description:
-      - One network, of M(overlay.ovn.network). Which of the two is named first does not matter.
+      - The name of the first network of the peering, see M(overlay.ovn.network). The order of the two networks does not matter.
     type: str
     required: true
   target_network:
     description:
-      - The other network. Their subnets must not overlap, nor those of other peers of either.
+      - The name of the second network of the peering. The subnets of the two networks must not overlap with each other or with those of
+        their other peers.
     type: str
     required: true
   description:
     description:
-      - What it is for. The database remembers it, OVN does nothing with it.
+      - A free-form description of the peering. It is stored in the northbound database and has no effect on traffic.
     type: str
   user:
     description:
-      - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
+      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
     type: dict
 seealso:
   - module: overlay.ovn.network
   - module: overlay.ovn.networks
   - name: LXD, OVN peers
-    description: The feature whose names this module uses.
+    description: The upstream feature whose option names this module follows.
     link: https://documentation.ubuntu.com/lxd/latest/howto/network_ovn_peers/
 """
 
 EXAMPLES = r"""
-- name: The web servers reach the databases, and the other way round
+- name: Peer the web and db networks
   overlay.ovn.network_peer:
     network: web
     target_network: db
 
-- name: Part them again
+- name: Delete the peering between the web and db networks
   overlay.ovn.network_peer:
     network: db
     target_network: web
@@ -68,22 +69,25 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovn-nbctl \\", "  -- set Logical_Router_Port 7d0c 'mac=\"00:16:3e:aa:bb:cc\"'"]
 diff:
-  description: What changes, the options of the entries first, then row by row. The same in check mode and after.
+  description:
+    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
+      value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Logical_Router_Port overlay-web-lr-lrp-peer-db", "before": {}, "after": {"name": "..."}}]
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
-    - C(plan.entries) is the same of the entries, in the words of the options.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
   returned: success
   type: dict
   sample:
@@ -94,8 +98,8 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 previous:
-  description: The way back. As the options of M(overlay.ovn.networks) it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

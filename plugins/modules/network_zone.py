@@ -7,18 +7,19 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: network_zone
-short_description: Write the DNS zone of networks for a name server
+short_description: Generate a DNS zone file for instances in OVN networks
 version_added: 0.1.0
 description:
-  - Writes a zone file (RFC 1035) that any authoritative name server reads, NSD, Knot or BIND. It holds the names of the instances in
-    the networks that name the zone, and records of your own. As the network zones of LXD do.
-  - A network names its zones with C(dns_zone_forward), C(dns_zone_reverse_ipv4) and C(dns_zone_reverse_ipv6), see
-    M(overlay.ovn.network). A zone whose name ends in V(in-addr.arpa) or V(ip6.arpa) is a reverse zone.
-  - An instance is C(INSTANCE.ZONE), the router of a network C(NETWORK.gw.ZONE). The reverse names lead to the network's first forward
-    zone, or else to its C(dns_domain).
-  - The serial changes when something else in the zone does, and only then. It is the date and a number, C(YYYYMMDDNN).
-  - The module reads the northbound database and writes the file on the host where it runs. The role P(overlay.ovn.dns_zone#role) installs
-    a name server and serves zones with it.
+  - Writes an RFC 1035 zone file for an authoritative DNS server such as NSD, Knot or BIND. Like an LXD network zone, the file contains
+    records for the instances of all networks that use the zone, plus custom records.
+  - A network selects its zones with C(dns_zone_forward), C(dns_zone_reverse_ipv4) and C(dns_zone_reverse_ipv6), see M(overlay.ovn.network).
+  - Instances are published as C(INSTANCE.ZONE), and the router of a network as C(NETWORK.gw.ZONE).
+  - A zone whose name ends in V(in-addr.arpa) or V(ip6.arpa) is a reverse zone. Its PTR records point to names in the network's first
+    forward zone, or in the network's C(dns_domain) if there is no forward zone. The module warns if no network uses a reverse zone, or if
+    the zone does not match the network's subnet.
+  - The zone's serial number has the format C(YYYYMMDDNN) and changes only when the zone's content changes.
+  - The module reads the northbound database and writes the file on the host that runs the task. To install a DNS server that serves the
+    zones, use the P(overlay.ovn.dns_zone#role) role.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,88 +28,91 @@ extends_documentation_fragment:
   - overlay.ovn.northbound
 attributes:
   diff_mode:
-    description: Returns what changes in the file when diff mode is on.
+    description: Returns the changes to the zone file in diff mode.
     support: full
 options:
   name:
     description:
-      - The zone's name, such as V(lab.example) or V(1.10.10.in-addr.arpa).
+      - The name of the DNS zone, such as V(lab.example) or V(1.10.10.in-addr.arpa).
+      - For a classless reverse zone (RFC 2317), write the first label as V(64/26), V(64-26) or V(64-127). The operator of the parent zone
+        must add the CNAME records.
     type: str
     required: true
   path:
     description:
-      - The file to write. Its folder must be there.
+      - The path of the zone file. The directory must exist, and the file must not be a symbolic link.
     type: path
     required: true
   dns_nameservers:
     description:
-      - The names of the zone's name servers, the primary one first. Needed with O(state=present).
-      - One that lies in the zone needs an address there, from O(records) or as an instance.
+      - The host names of the zone's authoritative name servers, with the primary server first. Required with O(state=present).
+      - A name server inside the zone must be an instance or have an address record in O(records).
     type: list
     elements: str
   dns_contact:
     description:
-      - The mail address of who answers for the zone, V(hostmaster@ZONE) by default.
+      - The email address of the zone's administrator, for the SOA record. The default is V(hostmaster@ZONE).
     type: str
   network_nat:
     description:
-      - Whether addresses are in the zone that their network translates (C(ipv4_nat), C(ipv6_nat)) and that are of no use outside.
+      - Whether the zone includes instance addresses that are behind NAT (C(ipv4_nat) or C(ipv6_nat)) and therefore unreachable from
+        outside.
     type: bool
     default: true
   records:
     description:
-      - Records of your own.
+      - Custom DNS records to add to the zone, grouped by name.
     type: list
     elements: dict
     suboptions:
       name:
         description:
-          - The name within the zone. V(@) is the zone itself.
+          - The record name, relative to the zone. Use V(@) for the zone apex.
         type: str
         required: true
       description:
         description:
-          - What it is for. It is not written.
+          - A free-form description of the record. It is not written to the zone file.
         type: str
       entries:
         description:
-          - What DNS says of the name.
+          - The DNS resource records for the name, each with a type and a value.
         type: list
         elements: dict
         required: true
         suboptions:
           type:
             description:
-              - The type of the record.
+              - The DNS record type.
             type: str
             choices: [A, AAAA, CAA, CNAME, MX, NS, PTR, SRV, SSHFP, TLSA, TXT]
             required: true
           value:
             description:
-              - The address, the whole name with or without the dot at its end, or the text.
-              - A number before the name with V(MX), three with V(SRV).
+              - The record data, such as an IP address, text, or a fully qualified domain name with an optional trailing dot.
+              - For V(MX), put the preference before the name. For V(SRV), put the priority, weight and port before the name.
             type: str
             required: true
           ttl:
             description:
-              - Seconds for which others may remember it.
+              - The time to live (TTL) of the record, in seconds.
             type: int
             default: 300
   state:
     description:
-      - Whether the file is there.
+      - Whether the zone file should exist.
     type: str
     choices: [present, absent]
     default: present
 seealso:
   - module: overlay.ovn.network
   - name: LXD, network zones
-    description: The feature whose names this module uses.
+    description: The upstream feature whose option names this module follows.
     link: https://documentation.ubuntu.com/lxd/latest/howto/network_zones/
 """
 
 EXAMPLES = r"""
-- name: The names of all instances in networks with dns_zone_forward lab.example
+- name: Write a forward zone with instance names and custom records
   overlay.ovn.network_zone:
     name: lab.example
     path: /etc/nsd/overlay/lab.example.zone
@@ -123,7 +127,7 @@ EXAMPLES = r"""
           - {type: MX, value: 10 mail.example.org}
           - {type: TXT, value: v=spf1 mx -all}
 
-- name: The way back, for networks with dns_zone_reverse_ipv4 1.10.10.in-addr.arpa
+- name: Write a reverse zone for 10.10.1.0/24
   overlay.ovn.network_zone:
     name: 1.10.10.in-addr.arpa
     path: /etc/nsd/overlay/1.10.10.in-addr.arpa.zone
@@ -132,15 +136,15 @@ EXAMPLES = r"""
 
 RETURN = r"""
 diff:
-  description: The file before and after. The same in check mode and after.
+  description: The content of the zone file before and after the change. Check mode returns the same value.
   returned: success
   type: list
   elements: dict
   sample: [{"before_header": "/etc/nsd/overlay/lab.example.zone", "before": "", "after": "..."}]
 plan:
   description:
-    - How many files the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the files that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -151,7 +155,7 @@ plan:
     names: {add: ["file /etc/nsd/overlay/lab.example.zone"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add file /etc/nsd/overlay/lab.example.zone)."
 serial:
-  description: The serial of the zone, V(0) with O(state=absent).
+  description: The serial number of the zone, or V(0) with O(state=absent).
   returned: success
   type: int
   sample: 2026010100

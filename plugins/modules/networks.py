@@ -7,18 +7,19 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: networks
-short_description: Manage a whole document of OVN networks at once
+short_description: Manage multiple OVN networks and their resources in one transaction
 version_added: 0.1.0
 description:
-  - Makes, changes or removes any mix of networks, ACLs, address sets, forwards, load balancers, peers and NICs.
-  - All of it is one transaction. Either everything lands or nothing does.
-  - Entries refer to each other by name, whatever their order, also to entries that the database holds already.
-  - An entry that says C(state=absent) goes, while the others stay or come. With O(state=absent) all go that are named.
-  - The options of an entry are those of its own module. The role P(overlay.ovn.network#role) shows those of uplinks and networks on one page.
-  - The database remembers each entry as it was given, in C(external_ids:overlay_config) of its main row. So a task need not name
-    what an earlier one made, and what follows from a change elsewhere (routes to a peer whose subnet moves) is changed with it.
-  - An entry is given whole. An option that is left out is back at its default, whatever an earlier task said of it.
-  - When OVN assigns addresses to NICs, the module waits for them and puts them into DNS, as M(overlay.ovn.network_nic) does.
+  - Creates, updates or deletes any combination of uplinks, networks, ACLs, address sets, forwards, load balancers, peerings and NICs.
+  - All listed resources are written in one atomic transaction.
+  - Resources reference each other by name, in any order. They can also reference resources that already exist in the database.
+  - To delete a single resource, set C(state=absent) on its list item. O(state=absent) on the task deletes all listed resources.
+  - Each resource accepts the options of its own module. The P(overlay.ovn.network#role) role documents the uplink and network options on
+    one page.
+  - The configuration of each resource is stored in C(external_ids:overlay_config) of its main database row, so a task does not need to
+    repeat existing resources. Dependent objects are updated automatically, such as the routes to a peer whose subnet changes.
+  - Each listed resource must be specified completely. An omitted option is reset to its default, even if an earlier task set it.
+  - NICs without static addresses get their addresses and DNS records in the same transaction, as described in M(overlay.ovn.network_nic).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -33,49 +34,49 @@ extends_documentation_fragment:
 options:
   uplinks:
     description:
-      - What networks reach the outside through. Each entry takes the suboptions of O(overlay.ovn.network#module:uplinks).
-      - An uplink is remembered by itself, and goes when its entry says C(state=absent) and no network is on it any more.
+      - The uplinks (external physical networks) to manage. Each item accepts the suboptions of O(overlay.ovn.network#module:uplinks).
+      - An uplink is stored independently of its networks. It is deleted when its item has C(state=absent) and no network uses it.
     type: list
     elements: dict
   networks:
     description:
-      - Networks, each with the options of M(overlay.ovn.network) that describe one.
-      - One without C(network) has no uplink, also where there is one only, which LXD would pick.
+      - The networks to manage. Each item accepts the network options of M(overlay.ovn.network).
+      - An item without the C(network) key has no uplink. Unlike in LXD, the uplink is never selected automatically.
     type: list
     elements: dict
   network_address_sets:
     description:
-      - Address sets, each with the options of M(overlay.ovn.network_address_set).
+      - The address sets to manage. Each item accepts the options of M(overlay.ovn.network_address_set).
     type: list
     elements: dict
   network_acls:
     description:
-      - ACLs, each with the options of M(overlay.ovn.network_acl).
+      - The ACLs to manage. Each item accepts the options of M(overlay.ovn.network_acl).
     type: list
     elements: dict
   network_forwards:
     description:
-      - Forwards, each with the options of M(overlay.ovn.network_forward).
+      - The port forwards and floating IPs to manage. Each item accepts the options of M(overlay.ovn.network_forward).
     type: list
     elements: dict
   network_load_balancers:
     description:
-      - Load balancers, each with the options of M(overlay.ovn.network_load_balancer).
+      - The load balancers to manage. Each item accepts the options of M(overlay.ovn.network_load_balancer).
     type: list
     elements: dict
   network_peers:
     description:
-      - Pairs of networks, each with the options of M(overlay.ovn.network_peer). One entry makes both sides.
+      - The network peerings to manage. Each item accepts the options of M(overlay.ovn.network_peer) and configures both directions.
     type: list
     elements: dict
   network_nics:
     description:
-      - NICs of instances, each with the options of M(overlay.ovn.network_nic).
+      - The instance NICs to manage. Each item accepts the options of M(overlay.ovn.network_nic).
     type: list
     elements: dict
   purge:
     description:
-      - Whether the entries go that O(owner) made and that are not named any more. Uplinks stay while networks are on them.
+      - Whether to delete all resources that belong to O(owner) and are not listed in the task. An uplink is kept while a network uses it.
     type: bool
     default: false
   origin:
@@ -110,13 +111,13 @@ options:
         elements: str
   max_deletes:
     description:
-      - The most entries that O(purge) or O(prune) may delete, as a number such as V(10) or a percentage such as V(20%). The percentage
-        refers to the resources of O(owner) for O(purge), and to those of O(origin) for O(prune).
-      - If more would go, the task fails, and nothing is changed. There is no limit if this is not set.
+      - The maximum number of resources that O(purge) or O(prune) may delete, as a count such as V(10) or a percentage such as V(20%). The
+        percentage refers to the resources of O(owner) for O(purge), and to those of O(origin) for O(prune).
+      - If the limit would be exceeded, the task fails without changing anything. By default there is no limit.
     type: str
   ignore:
     description:
-      - Entries that O(purge) and O(prune) neither delete nor report, as patterns such as V(network lab-*) or V(NIC net1 *).
+      - Wildcard patterns for resources that O(purge) and O(prune) neither delete nor report, such as V(network lab-*) or V(NIC net1 *).
     type: list
     elements: str
   allow_empty:
@@ -126,63 +127,66 @@ options:
     default: false
   adopt:
     description:
-      - Whether rows that are named and that another system made (LXD, Incus) are taken over.
+      - Whether to take over the existing OVN objects of listed resources that another system, such as LXD or Incus, created.
     type: bool
     default: false
   force:
     description:
-      - Whether to remove networks with all that is in them.
-      - A network whose C(ipv4_dhcp_ranges) or router take addresses from NICs that OVN chose them for is refused without this, too.
-        OVN gives such an address to the next NIC, and an instance uses it until its lease ends.
+      - Allow deleting a network together with its remaining NICs, forwards, load balancers and peerings.
+      - Also allow a change of C(ipv4_dhcp_ranges) or of a router's address that releases automatically assigned NIC addresses. This risks
+        duplicate addresses, because a released address can go to another NIC while the instance still holds its DHCP lease.
     type: bool
     default: false
   backup:
     description:
-      - Whether the way back is kept when the task changes something, on the host that it runs on. It holds the entries as they were before,
-        and those that are new as absent.
+      - Whether to save an undo record on the host that runs the task, so that the change can be rolled back with O(rollback).
+      - The undo record contains the previous configuration of the changed resources and lists new resources as absent.
     type: bool
     default: false
   return_previous:
     description:
-      - Whether the result has the way back, in RV(previous). It needs no O(backup).
+      - Whether to return rollback data in RV(previous). This does not require O(backup).
     type: bool
     default: false
   backup_dir:
     description:
-      - The folder where they are kept.
+      - The directory that holds the undo records, on the host that runs the task.
     type: path
     default: /var/lib/overlay-ovn/backups
   backup_keep:
     description:
-      - How many are kept there. The oldest go.
+      - The number of undo records to keep in O(backup_dir). The oldest records are deleted first.
     type: int
     default: 50
   backup_comment:
     description:
-      - What is noted with the way back, such as who made the change.
+      - A comment to save in the undo record, such as the author of the change.
     type: str
   restore:
     aliases: [rollback]
     description:
-      - Takes a change back that was made with O(backup). V(last) is the last one, others are known by the names of their files; a name that
-        is none shows all of them.
-      - It takes the place of all entries in the task. Entries that others changed since are as they were before that change, too.
+      - Roll back a change that was saved with O(backup). The preferred name of this option is C(rollback).
+      - Use V(last) for the most recent change, or the file name of an undo record. For an unknown name, the error lists the available
+        records.
+      - The undo record takes the place of the task's resource lists. Later modifications of the resources in the record are also reverted.
     type: str
   uplink_addresses:
     description:
-      - Part of RV(previous). By network, the addresses that its router had on the uplink. It gets them back where they are free, and within
-        the uplink's ranges.
+      - The previous uplink addresses of each network's router, by network name. This option is part of the rollback data in RV(previous).
+      - A router gets its previous addresses back if they are free and within the uplink's ranges.
     type: dict
   restore_since:
     aliases: [rollback_since]
     description:
-      - Whether O(restore) takes all later changes back, too, in one transaction. The networks are then as they were before that change.
+      - Whether O(rollback) also rolls back all changes made after the selected one, in one transaction. The preferred name of this option
+        is C(rollback_since).
     type: bool
     default: false
   graph:
     description:
-      - Draw the networks as they are with this change, in a format of M(overlay.ovn.topology_graph). What comes, changes and goes is marked.
-      - It is made on copies of the databases, like the verdicts on O(expectations), and in check mode, too.
+      - Return a diagram of the resulting networks in this format, with added, changed and deleted objects highlighted.
+        M(overlay.ovn.topology_graph) describes the formats.
+      - The diagram is generated from temporary copies of the databases, so it is also available in check mode.
     type: str
     choices:
       - html
@@ -190,10 +194,10 @@ options:
       - mermaid
   unmet:
     description:
-      - What to do when one of O(expectations) will not be met.
-      - They are judged before anything is written, on copies of both databases in which the change is made, with an C(ovn-northd) of
-        their own. Nothing of that remains. It needs the programs of a central host, and takes some seconds.
-      - With V(fail) the task fails, and nothing is changed. With V(warn) a warning says so, and the change is made.
+      - The action to take if the change would violate one of the reachability O(expectations). V(fail) fails the task without changing
+        anything. V(warn) applies the change with a warning.
+      - Expectations are evaluated before anything is written, by simulating the change on temporary copies of both databases with a
+        separate C(ovn-northd). The simulation takes a few seconds and requires the OVN programs of a central host.
     type: str
     choices:
       - fail
@@ -207,7 +211,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Two networks that know each other, a web server and who may reach it
+- name: Create two peered networks and expose a web server
   overlay.ovn.networks:
     uplinks:
       - name: internet
@@ -234,29 +238,29 @@ EXAMPLES = r"""
         ports:
           - {protocol: tcp, listen_port: "80,443", target_address: 10.1.1.10}
 
-- name: Close a port, unless somebody needs it
+- name: Close port 80 only if the database server can still reach port 443
   overlay.ovn.networks:
     network_acls:
       - {name: web, ingress: [{action: allow, protocol: tcp, destination_port: "443"}], egress: [{action: allow}]}
     expectations:
       - {from: pg, to: www, port: 443}
 
-- name: Take back what the last task did that kept a backup
+- name: Roll back the last change that saved an undo record
   overlay.ovn.networks:
     rollback: last
 
-- name: One more NIC; everything else stays as it is
+- name: Add a NIC without changing other resources
   overlay.ovn.networks:
     network_nics:
       - {network: web, instance: www2, ipv4_address: 10.1.1.11}
 
-- name: One forward less, and another in its place
+- name: Replace one forward with another
   overlay.ovn.networks:
     network_forwards:
       - {network: web, listen_address: 198.18.2.10, state: absent}
       - {network: web, listen_address: 198.18.2.11, target_address: 10.1.1.10}
 
-- name: This is all that there shall be
+- name: Delete all resources except the listed ones
   overlay.ovn.networks:
     uplinks:
       - name: internet
@@ -274,23 +278,25 @@ EXAMPLES = r"""
 RETURN = r"""
 commands:
   description:
-    - The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
-    - What follows from the addresses that OVN assigns is not in it, they are only known afterwards.
+    - The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovn-nbctl \\", "  -- set Logical_Router_Port 7d0c 'mac=\"00:16:3e:aa:bb:cc\"'"]
 diff:
-  description: What changes, the options of the entries first, then row by row. The same in check mode and after.
+  description:
+    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
+      value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Logical_Router overlay-web-lr", "before": {}, "after": {"name": "overlay-web-lr"}}]
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
-    - C(plan.entries) is the same of the entries, in the words of the options.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
   returned: success
   type: dict
   sample:
@@ -301,8 +307,8 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 previous:
-  description: The way back. Its lists are options of the task that takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 orphans:
   description: Resources of O(origin), or without a stored origin, that the task does not list.
@@ -341,42 +347,42 @@ orphans:
       returned: for NICs with C(requested_chassis)
       type: str
 backup_file:
-  description: Where the way back is kept.
-  returned: when something was changed with O(backup)
+  description: The path of the undo record that the task saved.
+  returned: when O(backup=true) and the task wrote a change
   type: str
   sample: /var/lib/overlay-ovn/backups/2026-12-21T11-30-05-301174Z.json
 graph:
-  description: The picture, as text.
+  description: The diagram of the change, as HTML, SVG or Mermaid text.
   returned: with O(graph)
   type: str
 expectations:
   description:
-    - What becomes of each of O(expectations) with this change, as M(overlay.ovn.reachability) returns it.
-    - C(changes) has those of its verdicts that are otherwise without this change, 20 at most.
+    - The result of each item of O(expectations) with the change applied, in the format that M(overlay.ovn.reachability) returns.
+    - The additional key C(changes) lists up to 20 connections whose result differs because of the change.
   returned: with O(expectations)
   type: list
   elements: dict
 networks:
   description:
-    - The networks that O(networks) names and that are there, with defaults and allocated addresses filled in.
+    - The effective settings of each network in O(networks), including defaults and allocated addresses. Deleted networks are omitted.
   returned: success
   type: list
   elements: dict
   contains:
     name:
-      description: The network's name.
+      description: The name of the network.
       type: str
       sample: net1
     network:
-      description: The uplink, or V(none).
+      description: The name of the network's uplink, or V(none).
       type: str
       sample: internet
     base_name:
-      description: What all names in OVN begin with.
+      description: The prefix of the names of the network's OVN objects.
       type: str
       sample: overlay-net1
     hwaddr:
-      description: The Ethernet address of the router.
+      description: The MAC address of the network's router.
       type: str
       sample: 00:16:3e:5c:1f:9a
     mtu:
@@ -384,58 +390,58 @@ networks:
       type: int
       sample: 1442
     ipv4_address:
-      description: The router's address in the network.
+      description: The router's IPv4 address in the network, in CIDR notation. Null if the network has no IPv4 subnet.
       type: str
       sample: 10.10.1.1/24
     ipv6_address:
-      description: The router's address in the network.
+      description: The router's IPv6 address in the network, in CIDR notation. Null if the network has no IPv6 subnet.
       type: str
       sample: fd42:10:1::1/64
     uplink_ipv4_address:
-      description: The router's address on the uplink.
+      description: The router's IPv4 address on the uplink.
       type: str
       sample: 198.18.1.100
     uplink_ipv6_address:
-      description: The router's address on the uplink.
+      description: The router's IPv6 address on the uplink.
       type: str
       sample: fd42:18:1::100
 network_nics:
   description:
-    - The NICs that O(network_nics) names and that are there, with what M(overlay.ovn.nics) needs to attach them on their hosts.
+    - The values that M(overlay.ovn.nics) needs to attach each NIC in O(network_nics) on its host. Deleted NICs are omitted.
   returned: success
   type: list
   elements: dict
   contains:
     network:
-      description: The network.
+      description: The name of the NIC's network.
       type: str
       sample: net1
     instance:
-      description: The instance.
+      description: The name of the instance that the NIC belongs to.
       type: str
       sample: c1
     name:
-      description: The NIC's name in the instance.
+      description: The name of the NIC inside the instance.
       type: str
       sample: eth0
     lsp:
-      description: The logical port's name.
+      description: The name of the NIC's logical switch port.
       type: str
       sample: overlay-net1-instance-c1-eth0
     hwaddr:
-      description: The NIC's Ethernet address.
+      description: The MAC address of the NIC.
       type: str
       sample: 00:16:3e:5c:1f:9a
     mtu:
-      description: The MTU of the network.
+      description: The MTU of the NIC's network, in bytes.
       type: int
       sample: 1442
     ipv4_address:
-      description: The IPv4 address, as far as OVN has assigned it.
+      description: The IPv4 address of the NIC, if one is assigned.
       type: str
       sample: 10.10.1.2
     ipv6_address:
-      description: The IPv6 address, as far as OVN has assigned it.
+      description: The IPv6 address of the NIC, if one is assigned.
       type: str
       sample: fd42:10:1::2
 """

@@ -7,13 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: networks_info
-short_description: Read the OVN networks back, with what only OVN knows
+short_description: Get the configuration and runtime state of OVN networks
 version_added: 0.1.0
 description:
-  - Returns the document of networks that the database remembers, as M(overlay.ovn.networks) takes it.
-  - Says what in the database differs from that document, because somebody changed rows by hand.
-  - Adds what OVN decided. Addresses of NICs, and with O(sb_connection) the active gateway chassis, whether ports are up and where, and
-    the health of load balancers' backends.
+  - Returns the network configuration stored in the northbound database, in the format that M(overlay.ovn.networks) accepts.
+  - Reports drift, which is any manual change that makes database rows differ from the stored configuration.
+  - Returns the IP addresses of NICs. With O(sb_connection), the module also returns the active gateway chassis, the state and location of
+    ports, and the health of load balancer backends.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -23,22 +23,22 @@ extends_documentation_fragment:
 options:
   names:
     description:
-      - Only these networks, with what is in them.
+      - Limit the result to the networks with these names and their resources.
     type: list
     elements: str
   instances:
     description:
-      - Of the NICs only those of these instances, whatever networks they are in.
+      - Limit the returned NICs to those of the named instances, in any network.
     type: list
     elements: str
   owner:
     description:
-      - Only what this owner made.
+      - Limit the result to resources that were created with this C(owner) value.
     type: str
   strangers:
     description:
-      - Whether to look for rows that others have hung at the switches, routers and port groups of networks.
-      - With O(sb_connection) also for Ethernet addresses that routers have learnt, and that are not true.
+      - Whether to report unmanaged rows that are attached to the switches, routers and port groups of the networks.
+      - With O(sb_connection), incorrect MAC bindings that routers have learned are also reported.
     type: bool
     default: false
   membership:
@@ -48,13 +48,14 @@ options:
     default: false
   document_only:
     description:
-      - Whether to return RV(document) and nothing else. No rows are compared then, which is most of what the task costs.
+      - Whether to return only the stored configuration (RV(document)) and RV(pending). This skips drift detection, which takes most of the
+        task's time.
     type: bool
     default: false
   sb_connection:
     description:
-      - Where the southbound database listens. Without it, what only that knows is left out.
-      - If not given, the environment variable E(OVN_SB_DB) is used; there, separate endpoints by commas.
+      - The endpoints of the southbound database. Without an endpoint, the state of gateways, ports and health checks is not returned.
+      - If this option is not set, the comma-separated endpoints in the environment variable E(OVN_SB_DB) are used.
     type: list
     elements: str
 seealso:
@@ -62,22 +63,22 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: All networks
+- name: Get all networks
   overlay.ovn.networks_info:
   register: all
 
-- name: Where is the gateway of this one, and which of its NICs are up?
+- name: Get the active gateway and NIC states of one network
   overlay.ovn.networks_info:
     names: [web]
     sb_connection: [unix:/var/run/ovn/ovnsb_db.sock]
 
-- name: Put back what somebody changed by hand
+- name: Revert manual changes by applying the stored configuration
   overlay.ovn.networks: "{{ all.document }}"
 """
 
 RETURN = r"""
 document:
-  description: The entries, as M(overlay.ovn.networks) takes them. Each kind has its list, which may be empty.
+  description: The stored network configuration, as options for M(overlay.ovn.networks). Each resource type has a list, which may be empty.
   returned: success
   type: dict
   sample:
@@ -96,8 +97,9 @@ pending:
   elements: str
 drift:
   description:
-    - What applying O(ignore:document) would change, in the form of a diff. Empty when the database is as it was made.
-    - C(whose) says of each row which owner and entry it belongs to, and which other system has marked it.
+    - The differences between the database rows and the stored configuration, as the diff that applying RV(document) would produce. Empty if
+      there is no drift.
+    - The key C(whose) of each item names the row's owner and resource, and any other system that has tagged the row.
   returned: unless O(document_only=true)
   type: list
   elements: dict
@@ -109,144 +111,145 @@ format_updates:
   type: list
   elements: dict
 strangers:
-  description: Rows without a mark of this collection that hang in its networks.
+  description: Rows that are attached to the networks but are not managed by this collection.
   returned: with O(strangers=true)
   type: list
   elements: dict
   contains:
     row:
-      description: The row, by its table and name.
+      description: The table and name of the unmanaged row.
       type: str
       sample: Logical_Switch_Port probe
     at:
-      description: Where it hangs.
+      description: The switch, router or port group that the unmanaged row is attached to.
       type: str
       sample: Logical_Switch overlay-net1-ls-int
     whose:
-      description: The system that keeps it, and what says so. Empty where it bears no known mark or name.
+      description: The system that manages the row, and the key or name that identifies that system. Empty if no known system is recognized.
       type: str
       sample: OpenStack (external_ids:neutron:port_name)
 wrong_mac_bindings:
   description:
-    - Rows of the southbound table MAC_Binding that give a NIC, or a router on the same uplink, another Ethernet address than it has.
-    - Each has its C(uuid), C(logical_port), C(ip) and C(mac), and the one that is C(expected).
+    - Rows of the southbound C(MAC_Binding) table that have the wrong MAC address for a NIC or for a router on the same uplink.
+    - Each item has the keys C(uuid), C(logical_port), C(ip), C(mac) and C(expected), which is the correct MAC address.
   returned: with O(strangers=true)
   type: list
   elements: dict
 findings:
   description:
-    - What is wrong with entries that the database remembers, such as one that somebody wrote by hand, or one that names what is gone.
-      O(ignore:drift) leaves these out, with what rests on them. Empty when nothing is wrong.
+    - Validation errors in the stored configuration, such as an invalid manual edit or a reference to a deleted resource. Empty if there are
+      none.
+    - Invalid resources and the resources that depend on them are excluded from RV(drift).
   returned: unless O(document_only=true)
   type: list
   elements: str
 networks:
-  description: What was decided for each network.
+  description: The effective settings and gateway state of each network.
   returned: unless O(document_only=true)
   type: list
   elements: dict
   contains:
     name:
-      description: The network.
+      description: The name of the network.
       type: str
     base_name:
-      description: What its rows are named after.
+      description: The prefix of the names of the network's OVN objects.
       type: str
     hwaddr:
-      description: The router's Ethernet address.
+      description: The MAC address of the network's router.
       type: str
     mtu:
-      description: The MTU of its instances, in bytes.
+      description: The MTU of the instances' interfaces, in bytes.
       type: int
     ipv4_address:
-      description: The router's address and the subnet. Null if the network has no IPv4.
+      description: The router's IPv4 address in the network, in CIDR notation. Null if the network has no IPv4 subnet.
       type: str
     ipv6_address:
-      description: The router's address and the subnet. Null if the network has no IPv6.
+      description: The router's IPv6 address in the network, in CIDR notation. Null if the network has no IPv6 subnet.
       type: str
     uplink_ipv4_address:
-      description: The router's address on the uplink.
+      description: The router's IPv4 address on the uplink.
       type: str
     uplink_ipv6_address:
-      description: The router's address on the uplink.
+      description: The router's IPv6 address on the uplink.
       type: str
     chassis:
-      description: The chassis that may be its gateway, with their priorities.
+      description: The gateway chassis of the network, with their failover priorities.
       type: list
       elements: dict
     active_chassis:
-      description: The chassis that is its gateway now. Null without O(sb_connection), or when there is none.
+      description: The network's active gateway chassis. Null without O(sb_connection), or if no gateway is active.
       type: str
 nics:
-  description: What was decided for each NIC.
+  description: The addresses and port state of each NIC.
   returned: unless O(document_only=true)
   type: list
   elements: dict
   contains:
     network:
-      description: The NIC's network.
+      description: The name of the NIC's network.
       type: str
     instance:
-      description: The instance.
+      description: The name of the instance that the NIC belongs to.
       type: str
     name:
-      description: The NIC's name in the instance.
+      description: The name of the NIC inside the instance.
       type: str
     lsp:
-      description: Its port on the network's switch.
+      description: The name of the NIC's logical switch port.
       type: str
     hwaddr:
-      description: Its Ethernet address.
+      description: The MAC address of the NIC.
       type: str
     addresses:
-      description: Its addresses, fixed ones and those that OVN assigned.
+      description: The static and automatically assigned IP addresses of the NIC.
       type: list
       elements: str
     up:
-      description: Whether the port is up. Null without O(sb_connection).
+      description: Whether the NIC's logical switch port is up. Null without O(sb_connection).
       type: bool
     chassis:
-      description: The chassis that the port is on. Null without O(sb_connection).
+      description: The chassis that the NIC's port is bound to. Null without O(sb_connection).
       type: str
 health:
-  description: The state of each backend that is checked, from the southbound database.
+  description: The health check status of each monitored load balancer backend, from the southbound database.
   returned: unless O(document_only=true)
   type: list
   elements: dict
   contains:
     logical_port:
-      description: The backend's port.
+      description: The logical switch port of the backend.
       type: str
     ip:
-      description: Its address.
+      description: The IP address of the backend.
       type: str
     port:
-      description: The port number that is probed.
+      description: The TCP or UDP port that the health check probes.
       type: int
     protocol:
-      description: V(tcp) or V(udp).
+      description: The protocol of the health check, V(tcp) or V(udp).
       type: str
     status:
-      description: V(online), V(offline), V(error) or V(unknown).
+      description: The health of the backend, which is V(online), V(offline), V(error) or V(unknown).
       type: str
 chassis:
-  description: The chassis that are registered in the southbound database, without those of other zones that OVN's interconnection names.
+  description: The chassis registered in the southbound database, excluding remote chassis from other OVN interconnection zones.
   returned: unless O(document_only=true)
   type: list
   elements: dict
   contains:
     name:
-      description: The chassis, by its system-id.
+      description: The system ID of the chassis.
       type: str
     hostname:
-      description: The host's own name.
+      description: The host name of the chassis.
       type: str
     tunnels:
-      description: How others reach it, a protocol and an address each.
+      description: The tunnel endpoints of the chassis, each as an encapsulation type and an IP address.
       type: list
       elements: str
 evacuated:
-  description: The chassis that were taken out of service with M(overlay.ovn.chassis_membership), registered or not.
+  description: The chassis that were evacuated with M(overlay.ovn.chassis_membership), including those that are no longer registered.
   returned: unless O(document_only=true)
   type: list
   elements: str

@@ -7,26 +7,26 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: nic
-short_description: Attach an instance of this host to OVN
+short_description: Attach a container or virtual machine NIC to OVN on its host
 version_added: 0.1.0
 description:
-  - Gives an instance its NIC. What stands for it on the host is a port of the integration bridge, where ovn-controller binds
-    it as the logical port O(iface_id).
-  - For a container that is a pair of links. One end stays on the host, the other is the instance's interface in its network
-    namespace, with its final name, address and MTU.
-  - For a virtual machine it is a TAP that outlives the machine, and that its emulator opens by name.
-  - The host's end is kept silent. IPv6 and IPv4 forwarding are off there, its MTU is at least that of the integration bridge, and
-    its queue is as long as the bridge's.
-  - Other ports with the same C(iface-id) on this host, left by an earlier life of the instance, are removed. With O(state=absent) only
-    those go that were made for the NIC; one of somebody else's stays, with a warning.
-  - A TAP that a virtual machine has open is not made anew, neither with other settings nor under another name.
-  - An instance that was started anew has a new namespace. Run again, the module makes the pair anew.
-  - O(state=absent) is about this host only. The logical port stays, so it can be attached on another host meanwhile.
-  - The logical port itself is made by M(overlay.ovn.network_nic), whose results are what this module needs.
-  - Many NICs are better given to M(overlay.ovn.nics) in one task.
+  - Creates the network interface of a container or virtual machine and adds its host side to the integration bridge, where ovn-controller
+    binds it to the logical switch port O(iface_id).
+  - Create the logical switch port with M(overlay.ovn.network_nic), which returns the values that this module needs.
+  - A container gets a veth pair. One end stays on the host, and the other is placed in the container's network namespace with the requested
+    name, MAC address and MTU.
+  - A virtual machine gets a persistent TAP device, which the hypervisor opens by name. A TAP device that is in use is never recreated to
+    change its settings or name.
+  - The host-side interface has IPv6 disabled and does not forward IPv4. The interface gets the transmit queue length of the integration
+    bridge, and at least the bridge's MTU.
+  - Stale ports with the same C(iface-id) on the host are removed. With O(state=absent), only ports created for the NIC are removed, and
+    unmanaged ports are kept with a warning.
+  - A restarted container has a new network namespace. Run the task again to recreate its veth pair.
+  - O(state=absent) detaches the NIC from this host only. The logical switch port is kept and can be attached on another host.
+  - To attach many NICs in one task, use M(overlay.ovn.nics).
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
-  - pyroute2 (Python library), 0.7.2 or newer
+  - ovsdbapp (Python library), to wait until changes are applied
+  - pyroute2 (Python library), 0.6.4 or later
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -38,97 +38,98 @@ extends_documentation_fragment:
 options:
   iface_id:
     description:
-      - The logical port's name.
+      - The name of the NIC's logical switch port in OVN.
     type: str
     required: true
   type:
     description:
-      - What the instance gets.
-      - With V(veth), the end of a pair of links in its network namespace O(netns).
-      - With V(tap), a TAP called O(name), for a virtual machine. A unit of systemd makes it again at each start of the host.
-      - With V(nested), nothing. The instance makes a VLAN interface for itself inside another of its NICs. What an earlier run made
-        on the host is removed.
-      - With V(representor), nothing either. The interface of a card in switchdev mode that stands for a virtual function becomes the
-        port, and the function is given to the instance by other means. It was not tried on a real card.
-      - With V(link), nothing either. The link O(name) is the instance's, whose own tool makes it at each start, as LXC, Incus and
-        systemd-nspawn do. It is attached whenever it is there. A bridge with a datapath in user space attaches it the first time only.
+      - The type of interface that connects the instance to the integration bridge.
+      - V(veth) creates a veth pair with one end in the network namespace O(netns), for a container.
+      - V(tap) creates the TAP device O(name), for a virtual machine. A systemd unit recreates the device at boot.
+      - V(nested) creates no host interface and removes any that an earlier run created. The instance must create a VLAN interface on the
+        parent NIC.
+      - V(representor) attaches the representor of an SR-IOV virtual function on a network adapter in switchdev mode. You must pass the
+        virtual function to the instance separately. This type has not been tested on real hardware.
+      - V(link) attaches the host interface O(name), which a tool such as LXC, Incus or systemd-nspawn creates each time the instance
+        starts. The interface is attached whenever it appears, but with the userspace datapath only the first time.
     type: str
     choices: [veth, tap, nested, representor, link]
     default: veth
   name:
     description:
-      - The name of the end on the host. By default C(ovn) and twelve digits that follow from O(iface_id).
-      - With O(type=representor), the interface that stands for the function, unless O(parent) and O(vf) say which.
+      - The name of the NIC's host-side interface. The default is C(ovn) followed by twelve hexadecimal digits derived from O(iface_id).
+      - With O(type=representor), specify the name of the representor interface, or select it with O(parent) and O(vf).
     type: str
   netns:
     description:
-      - The network namespace of a container. A name as in C(ip netns), the path of a file, the number of a process, or a container.
-      - A container of podman, Docker, containerd or CRI-O is named by its id, of which twelve digits are enough, and one of LXC, LXD,
-        Incus or systemd-nspawn by its name there. It is found by its control group, no daemon is asked.
-      - One of podman or Docker may also be named by its name, as C(podman:NAME) or C(docker:NAME).
-      - It is needed with O(state=present) and O(type=veth).
+      - The network namespace of the container, as an C(ip netns) name, a file path, a process ID or a container reference. Required with
+        O(state=present) and O(type=veth).
+      - Reference a Podman, Docker, containerd or CRI-O container by its ID (the first twelve characters are enough), and an LXC, LXD, Incus
+        or systemd-nspawn container by its name. The module finds the container through its cgroup, without contacting a daemon.
+      - You can also reference a Podman or Docker container as C(podman:NAME) or C(docker:NAME).
     type: str
   persistent:
     description:
-      - Makes the network namespace O(netns), which needs a name as in C(ip netns) then. A unit of systemd makes it again at each
-        start of the host, with the NIC in it.
-      - Containers that join it, such as C(podman run --network ns:/run/netns/NAME), have the NIC however often they are started anew.
-      - With O(state=absent) the NIC goes. The namespace stays until the host is started anew, or C(ip netns delete).
+      - Whether to create the network namespace O(netns), and a systemd unit that recreates the namespace and the NIC at boot. O(netns) must
+        be an C(ip netns) name.
+      - Containers that join the namespace, for example with C(podman run --network ns:/run/netns/NAME), keep the NIC across restarts.
+      - O(state=absent) removes only the NIC. The namespace remains until the host reboots or you run C(ip netns delete).
     type: bool
     default: false
   guest_name:
     description:
-      - The name of the interface inside the namespace.
+      - The name of the interface inside the container's network namespace.
     type: str
     default: eth0
   hwaddr:
     description:
-      - The Ethernet address of the interface inside the namespace. It should be the logical port's.
-      - A virtual machine is given its address by its emulator, the TAP has another one.
+      - The MAC address of the interface inside the container. It should match the MAC address of the logical switch port.
+      - For a virtual machine, set the MAC address in the hypervisor instead. The TAP device has a different MAC address.
     type: str
   mtu:
     description:
       - The MTU of the interface inside the instance.
-      - The end on the host gets at least this, and at least that of the integration bridge.
-      - A virtual machine learns it from its emulator, see RV(host_mtu).
+      - The host-side interface gets at least this MTU and at least the MTU of the integration bridge.
+      - A virtual machine gets its MTU from the hypervisor, see RV(host_mtu).
     type: int
   multi_queue:
     description:
-      - Whether a TAP has several queues. The emulator must open it with the same, qemu with C(queues=N) above 1.
-      - It cannot be changed while a machine has the TAP open.
+      - Whether to create a multiqueue TAP device. The hypervisor must use the same mode, which for QEMU means C(queues=N) with N greater
+        than 1.
+      - The queue mode cannot be changed while a virtual machine has the TAP device open.
     type: bool
     default: false
   user:
     description:
-      - The user, by name or number, who may open the TAP beside root. By default what the TAP has.
-      - A TAP whose owner changes is made anew, which is refused while a machine has it open.
+      - The name or UID of the user who may open the TAP device, in addition to root. By default the current owner is kept.
+      - Changing the owner recreates the TAP device, which fails while a virtual machine has it open.
     type: str
   group:
     description:
-      - The group, by name or number, whose members may open the TAP. By default what the TAP has.
+      - The name or GID of the group whose members may open the TAP device. By default the current group is kept.
     type: str
   parent:
     description:
-      - With O(type=representor), the card whose virtual function O(vf) the instance uses.
+      - With O(type=representor), the physical interface that provides the SR-IOV virtual function O(vf).
     type: str
   vf:
     description:
-      - With O(type=representor), the number of the virtual function.
+      - With O(type=representor), the index of the SR-IOV virtual function.
     type: int
   integration_bridge:
     description:
-      - The integration bridge. It must exist.
+      - The name of the OVN integration bridge, which must already exist.
     type: str
     default: br-int
   wait:
     description:
-      - Whether to wait until ovn-controller has the NIC's flows in place, as C(ovn-installed) of its interface tells.
-      - A logical port that asks for another chassis does not come up here.
+      - Whether to wait until ovn-controller has installed the NIC's flows, as indicated by C(ovn-installed) on the interface.
+      - A logical switch port that is assigned to another chassis never comes up on this host.
     type: bool
     default: false
   wait_timeout:
     description:
-      - How many seconds O(wait=true) waits before the task fails.
+      - With O(wait=true), the number of seconds to wait for ovn-controller to install the flows before the task fails.
     type: int
     default: 60
 seealso:
@@ -138,7 +139,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: The NIC's logical port
+- name: Create the logical switch port for container c1
   overlay.ovn.network_nic:
     network: net1
     instance: c1
@@ -146,7 +147,7 @@ EXAMPLES = r"""
   delegate_to: central1
   register: port
 
-- name: Its end on this host, the host of c1
+- name: Attach container c1 on its host
   overlay.ovn.nic:
     iface_id: "{{ port.lsp }}"
     netns: c1
@@ -154,7 +155,7 @@ EXAMPLES = r"""
     hwaddr: "{{ port.hwaddr }}"
     mtu: "{{ port.mtu }}"
 
-- name: The TAP of a virtual machine, to be opened by qemu as its user
+- name: Create a TAP device that the QEMU user can open
   overlay.ovn.nic:
     iface_id: overlay-net1-instance-vm1-eth0
     type: tap
@@ -162,7 +163,7 @@ EXAMPLES = r"""
     user: libvirt-qemu
     mtu: 1442
 
-- name: Take the NIC away
+- name: Detach the NIC from the host
   overlay.ovn.nic:
     iface_id: "{{ port.lsp }}"
     state: absent
@@ -170,21 +171,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as command lines, those of C(ovs-vsctl) and C(ip) among them. Empty when nothing changes.
+  description: The equivalent shell commands for the change, such as C(ovs-vsctl) and C(ip). Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: What changes, row by row and link by link. The same in check mode and after.
+  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 plan:
   description:
-    - How many rows and links the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
+      mode returns the same value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -196,17 +198,18 @@ plan:
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Bridge br-ex)."
 host_mtu:
   description:
-    - The MTU that a virtual machine shall be told, qemu's C(host_mtu) of the device. It is O(mtu), not the MTU of the TAP.
+    - The MTU to advertise to a virtual machine, for example in QEMU's C(host_mtu) device property. The value equals O(mtu) and can differ
+      from the MTU of the TAP device.
   returned: success
   type: int
   sample: 1442
 iface_id:
-  description: The logical port's name.
+  description: The name of the NIC's logical switch port in OVN.
   returned: success
   type: str
   sample: overlay-net1-instance-c1-eth0
 name:
-  description: The name of the end on the host.
+  description: The name of the NIC's host-side interface.
   returned: success
   type: str
   sample: ovn0b1c2d3e4f5a

@@ -7,18 +7,18 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: nics
-short_description: Attach many instances of this host to OVN at once
+short_description: Attach multiple container or virtual machine NICs to OVN on their host
 version_added: 0.1.0
 description:
-  - Does for any number of NICs what M(overlay.ovn.nic) does for one.
-  - All of them are read, planned and checked before anything is changed. The links are made one after the other, the rows of Open
-    vSwitch are one transaction.
-  - When the kernel refuses a link, the links that were made before it are taken away again, unless O(partial=true).
-  - NICs that are not named stay, unless O(purge=true).
-  - A NIC may take the place of another that goes or gets another name in the same task, in the instance and on the host.
+  - Attaches or detaches any number of NICs on one host, in the same way as M(overlay.ovn.nic).
+  - All NICs are validated before anything is changed. The interfaces are created one at a time, and the Open vSwitch database is updated in
+    one transaction.
+  - If the kernel rejects an interface, the interfaces that the task already created are deleted again, unless O(partial=true).
+  - NICs that are not listed are kept, unless O(purge=true).
+  - A NIC can reuse the host or guest interface name of another NIC that the same task removes or renames.
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
-  - pyroute2 (Python library), 0.7.2 or newer
+  - ovsdbapp (Python library), to wait until changes are applied
+  - pyroute2 (Python library), 0.6.4 or later
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,136 +29,139 @@ extends_documentation_fragment:
 options:
   nics:
     description:
-      - The NICs, each with the options of M(overlay.ovn.nic) that describe one.
+      - The NICs to attach or detach on the host. Each item accepts the per-NIC options of M(overlay.ovn.nic).
     type: list
     elements: dict
     required: true
     suboptions:
       iface_id:
         description:
-          - The logical port's name.
+          - The name of the NIC's logical switch port in OVN.
         type: str
         required: true
       type:
         description:
-          - What the instance gets.
-          - With V(veth), the end of a pair of links in its network namespace O(nics[].netns).
-          - With V(tap), a TAP called O(nics[].name), for a virtual machine. A unit of systemd makes it again at each start of the host.
-          - With V(nested), nothing. The instance makes a VLAN interface for itself inside another of its NICs. What an earlier run made
-            on the host is removed.
-          - With V(representor), nothing either. The interface of a card in switchdev mode that stands for a virtual function becomes the
-            port, and the function is given to the instance by other means. It was not tried on a real card.
-          - With V(link), nothing either. The link O(nics[].name) is the instance's, whose own tool makes it at each start, as LXC, Incus
-            and systemd-nspawn do. It is attached whenever it is there. A bridge with a datapath in user space attaches it the first time
-            only.
+          - The type of interface that connects the instance to the integration bridge.
+          - V(veth) creates a veth pair with one end in the network namespace O(nics[].netns), for a container.
+          - V(tap) creates the TAP device O(nics[].name), for a virtual machine. A systemd unit recreates the device at boot.
+          - V(nested) creates no host interface and removes any that an earlier run created. The instance must create a VLAN interface on
+            the parent NIC.
+          - V(representor) attaches the representor of an SR-IOV virtual function on a network adapter in switchdev mode. You must pass the
+            virtual function to the instance separately. This type has not been tested on real hardware.
+          - V(link) attaches the host interface O(nics[].name), which a tool such as LXC, Incus or systemd-nspawn creates each time the
+            instance starts. The interface is attached whenever it appears, but with the userspace datapath only the first time.
         type: str
         choices: [veth, tap, nested, representor, link]
         default: veth
       name:
         description:
-          - The name of the end on the host. By default C(ovn) and twelve digits that follow from O(nics[].iface_id).
-          - With O(nics[].type=representor), the interface that stands for the function, unless O(nics[].parent) and O(nics[].vf) say which.
+          - The name of the NIC's host-side interface. The default is C(ovn) followed by twelve hexadecimal digits derived from
+            O(nics[].iface_id).
+          - With O(nics[].type=representor), specify the name of the representor interface, or select it with O(nics[].parent) and
+            O(nics[].vf).
         type: str
       netns:
         description:
-          - The network namespace of a container. A name as in C(ip netns), the path of a file, the number of a process, or a container.
-          - A container of podman, Docker, containerd or CRI-O is named by its id, of which twelve digits are enough, and one of LXC, LXD,
-            Incus or systemd-nspawn by its name there. It is found by its control group, no daemon is asked.
-          - One of podman or Docker may also be named by its name, as C(podman:NAME) or C(docker:NAME).
-          - It is needed with O(nics[].state=present) and O(nics[].type=veth).
+          - The network namespace of the container, as an C(ip netns) name, a file path, a process ID or a container reference. Required
+            with O(nics[].state=present) and O(nics[].type=veth).
+          - Reference a Podman, Docker, containerd or CRI-O container by its ID (the first twelve characters are enough), and an LXC, LXD,
+            Incus or systemd-nspawn container by its name. The module finds the container through its cgroup, without contacting a daemon.
+          - You can also reference a Podman or Docker container as C(podman:NAME) or C(docker:NAME).
         type: str
       persistent:
         description:
-          - Makes the network namespace O(nics[].netns), which needs a name as in C(ip netns) then. A unit of systemd makes it again at each
-            start of the host, with the NIC in it.
-          - Containers that join it, such as C(podman run --network ns:/run/netns/NAME), have the NIC however often they are started anew.
-          - With O(nics[].state=absent) the NIC goes. The namespace stays until the host is started anew, or C(ip netns delete).
+          - Whether to create the network namespace O(nics[].netns), and a systemd unit that recreates the namespace and the NIC at boot.
+            O(nics[].netns) must be an C(ip netns) name.
+          - Containers that join the namespace, for example with C(podman run --network ns:/run/netns/NAME), keep the NIC across restarts.
+          - O(nics[].state=absent) removes only the NIC. The namespace remains until the host reboots or you run C(ip netns delete).
         type: bool
         default: false
       guest_name:
         description:
-          - The name of the interface inside the namespace.
+          - The name of the interface inside the container's network namespace.
         type: str
         default: eth0
       hwaddr:
         description:
-          - The Ethernet address of the interface inside the namespace. It should be the logical port's.
-          - A virtual machine is given its address by its emulator, the TAP has another one.
+          - The MAC address of the interface inside the container. It should match the MAC address of the logical switch port.
+          - For a virtual machine, set the MAC address in the hypervisor instead. The TAP device has a different MAC address.
         type: str
       mtu:
         description:
           - The MTU of the interface inside the instance.
-          - The end on the host gets at least this, and at least that of the integration bridge.
-          - A virtual machine learns it from its emulator, see RV(nics[].host_mtu).
+          - The host-side interface gets at least this MTU and at least the MTU of the integration bridge.
+          - A virtual machine gets its MTU from the hypervisor, see RV(nics[].host_mtu).
         type: int
       multi_queue:
         description:
-          - Whether a TAP has several queues. The emulator must open it with the same, qemu with C(queues=N) above 1.
-          - It cannot be changed while a machine has the TAP open.
+          - Whether to create a multiqueue TAP device. The hypervisor must use the same mode, which for QEMU means C(queues=N) with N
+            greater than 1.
+          - The queue mode cannot be changed while a virtual machine has the TAP device open.
         type: bool
         default: false
       user:
         description:
-          - The user, by name or number, who may open the TAP beside root. By default what the TAP has.
-          - A TAP whose owner changes is made anew, which is refused while a machine has it open.
+          - The name or UID of the user who may open the TAP device, in addition to root. By default the current owner is kept.
+          - Changing the owner recreates the TAP device, which fails while a virtual machine has it open.
         type: str
       group:
         description:
-          - The group, by name or number, whose members may open the TAP. By default what the TAP has.
+          - The name or GID of the group whose members may open the TAP device. By default the current group is kept.
         type: str
       parent:
         description:
-          - With O(nics[].type=representor), the card whose virtual function O(nics[].vf) the instance uses.
+          - With O(nics[].type=representor), the physical interface that provides the SR-IOV virtual function O(nics[].vf).
         type: str
       vf:
         description:
-          - With O(nics[].type=representor), the number of the virtual function.
+          - With O(nics[].type=representor), the index of the SR-IOV virtual function.
         type: int
       state:
         description:
-          - Whether the NIC is to be on this host. With V(absent) only its O(nics[].iface_id) is needed.
+          - Whether the NIC should be attached on this host. V(absent) requires only O(nics[].iface_id).
         type: str
         choices: [present, absent]
         default: present
   purge:
     description:
-      - Whether NICs of this host go that O(owner) made and that are not named.
+      - Whether to detach all NICs on the host that belong to O(owner) and are not listed in O(nics).
     type: bool
     default: false
   partial:
     description:
-      - Whether the NICs that can be served are, when others cannot be, as those of an instance that does not run. The others are in
-        RV(left_out), and the task does not fail because of them. They stay as they are.
-      - So it is with a NIC whose link the kernel refuses, or that Open vSwitch cannot use, as when its instance ends during the task.
-      - It does not go together with O(purge=true).
+      - Whether to skip NICs that cannot be attached, such as those of a stopped instance, instead of failing the task. Skipped NICs are
+        left unchanged and returned in RV(left_out).
+      - A NIC is also skipped if the kernel or Open vSwitch rejects its interface, for example because the instance stops during the task.
+      - Cannot be combined with O(purge=true).
     type: bool
     default: false
   max_deletes:
     description:
-      - The most NICs that O(purge) may remove, as a number or as a share of the owner's NICs on this host, such as V(20%).
-      - If more would go, the task fails, and nothing is changed. By default there is no limit.
+      - The maximum number of NICs that O(purge) may detach, as a count or as a percentage of the owner's NICs on the host, such as V(20%).
+      - If the limit would be exceeded, the task fails without changing anything. By default there is no limit.
     type: str
   allow_empty:
     description:
-      - Whether an empty list with O(purge=true) is meant. It removes all NICs of O(owner) from this host.
+      - Allow O(purge=true) with an empty O(nics) list, which detaches all NICs of O(owner) from the host.
     type: bool
     default: false
   integration_bridge:
     description:
-      - The integration bridge. It must exist.
+      - The name of the OVN integration bridge, which must already exist.
     type: str
     default: br-int
   wait:
     description:
-      - Whether to wait until ovn-controller has the flows of all NICs in place, as C(ovn-installed) of their interfaces tells.
-      - Those that do not come up are named. A logical port that asks for another chassis does not come up here.
-      - After some seconds ovn-controller is made to look at the interfaces again, as it may have forgotten one from which a nested NIC was
-        removed (up to OVN 26.03.1).
+      - Whether to wait until ovn-controller has installed the flows of all NICs, as indicated by C(ovn-installed) on their interfaces.
+      - On timeout, the error lists the NICs that are still down. A logical switch port that is assigned to another chassis never comes up
+        on this host.
+      - After a few seconds of waiting, the module makes ovn-controller process the interfaces again. OVN 26.03.1 and earlier can lose track
+        of an interface after one of its nested NICs is removed.
     type: bool
     default: false
   wait_timeout:
     description:
-      - How many seconds O(wait=true) waits before the task fails.
+      - With O(wait=true), the number of seconds to wait for ovn-controller to install the flows before the task fails.
     type: int
     default: 60
 seealso:
@@ -167,7 +170,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: The NICs of this host
+- name: Attach two containers and a virtual machine
   overlay.ovn.nics:
     nics:
       - {iface_id: overlay-net1-instance-c1-eth0, netns: c1, hwaddr: "00:16:3e:00:00:01", mtu: 1442}
@@ -175,14 +178,14 @@ EXAMPLES = r"""
       - {iface_id: overlay-net1-instance-vm1-eth0, type: tap, name: tap-vm1, mtu: 1442}
     wait: true
 
-- name: These and no others
+- name: Detach all NICs except the listed one
   overlay.ovn.nics:
     nics:
       - {iface_id: overlay-net1-instance-c1-eth0, netns: c1, hwaddr: "00:16:3e:00:00:01", mtu: 1442}
     purge: true
     max_deletes: 5
 
-- name: What has moved to another host leaves this one
+- name: Detach a NIC that has moved to another host
   overlay.ovn.nics:
     nics:
       - {iface_id: overlay-net1-instance-c1-eth0, state: absent}
@@ -190,33 +193,36 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as command lines, those of C(ovs-vsctl) and C(ip) among them. Empty when nothing changes.
+  description: The equivalent shell commands for the change, such as C(ovs-vsctl) and C(ip). Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: What changes, row by row and link by link. The same in check mode and after.
+  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 busy:
-  description: Of C(others) those whose TAP a virtual machine has open, or whose link an instance brought along that runs.
+  description:
+    - The unlisted NICs from RV(others) whose instance is running. A NIC counts as in use if its TAP device is open, its persistent
+      namespace has a process, or the interface that its container manager creates exists.
   returned: success
   type: list
   elements: str
   sample: []
 down:
-  description: The NICs whose flows ovn-controller did not have in place before this task.
+  description: The logical switch ports of the NICs whose flows ovn-controller had not installed before the task ran.
   returned: success
   type: list
   elements: str
   sample: [overlay-net1-instance-c1-eth0]
 plan:
   description:
-    - How many rows and links the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
+      mode returns the same value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -227,41 +233,43 @@ plan:
     names: {add: ["Bridge br-ex"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Bridge br-ex)."
 left_out:
-  description: The NICs that O(partial=true) left out, and why each cannot be served.
+  description: The NICs that were skipped because of O(partial=true), each with the reason.
   returned: success
   type: list
   elements: dict
   contains:
     iface_id:
-      description: The logical port's name.
+      description: The name of the skipped NIC's logical switch port.
       type: str
       sample: overlay-net1-instance-c2-eth0
     message:
-      description: What stands in the way, and what to do about it.
+      description: The reason why the NIC was skipped, and how to fix the problem.
       type: str
       sample: no network namespace c2
 nics:
-  description: The NICs as they were given, in their order, without those that were left out.
+  description: The processed NICs, in the order of O(nics). Skipped NICs are omitted.
   returned: success
   type: list
   elements: dict
   contains:
     iface_id:
-      description: The logical port's name.
+      description: The name of the NIC's logical switch port in OVN.
       type: str
       sample: overlay-net1-instance-c1-eth0
     name:
-      description: The name of the end on the host.
+      description: The name of the NIC's host-side interface.
       type: str
       sample: ovn0b1c2d3e4f5a
     host_mtu:
-      description: The MTU that a virtual machine shall be told. It is O(nics[].mtu), not the MTU of the TAP.
+      description:
+        - The MTU to advertise to a virtual machine, for example in QEMU's C(host_mtu) device property. The value equals O(nics[].mtu) and
+          can differ from the MTU of the TAP device.
       type: int
       sample: 1442
 others:
   description:
-    - What tells of other NICs on this host, which the task did not name. Iface-ids of interfaces and ports, the words that stand for them in
-      aliases of links, and names of links as C(ovn) and twelve digits.
+    - Identifiers of the NICs on the host that the task does not list. Each is an C(iface-id), an identifier from an interface alias, or a
+      generated interface name (C(ovn) followed by twelve hexadecimal digits).
   returned: success
   type: list
   elements: str

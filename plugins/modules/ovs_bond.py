@@ -7,18 +7,18 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ovs_bond
-short_description: Manage a bond of Open vSwitch
+short_description: Manage an Open vSwitch bond
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one port of a bridge that has several links, its members.
-  - A bond has exactly the members given. When they change, the port stays, and so do the members that stay.
-  - A member that does not exist on the host, or is in another port, is an error.
-  - Members that are links of the host are brought up, as Open vSwitch does not do it, and each run does so again. Those that leave the bond
-    stay up, with O(state=absent) too.
-  - For a bond that the kernel makes, add its one link with M(overlay.ovn.ovs_port) or M(overlay.ovn.uplink) instead.
+  - Creates, updates or deletes a bond, which is a bridge port with several member interfaces.
+  - The bond has exactly the listed members. Changing the list does not recreate the port or the remaining members.
+  - The task fails if a member does not exist on the host or belongs to another port.
+  - Every run brings the member host interfaces up, because Open vSwitch does not. Interfaces are left up when they are removed from the
+    bond or the bond is deleted.
+  - To use a Linux kernel bond, add its interface with M(overlay.ovn.ovs_port) or M(overlay.ovn.uplink) instead.
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
-  - pyroute2 (Python library), to look for the links and bring them up
+  - ovsdbapp (Python library), to wait until changes are applied
+  - pyroute2 (Python library), to find the member interfaces and bring them up
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -32,35 +32,36 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The bond's name, at most 15 characters. A link of that name is not made.
+      - The name of the bond, up to 15 characters. No host interface with this name is created.
     type: str
     required: true
   bridge:
     description:
-      - The bridge that holds the bond. It is needed with O(state=present).
-      - With O(state=absent) a bond of that name in another bridge is left alone.
+      - The bridge that contains the bond. Required with O(state=present).
+      - With O(state=absent), the bond is kept if it is on a different bridge.
     type: str
   interfaces:
     description:
-      - The links that are its members, two or more. They are needed with O(state=present).
-      - A link with an address that others can reach is refused, as is one link by two names, one in a Linux bridge or a bond, and one
-        that is shared, as with a macvlan interface.
+      - The member interfaces of the bond, at least two. Required with O(state=present).
+      - An interface is rejected if it has a routable IP address, belongs to a Linux bridge or bond, or is shared, for example with a
+        macvlan interface. Two names for the same interface are also rejected.
     type: list
     elements: str
   interface_type:
     description:
-      - The type of all members, such as V(dpdk). By default they are links of this host, which must be there.
+      - The Open vSwitch interface type of all bond members, such as V(dpdk). By default the members are existing host interfaces.
     type: str
   interface_options:
     description:
-      - Options of members by their names, such as V({"dpdk0":{"dpdk-devargs":"0000:04:00.0"}}). A name that is a PCI address cannot be one.
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Interface options for the bond members, by member name, such as V({"dpdk0":{"dpdk-devargs":"0000:04:00.0"}}). A PCI address cannot
+        be used as a member name.
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   bond_mode:
     description:
-      - How traffic is spread. With V(active-backup) one member carries all of it, with V(balance-slb) it is spread by Ethernet address and
-        VLAN, with V(balance-tcp) by flow, which needs LACP on the switch.
-      - Open vSwitch's default is V(active-backup).
+      - The load balancing mode of the bond. The Open vSwitch default is V(active-backup).
+      - V(active-backup) sends all traffic through one member. V(balance-slb) balances by MAC address and VLAN. V(balance-tcp) balances by
+        flow and requires LACP on the physical switch.
     type: str
     choices:
       - active-backup
@@ -68,8 +69,8 @@ options:
       - balance-tcp
   lacp:
     description:
-      - Whether the switch is told about the bond. V(active) begins to speak, V(passive) answers. Open vSwitch's default is V(off).
-      - Where the switch does not answer, the bond carries nothing, unless C(lacp-fallback-ab) in O(other_config) is V(true).
+      - The LACP mode of the bond. V(active) initiates negotiation, and V(passive) only responds. The Open vSwitch default is V(off).
+      - If LACP negotiation fails, the bond carries no traffic unless C(lacp-fallback-ab) in O(other_config) is V(true).
     type: str
     choices:
       - active
@@ -77,25 +78,25 @@ options:
       - 'off'
   bond_updelay:
     description:
-      - For how many milliseconds a member must be up before it is used. Open vSwitch's default is V(0).
+      - The time that a member's link must be up before the bond uses it, in milliseconds. The Open vSwitch default is V(0).
     type: int
   bond_downdelay:
     description:
-      - For how many milliseconds a member must be down before it is not used any longer. Open vSwitch's default is V(0).
+      - The time that a member's link must be down before the bond stops using it, in milliseconds. The Open vSwitch default is V(0).
     type: int
   other_config:
     description:
-      - Settings of the bond, such as V(lacp-time), V(lacp-fallback-ab) or V(bond-rebalance-interval).
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Additional bond settings, such as V(lacp-time), V(lacp-fallback-ab) or V(bond-rebalance-interval).
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Custom key-value metadata for the bond.
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   unset:
     description:
-      - Options whose values are taken back, so that Open vSwitch's defaults hold again. What is not named is left as it is.
+      - The names of the options to reset to their Open vSwitch defaults. Omitting an option does not reset it.
     type: list
     elements: str
     choices:
@@ -111,12 +112,12 @@ seealso:
   - module: overlay.ovn.ovs_bridge
   - module: overlay.ovn.uplink
   - name: ovs-vswitchd.conf.db(5), Port
-    description: The table and its columns.
+    description: Reference for the Open vSwitch database table and its columns.
     link: https://www.openvswitch.org/support/dist-docs/ovs-vswitchd.conf.db.5.html
 """
 
 EXAMPLES = r"""
-- name: Two cards towards two switches that know nothing of each other
+- name: Create an active-backup bond to two independent switches
   overlay.ovn.ovs_bond:
     bridge: br-ex
     name: bond0
@@ -124,7 +125,7 @@ EXAMPLES = r"""
     bond_mode: active-backup
     bond_updelay: 200
 
-- name: Towards one switch that speaks LACP
+- name: Create an LACP bond
   overlay.ovn.ovs_bond:
     bridge: br-ex
     name: bond0
@@ -134,7 +135,7 @@ EXAMPLES = r"""
     other_config:
       lacp-time: fast
 
-- name: Two cards that DPDK drives
+- name: Create a bond of two DPDK interfaces
   overlay.ovn.ovs_bond:
     bridge: br-dpdk
     name: bond1
@@ -146,7 +147,7 @@ EXAMPLES = r"""
     bond_mode: balance-tcp
     lacp: active
 
-- name: Remove the bond
+- name: Delete a bond
   overlay.ovn.ovs_bond:
     name: bond0
     state: absent
@@ -154,21 +155,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as command lines, those of C(ovs-vsctl) and C(ip) among them. Empty when nothing changes.
+  description: The equivalent shell commands for the change, such as C(ovs-vsctl) and C(ip). Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Port 7d0c lacp=active"]
 diff:
-  description: What changes, row by row and link by link. The same in check mode and after.
+  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Port bond0", "after_header": "Port bond0", "before": {"lacp": null}, "after": {"lacp": "active"}}]
 plan:
   description:
-    - How many rows and links the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
+      mode returns the same value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -7,15 +7,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ovs_bridge
-short_description: Manage a bridge of Open vSwitch
+short_description: Manage an Open vSwitch bridge
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one bridge, with its local port.
-  - Ports of the bridge are left as they are. With O(state=absent) they go with the bridge.
-  - A name that another link of the host has, such as a Linux bridge, is refused, for Open vSwitch can make no bridge of it.
+  - Creates, updates or deletes an Open vSwitch bridge and its local port.
+  - The other ports of the bridge are not modified. O(state=absent) deletes the bridge with all its ports.
+  - The task fails if another host interface, such as a Linux bridge, has the same name, because Open vSwitch could not create the bridge.
+  - Open vSwitch fake bridges (VLAN bridges) are not supported and cause an error, even with O(state=absent).
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
-  - pyroute2 (Python library), where a link has the name of a bridge that is to be made
+  - ovsdbapp (Python library), to wait until changes are applied
+  - pyroute2 (Python library), if a host interface already has the name of a new bridge
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,12 +29,12 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The bridge's name, at most 15 characters.
+      - The name of the bridge, up to 15 characters.
     type: str
     required: true
   datapath_type:
     description:
-      - V(system) is the kernel's datapath, V(netdev) the one in user space. An empty text stands for V(system).
+      - The datapath of the bridge, V(system) for the kernel or V(netdev) for userspace. An empty string means V(system).
     type: str
     choices:
       - ''
@@ -41,41 +42,42 @@ options:
       - netdev
   fail_mode:
     description:
-      - What the bridge does without a controller. With V(standalone) it switches by itself, with V(secure) it drops.
+      - The behavior of the bridge without an OpenFlow controller. With V(standalone), it acts as a learning switch. With V(secure), it
+        drops packets that match no existing flow.
     type: str
     choices:
       - standalone
       - secure
   mcast_snooping_enable:
     description:
-      - Whether multicast goes only where it was asked for.
+      - Whether to enable multicast snooping, which forwards multicast traffic only to ports that joined the group.
     type: bool
   stp_enable:
     description:
-      - Whether the bridge speaks the spanning tree protocol.
+      - Whether to enable the Spanning Tree Protocol (STP) on the bridge.
     type: bool
   rstp_enable:
     description:
-      - Whether the bridge speaks the rapid spanning tree protocol.
+      - Whether to enable the Rapid Spanning Tree Protocol (RSTP) on the bridge.
     type: bool
   protocols:
     description:
-      - The versions of OpenFlow that the bridge speaks, such as V(OpenFlow15).
+      - The OpenFlow versions to enable on the bridge, such as V(OpenFlow15).
     type: list
     elements: str
   other_config:
     description:
-      - Settings of the bridge, such as V(hwaddr) or V(disable-in-band).
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Additional bridge settings, such as V(hwaddr) or V(disable-in-band).
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the bridge.
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Custom key-value metadata for the bridge.
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   unset:
     description:
-      - Options whose values are taken back, so that Open vSwitch's defaults hold again. What is not named is left as it is.
+      - The names of the options to reset to their Open vSwitch defaults. Omitting an option does not reset it.
     type: list
     elements: str
     choices:
@@ -86,19 +88,19 @@ seealso:
   - module: overlay.ovn.ovs_port
   - module: overlay.ovn.bridge_mapping
   - name: ovs-vswitchd.conf.db(5), Bridge
-    description: The table and its columns.
+    description: Reference for the Open vSwitch database table and its columns.
     link: https://www.openvswitch.org/support/dist-docs/ovs-vswitchd.conf.db.5.html
 """
 
 EXAMPLES = r"""
-- name: A bridge towards the data centre's network
+- name: Create a bridge for a provider network
   overlay.ovn.ovs_bridge:
     name: br-ex
     fail_mode: standalone
     external_ids:
       purpose: provider network
 
-- name: Remove the bridge and its ports
+- name: Delete a bridge and its ports
   overlay.ovn.ovs_bridge:
     name: br-ex
     state: absent
@@ -106,21 +108,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as command lines, those of C(ovs-vsctl) and C(ip) among them. Empty when nothing changes.
+  description: The equivalent shell commands for the change, such as C(ovs-vsctl) and C(ip). Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: What changes, row by row and link by link. The same in check mode and after.
+  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 plan:
   description:
-    - How many rows and links the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
+      mode returns the same value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -7,14 +7,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ovs_manager
-short_description: Manage who may connect to Open vSwitch's database
+short_description: Manage remote connections of the Open vSwitch database
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the table Manager, where the host's database listens or which manager it connects to.
-  - A row is found by its O(target). The local socket, which ovn-controller and this collection use, is there in any case.
-  - Whoever may connect may change all of the host's Open vSwitch. For anything but the loopback address, use TLS (M(overlay.ovn.ovs_ssl)).
+  - Creates, updates or deletes a row of the C(Manager) table, which makes the host's Open vSwitch database listen on an address or connect
+    to a remote manager.
+  - A manager is identified by its O(target). The local Unix socket that ovn-controller and this collection use is always available.
+  - Any client that can connect has full control of Open vSwitch on the host. Use TLS (M(overlay.ovn.ovs_ssl)) for all addresses except
+    loopback.
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
+  - ovsdbapp (Python library), to wait until changes are applied
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,57 +29,58 @@ extends_documentation_fragment:
 options:
   target:
     description:
-      - Where the database listens, V(ptcp:[PORT][:ADDRESS]) without or V(pssl:[PORT][:ADDRESS]) with TLS. The port is V(6640) by
-        default. Without an address it is all IPv4 addresses; V([::]) is all IPv4 and IPv6 addresses.
-      - Or where it connects to, V(tcp:HOST[:PORT]) or V(ssl:HOST[:PORT]).
-      - IPv6 addresses stand in brackets.
+      - The address that the Open vSwitch database listens on or connects to. Put IPv6 addresses in square brackets.
+      - To listen, use V(ptcp:[PORT][:ADDRESS]) for plain TCP or V(pssl:[PORT][:ADDRESS]) for TLS. The default is port V(6640) on all IPv4
+        addresses. V([::]) listens on all IPv4 and IPv6 addresses.
+      - To connect to a remote manager, use V(tcp:HOST[:PORT]) or V(ssl:HOST[:PORT]).
     type: str
     required: true
   connection_mode:
     description:
-      - Whether the connection goes over Open vSwitch's own bridges (V(in-band)) or past them.
+      - Whether the manager connection passes through the host's Open vSwitch bridges (V(in-band)) or uses a separate network
+        (V(out-of-band)).
     type: str
     choices:
       - in-band
       - out-of-band
   inactivity_probe:
     description:
-      - After how many idle milliseconds the other side is probed. V(0) for never.
-      - Where it was never set Open vSwitch decides, 5 seconds.
+      - The idle time before an inactivity probe is sent on the connection, in milliseconds. V(0) disables probes. The Open vSwitch default
+        is 5 seconds.
     type: int
   max_backoff:
     description:
-      - How many milliseconds at most may pass between two attempts to connect, V(1000) or more.
-      - Where it was never set Open vSwitch decides, 8 seconds.
+      - The maximum time between connection attempts, in milliseconds. The value must be at least V(1000). The Open vSwitch default is 8
+        seconds.
     type: int
   other_config:
     description:
-      - Further settings of the connection. V(dscp) is the mark of its packets, V(0) to V(63).
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Additional connection settings. The key V(dscp) sets the DSCP value of the connection's packets, from V(0) to V(63).
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Custom key-value metadata for the manager connection.
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
 seealso:
   - module: overlay.ovn.ovs_ssl
   - name: ovs-vswitchd.conf.db(5), Manager
-    description: The table and its columns.
+    description: Reference for the Open vSwitch database table and its columns.
     link: https://www.openvswitch.org/support/dist-docs/ovs-vswitchd.conf.db.5.html
 """
 
 EXAMPLES = r"""
-- name: A controller on this host may connect
+- name: Listen for database clients on the loopback address
   overlay.ovn.ovs_manager:
     target: ptcp:6640:127.0.0.1
 
-- name: The database connects to a manager with TLS
+- name: Connect to a remote manager over TLS
   overlay.ovn.ovs_manager:
     target: ssl:198.18.0.9:6640
     inactivity_probe: 60000
 
-- name: And no longer
+- name: Delete the connection to the remote manager
   overlay.ovn.ovs_manager:
     target: ssl:198.18.0.9:6640
     state: absent
@@ -85,13 +88,13 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as command lines of C(ovs-vsctl). Empty when nothing changes.
+  description: The equivalent C(ovs-vsctl) commands for the change. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Manager 7d0c inactivity_probe=60000"]
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -102,8 +105,9 @@ diff:
       after: {inactivity_probe: 60000}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -7,15 +7,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ovs_patch
-short_description: Connect two bridges of Open vSwitch
+short_description: Connect two Open vSwitch bridges with patch ports
 version_added: 0.1.0
 description:
-  - Makes or removes a pair of patch ports, one in each bridge, in one transaction. What enters one port leaves the other.
-  - Half a pair is made whole.
-  - Mind loops. Two bridges with two pairs between them, or with another way around, need a spanning tree.
-  - ovn-controller makes its own pairs between the integration bridge and the bridges of its mappings; leave these to it.
+  - Creates or deletes a pair of patch ports, one on each bridge, in one transaction. Packets that enter one port leave through the other.
+  - If only one port of the pair exists, the missing port is created.
+  - A second path between the same two bridges forms a loop and requires a spanning tree protocol.
+  - Do not use this module between the integration bridge and mapped bridges, because ovn-controller creates those patch ports itself.
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
+  - ovsdbapp (Python library), to wait until changes are applied
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,41 +27,41 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The port in O(bridge).
+      - The name of the patch port on O(bridge).
     type: str
     required: true
   bridge:
     description:
-      - The first bridge. With O(state=absent) a port of that name in another bridge is left alone.
+      - The first bridge to connect. With O(state=absent), the port O(name) is kept if it is on a different bridge.
     type: str
     required: true
   peer:
     description:
-      - The port in O(peer_bridge).
+      - The name of the patch port on O(peer_bridge).
     type: str
     required: true
   peer_bridge:
     description:
-      - The second bridge. With O(state=absent) a port of that name in another bridge is left alone.
+      - The second bridge to connect. With O(state=absent), the port O(peer) is kept if it is on a different bridge.
     type: str
     required: true
 seealso:
   - module: overlay.ovn.ovs_port
   - module: overlay.ovn.ovs_bridge
   - name: ovs-vswitchd.conf.db(5), Interface
-    description: The table and its columns.
+    description: Reference for the Open vSwitch database table and its columns.
     link: https://www.openvswitch.org/support/dist-docs/ovs-vswitchd.conf.db.5.html
 """
 
 EXAMPLES = r"""
-- name: From the provider's bridge to the one with the bond
+- name: Connect the bridges br-ex and br-dc
   overlay.ovn.ovs_patch:
     name: ex-to-dc
     bridge: br-ex
     peer: dc-to-ex
     peer_bridge: br-dc
 
-- name: Disconnect them
+- name: Disconnect the bridges br-ex and br-dc
   overlay.ovn.ovs_patch:
     name: ex-to-dc
     bridge: br-ex
@@ -72,21 +72,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as command lines of C(ovs-vsctl). Empty when nothing changes.
+  description: The equivalent C(ovs-vsctl) commands for the change. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Interface 7d0c type=patch options:peer=dc-to-ex"]
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Port ex-to-dc", "after_header": "Port ex-to-dc", "before": {}, "after": {"name": "ex-to-dc"}}]
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -10,16 +10,16 @@ module: ovs_port
 short_description: Manage a port of an Open vSwitch bridge
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one port and its one interface, which has the port's name.
-  - For several interfaces in one port, see M(overlay.ovn.ovs_bond); for both ends of a patch, see M(overlay.ovn.ovs_patch).
-  - A port that is in another bridge already is an error, and so is removing a bridge's local port.
-  - An interface whose link does not exist yet is made all the same, with a warning.
-  - A link of the host is brought up, as Open vSwitch does not do it, and each run does so again. With O(state=absent) it stays up.
-  - A link that others would lose is refused when it is to become a port. It has an address that others can reach, is in a Linux bridge or a
-    bond, or is shared, as with a macvlan interface.
+  - Creates, updates or deletes an Open vSwitch port with a single interface of the same name.
+  - For a port with several interfaces, use M(overlay.ovn.ovs_bond). For a pair of patch ports, use M(overlay.ovn.ovs_patch).
+  - Adding a port that is already on another bridge, or deleting the local port of a bridge, is an error.
+  - If the host interface does not exist yet, the port is created with a warning.
+  - Every run brings the host interface up, because Open vSwitch does not. O(state=absent) leaves the interface up.
+  - The module does not add a host interface that is in use. An interface is rejected if it has a routable IP address, belongs to a Linux
+    bridge or bond, or is shared, for example with a macvlan interface.
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
-  - pyroute2 (Python library), where the port is a link of the host
+  - ovsdbapp (Python library), to wait until changes are applied
+  - pyroute2 (Python library), if the port uses a host interface
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -33,52 +33,52 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The port's name, at most 15 characters.
+      - The name of the port and its interface, up to 15 characters.
     type: str
     required: true
   bridge:
     description:
-      - The bridge that holds the port. It is needed with O(state=present).
-      - With O(state=absent) a port of that name in another bridge is left alone.
+      - The bridge that contains the port. Required with O(state=present).
+      - With O(state=absent), the port is kept if it is on a different bridge.
     type: str
   type:
     description:
-      - The interface's type, such as V(internal), V(patch) or V(geneve). An empty text stands for a link of the host.
+      - The Open vSwitch interface type, such as V(internal), V(patch) or V(geneve). An empty string means a regular host interface.
     type: str
     aliases: [interface_type]
   mac:
     description:
-      - The interface's Ethernet address. Open vSwitch sets it on internal interfaces only.
+      - The MAC address of the interface. Open vSwitch applies it to internal interfaces only.
     type: str
   mtu_request:
     description:
-      - The MTU that Open vSwitch shall set on the interface.
-      - A link of the host keeps it when the port is removed or the option is unset, as Open vSwitch leaves it. Give the link its own
-        again with the host's network configuration.
+      - The MTU that Open vSwitch sets on the interface.
+      - Open vSwitch does not restore the previous MTU of a host interface when the port is deleted or this option is unset. Reset the MTU
+        through the host's network configuration.
     type: int
   options:
     description:
-      - Options of the interface's type, such as V(peer) of a patch or V(remote_ip) of a tunnel.
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Type-specific interface options, such as V(peer) for a patch port or V(remote_ip) for a tunnel.
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   interface_external_ids:
     description:
-      - Notes on the interface. Its C(iface-id) is the logical port that OVN binds here.
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Key-value metadata for the interface. The key C(iface-id) names the OVN logical switch port to bind to the interface.
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   other_config:
     description:
-      - Settings of the port.
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Additional settings for the C(other_config) column of the port.
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the port.
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Custom key-value metadata for the port.
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   unset:
     description:
-      - Options whose values are taken back, so that Open vSwitch's defaults hold again. What is not named is left as it is.
+      - The names of the options to reset to their Open vSwitch defaults. Omitting an option does not reset it.
     type: list
     elements: str
     choices:
@@ -93,18 +93,18 @@ seealso:
   - module: overlay.ovn.ovs_patch
   - module: overlay.ovn.nic
   - name: ovs-vswitchd.conf.db(5), Port
-    description: The table and its columns.
+    description: Reference for the Open vSwitch database table and its columns.
     link: https://www.openvswitch.org/support/dist-docs/ovs-vswitchd.conf.db.5.html
 """
 
 EXAMPLES = r"""
-- name: A network card as access port of VLAN 100
+- name: Add eth1 as an access port on VLAN 100
   overlay.ovn.ovs_port:
     bridge: br-ex
     name: eth1
     tag: 100
 
-- name: A port of the host itself that OVN binds as a logical port
+- name: Create an internal port and bind it to an OVN logical port
   overlay.ovn.ovs_port:
     bridge: br-int
     name: probe0
@@ -112,7 +112,7 @@ EXAMPLES = r"""
     interface_external_ids:
       iface-id: probe-on-host1
 
-- name: Take the card out of the bridge
+- name: Remove eth1 from the bridge
   overlay.ovn.ovs_port:
     bridge: br-ex
     name: eth1
@@ -121,21 +121,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as command lines, those of C(ovs-vsctl) and C(ip) among them. Empty when nothing changes.
+  description: The equivalent shell commands for the change, such as C(ovs-vsctl) and C(ip). Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: What changes, row by row and link by link. The same in check mode and after.
+  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 plan:
   description:
-    - How many rows and links the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
+      mode returns the same value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -7,16 +7,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ovs_ssl
-short_description: Manage the files that Open vSwitch makes TLS connections with
+short_description: Manage the TLS configuration of Open vSwitch
 version_added: 0.1.0
 description:
-  - Makes, changes or removes the one row of the table SSL. ovs-vswitchd, the host's database and ovn-controller take their
-    key and certificates from there.
-  - The files are named here and lie on the host already. Nothing is read from them, and nothing is copied.
-  - The files must be there, but for an authority's that O(bootstrap_ca_cert=true) fetches.
-  - ovn-controller needs it where the southbound database is reached over V(ssl:), unless its command line names other files.
+  - Creates, updates or deletes the single row of the C(SSL) table, which holds the paths of the private key and certificates for
+    ovs-vswitchd, the host's database server and ovn-controller.
+  - The module only stores the paths. It does not read the files or copy them to the host.
+  - A missing file causes a warning, except for a CA certificate that O(bootstrap_ca_cert=true) fetches.
+  - ovn-controller needs this TLS configuration for V(ssl:) southbound endpoints, unless its command line specifies the files.
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
+  - ovsdbapp (Python library), to wait until changes are applied
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,68 +29,69 @@ extends_documentation_fragment:
 options:
   private_key:
     description:
-      - The host's private key, the name of a file in PEM form. Needed to make the row.
+      - The path of the host's PEM private key. Required when the TLS configuration is created.
     type: path
   certificate:
     description:
-      - The host's certificate, the name of a file in PEM form. Needed to make the row.
+      - The path of the host's PEM certificate. Required when the TLS configuration is created.
     type: path
   ca_cert:
     description:
-      - The certificate of the authority that others are checked with, the name of a file in PEM form. Needed to make the row.
+      - The path of the PEM CA certificate that is used to verify peers. Required when the TLS configuration is created.
     type: path
   bootstrap_ca_cert:
     description:
-      - Whether the certificate of the authority is taken from the first peer where the file is not there. Whoever is
-        that first peer is trusted from then on.
+      - Whether to fetch the CA certificate from the first peer if the file O(ca_cert) does not exist. That peer is trusted without
+        verification (trust on first use).
     type: bool
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed.
+      - Custom key-value metadata for the TLS configuration.
+      - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
 seealso:
   - module: overlay.ovn.ovs_manager
   - module: overlay.ovn.chassis
   - name: ovs-vswitchd.conf.db(5), SSL
-    description: The table and its columns.
+    description: Reference for the Open vSwitch database table and its columns.
     link: https://www.openvswitch.org/support/dist-docs/ovs-vswitchd.conf.db.5.html
 """
 
 EXAMPLES = r"""
-- name: The host's key and certificates
+- name: Configure the private key and certificates of Open vSwitch
   overlay.ovn.ovs_ssl:
     private_key: /etc/openvswitch/key.pem
     certificate: /etc/openvswitch/cert.pem
     ca_cert: /etc/openvswitch/ca.pem
 
-- name: The southbound database is reached with TLS
+- name: Connect to the southbound database over TLS
   overlay.ovn.chassis:
     remote:
       - ssl:198.18.0.11:6642
 
-- name: Remove the settings
+- name: Delete the TLS configuration
   overlay.ovn.ovs_ssl:
     state: absent
 """
 
 RETURN = r"""
 commands:
-  description: The change as command lines of C(ovs-vsctl). Empty when nothing changes.
+  description: The equivalent C(ovs-vsctl) commands for the change. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set SSL 7d0c bootstrap_ca_cert=true"]
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "SSL", "after_header": "SSL", "before": {"bootstrap_ca_cert": false}, "after": {"bootstrap_ca_cert": true}}]
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -7,19 +7,20 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: package_facts
-short_description: Learn which of some packages a host has
+short_description: Check whether specific packages are installed
 version_added: 0.1.0
 description:
-  - Asks C(dpkg-query), and C(rpm) where that is missing or knows no package. With neither, no package is installed.
-  - Unlike C(ansible.builtin.package_facts) it needs no library of Python, which a new host lacks and a check run cannot install. And it
-    tells only what was asked, since Ansible copies the facts of a host for each of its tasks.
+  - Queries installed packages with C(dpkg-query), or with C(rpm) if C(dpkg-query) is missing or lists no packages. If neither program
+    exists, no packages are reported.
+  - Unlike C(ansible.builtin.package_facts), the module needs no additional Python library, so it works on a new host in check mode.
+  - Only the requested packages are returned, because Ansible copies a host's facts for every task.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
   - overlay.ovn.attributes.info
 attributes:
   facts:
-    description: Returns facts, which Ansible keeps for the host.
+    description: Returns an C(ansible_facts) dictionary that updates the host's facts.
     support: full
   action_group:
     description: Use C(group/overlay.ovn.ovn) in C(module_defaults) to set O(timeout) once.
@@ -29,14 +30,14 @@ attributes:
 options:
   names:
     description:
-      - Names of packages, or patterns as a shell has them.
+      - The package names or shell-style wildcard patterns to look for.
       - On RPM systems, a name without wildcards also counts as installed if an installed package provides it.
     type: list
     elements: str
     required: true
   timeout:
     description:
-      - Seconds that C(dpkg-query) or C(rpm) may take.
+      - The maximum time to wait for C(dpkg-query) or C(rpm), in seconds.
     type: int
     default: 60
 seealso:
@@ -44,19 +45,21 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Look for OVN
+- name: Check which OVN packages are installed
   overlay.ovn.package_facts:
     names: [ovn*, python3-ovsdbapp]
 """
 
 RETURN = r"""
 ansible_facts:
-  description: What is known of the host from now on.
+  description: The facts to add to the host.
   returned: success
   type: dict
   contains:
     ovn_installed_packages:
-      description: Those of O(names) that are installed, sorted. What is only unpacked, or has only left its configuration, is not.
+      description:
+        - The sorted names of the installed packages that match O(names). Packages that are only unpacked, or removed with their
+          configuration files remaining, are excluded.
       type: list
       elements: str
       sample: [ovn-common, ovn-host]

@@ -7,16 +7,19 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pki_authority
-short_description: Make an authority that signs certificates for OVN, and sign some
+short_description: Create a certificate authority (CA) for OVN and sign certificates
 version_added: 0.1.0
 description:
-  - Makes a key and a certificate of an authority, if it is not there yet, and signs requests of M(overlay.ovn.pki_certificate).
-  - The authority is a folder of its own. Whoever can read its key can be anybody towards the databases, so it is the owner's alone. To
-    take it elsewhere, move the folder.
-  - An authority of your own is C(cert.pem) and C(key.pem) in that folder; the first has its certificate, then those up to its root.
+  - Creates the private key and certificate of a CA if they do not exist, and signs certificate signing requests from
+    M(overlay.ovn.pki_certificate).
+  - Each CA is stored in its own directory. Only the owner has access, because anyone with the CA key can impersonate any host to the
+    databases. To move the CA to another host, move the directory.
+  - To use your own CA, put C(cert.pem) and C(key.pem) in the CA's directory. C(cert.pem) must contain the CA certificate followed by its
+    chain up to the root CA.
+  - New CAs and certificates are valid from 24 hours before they are issued, to tolerate clock skew.
   - The role P(overlay.ovn.pki#role) uses this module for all hosts of an inventory.
 requirements:
-  - openssl (command), 3.0 or newer
+  - openssl (command), 1.1.1 or later
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -26,79 +29,80 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - What the authority is called, in its certificate and as a folder.
+      - The name of the CA, which is used in its certificate and as its directory name.
     type: str
     required: true
   folder:
     description:
-      - Where the folders of the authorities are.
+      - The directory that contains one subdirectory for each CA.
     type: path
     default: /etc/overlay-ovn/authorities
   valid_days:
     description:
-      - For how many days a new authority is valid.
+      - The validity period of a new CA certificate, in days.
     type: int
     default: 3650
   renew:
     description:
-      - Whether a new authority takes the place of one that this module has made.
+      - Whether to replace a CA that this module created with a new CA.
     type: bool
     default: false
   requests:
     description:
-      - What to sign. A certificate says what stands here, and nothing else that a request may ask for.
+      - The certificate signing requests (CSRs) to sign. Each certificate contains only the names given in this option, regardless of what
+        the CSR requests.
     type: list
     elements: dict
     default: []
     suboptions:
       common_name:
         description:
-          - Whose certificate it is. OVN wants the C(system_id) of a chassis here.
+          - The common name (CN) of the certificate. For a chassis, OVN requires the CN to be the system ID.
         type: str
         required: true
       names:
         description:
-          - Addresses and names under which others reach the host.
+          - The IP addresses and DNS names of the host, for the certificate's subject alternative names (SANs).
         type: list
         elements: str
         default: []
       pem:
         description:
-          - The request, in PEM form.
+          - The certificate signing request in PEM format.
         type: str
         required: true
   certificate_days:
     description:
-      - For how many days a signed certificate is valid.
+      - The validity period of the signed certificates, in days.
     type: int
     default: 730
 attributes:
   diff_mode:
     details:
-      - There are no rows to show. C(changed) says that something is made or signed.
+      - No diff is returned. C(changed) indicates that a CA was created or a certificate was signed.
   idempotent:
     details:
-      - An authority that is there stays, but for O(renew). What is in O(requests) is signed each time.
+      - An existing CA is kept unless O(renew=true). The items of O(requests) are signed on every run.
 notes:
-  - The module runs where the authority is, as its owner.
+  - Run the module on the CA host, as the owner of the CA files.
 seealso:
   - module: overlay.ovn.pki_certificate
 """
 
 EXAMPLES = r"""
-- name: An authority for the central hosts
+- name: Create a CA for the central hosts
   overlay.ovn.pki_authority:
     name: central
 """
 
 RETURN = r"""
 certificate:
-  description: The authority's own certificate, in PEM form. Empty where a check run would make it.
+  description: The CA certificate in PEM format. Empty in check mode if the CA would be created.
   returned: success
   type: str
   sample: "-----BEGIN CERTIFICATE----- ..."
 signed:
-  description: The new certificates by their common names, in PEM form. Empty in check mode.
+  description: The signed certificates in PEM format, by common name. Empty in check mode.
   returned: success
   type: dict
   sample: {host1: "-----BEGIN CERTIFICATE----- ..."}

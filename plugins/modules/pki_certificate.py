@@ -7,16 +7,18 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pki_certificate
-short_description: Keep a host's key and certificate for OVN
+short_description: Manage the TLS private key and certificate of an OVN host
 version_added: 0.1.0
 description:
-  - Looks whether the host has a certificate that will do. If not, it makes a key, which never leaves the host, and returns a request.
-    M(overlay.ovn.pki_authority) signs that, and a second task with O(certificate) puts all in place.
-  - In O(folder) there is then C(current), with C(key.pem), C(cert.pem), C(authority.pem), and C(ca.pem) with whom to trust. It leads to a
-    new folder with each change, so that no daemon finds a key beside the certificate of another.
+  - Checks whether the host has a valid certificate. If it does not, the module generates a private key, which never leaves the host, and
+    returns a certificate signing request (CSR).
+  - Sign the CSR with M(overlay.ovn.pki_authority), then run this module again with O(certificate) to install the key and certificate.
+  - The symbolic link C(current) in O(folder) points to a directory with C(key.pem), C(cert.pem), C(authority.pem) (the issuing CAs) and
+    C(ca.pem) (the trusted CAs). Each change switches the link to a new directory, so that daemons never see a mismatched key and
+    certificate.
   - The role P(overlay.ovn.pki#role) uses this module for all hosts of an inventory.
 requirements:
-  - openssl (command), 3.0 or newer
+  - openssl (command), 1.1.1 or later
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -26,65 +28,66 @@ extends_documentation_fragment:
 options:
   folder:
     description:
-      - Where the files are.
+      - The directory on the host in which to store the private key and certificates.
     type: path
     required: true
   common_name:
     description:
-      - Whose certificate it is. OVN wants the C(system_id) of a chassis here.
+      - The common name (CN) of the certificate. For a chassis, OVN requires the CN to be the system ID.
     type: str
     required: true
   names:
     description:
-      - Addresses and names under which others reach the host.
+      - The IP addresses and DNS names of the host, for the certificate's subject alternative names (SANs).
     type: list
     elements: str
     default: []
   authority:
     description:
-      - The certificates of the authorities that may have signed it, in PEM form.
+      - The PEM certificates of the CAs that are accepted as issuers of the host's certificate.
     type: str
     required: true
   ca_certs:
     description:
-      - Certificates of the authorities whose hosts this one trusts, each in PEM form. By default it is O(authority).
+      - The PEM certificates of the CAs that the host trusts when it verifies peers. The default is O(authority).
     type: list
     elements: str
     default: []
   certificate:
     description:
-      - The signed certificate for the request that was returned last, in PEM form.
+      - The signed PEM certificate to install. It must match the most recent signing request returned in RV(request).
     type: str
   certificate_file:
     description:
-      - A certificate of your own on the host, which is checked and copied. None is asked for then.
+      - The path of your own certificate on the host. The module validates and installs it instead of creating a signing request. Requires
+        O(private_key_file).
     type: path
   private_key_file:
     description:
-      - Its key.
+      - The path of the private key for O(certificate_file) on the host.
     type: path
   renew:
     description:
-      - Whether a certificate is replaced that would still do.
+      - Whether to renew the certificate even if it is still valid.
     type: bool
     default: false
   renew_days:
     description:
-      - How many days before its end a certificate is replaced.
+      - Renew the certificate if it expires within this number of days.
     type: int
     default: 60
 attributes:
   diff_mode:
     details:
-      - There are no rows to show. C(reason) says what is wrong with the certificate that is there.
+      - No diff is returned. C(reason) explains why the current certificate must be replaced.
 notes:
-  - The module runs on the host whose certificate it is, as the owner of the files.
+  - Run the module on the host that uses the certificate, as the owner of the certificate files.
 seealso:
   - module: overlay.ovn.pki_authority
 """
 
 EXAMPLES = r"""
-- name: See whether this chassis needs a certificate
+- name: Create a signing request if the chassis needs a certificate
   overlay.ovn.pki_certificate:
     folder: /etc/ovn/pki/chassis
     common_name: host1
@@ -94,24 +97,27 @@ EXAMPLES = r"""
 
 RETURN = r"""
 common_name:
-  description: Whose certificate the host had. Empty where it had none.
+  description: The common name of the host's certificate before the task ran. Empty if the host had no certificate.
   returned: success
   type: str
 differs:
-  description: Whether the files were not as they should be. For a task that only looks, and so reports no change.
+  description:
+    - Whether the certificate files differed from the desired state. Use this value in tasks that override C(changed) with C(changed_when).
   returned: success
   type: bool
 usable:
-  description: Whether the host had a certificate that others take, be it near its end.
+  description: Whether the host already had a certificate that peers accept, even if it expires soon.
   returned: success
   type: bool
 reason:
-  description: Why another certificate is needed. Empty when the one that is there will do.
+  description: The reason why a new certificate is needed. Empty if the current certificate can be kept.
   returned: success
   type: str
-  sample: it ends on 2027-01-31
+  sample: the certificate expires on 2027-01-31
 request:
-  description: What M(overlay.ovn.pki_authority) is to sign, as an entry of its option C(requests). Null when nothing is, and in check mode.
+  description:
+    - The certificate signing request, as an item for the C(requests) option of M(overlay.ovn.pki_authority). Null if no certificate is
+      needed, and in check mode.
   returned: success
   type: dict
   sample: {common_name: host1, names: [], pem: "-----BEGIN CERTIFICATE REQUEST----- ..."}

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pki_info
-short_description: Look at the certificates and authorities of a host
+short_description: Get the CAs and certificate expiry dates of an OVN host
 version_added: 0.1.0
 description:
-  - Says which authorities a host keeps, which it trusts as a central host, and when these and its certificates end.
-  - An end within 60 days is a warning, one within 30 days a finding.
+  - Returns the certificate authorities (CAs) stored on a host, the CAs that its central daemons trust, and the expiry dates of its
+    certificates and trusted CAs.
+  - A certificate that expires within 60 days causes a warning. If it expires within 30 days, it is also listed in RV(findings).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -21,34 +22,34 @@ extends_documentation_fragment:
 options:
   folder:
     description:
-      - Where the folders C(central) and C(chassis) of M(overlay.ovn.pki_certificate) are.
+      - The directory that contains the C(central) and C(chassis) certificate directories of M(overlay.ovn.pki_certificate).
     type: path
     default: /etc/ovn/pki
   authorities_folder:
     description:
-      - Where those of M(overlay.ovn.pki_authority) are.
+      - The directory in which M(overlay.ovn.pki_authority) stores the CAs.
     type: path
     default: /etc/overlay-ovn/authorities
   endpoints:
     description:
-      - Servers of this host that have to show its certificate C(central). The module fails where one does not.
+      - TLS endpoints on this host that must present the host's current C(central) certificate. The task fails if an endpoint does not.
     type: list
     elements: str
     default: []
   wait_timeout:
     description:
-      - How many seconds each may take for that.
+      - The maximum time to wait for each of O(endpoints) to present the current certificate, in seconds.
     type: int
     default: 30
 notes:
-  - The module runs on the host that it looks at, as the owner of the files.
+  - Run the module on the host that you want to inspect, as the owner of the certificate files.
 seealso:
   - module: overlay.ovn.pki_certificate
   - module: overlay.ovn.pki_authority
 """
 
 EXAMPLES = r"""
-- name: Fail where a certificate ends soon
+- name: Fail if a certificate expires within 30 days
   overlay.ovn.pki_info:
   register: here
   failed_when: here.findings | length > 0
@@ -56,25 +57,28 @@ EXAMPLES = r"""
 
 RETURN = r"""
 authorities:
-  description: Those that are kept here, by name, with their C(certificate), when it was C(written), and whether the user has C(given) it.
+  description:
+    - The CAs stored on the host, by name. Each has C(certificate) (PEM), C(written) (the modification time) and C(given) (whether the user
+      provided the CA).
   returned: success
   type: dict
 trusted:
-  description: The certificates of the authorities that the daemons of a central host trust, a list for C(central) and one for C(chassis).
+  description: The CA certificates that the host's central daemons trust, in the two lists C(central) and C(chassis).
   returned: success
   type: dict
 retired:
-  description: Those that they have trusted before.
+  description: The CA certificates that were removed from the trust list of the host's central daemons.
   returned: success
   type: list
   elements: str
 ends:
-  description: Of each certificate and trusted authority its C(kind), C(name), last C(date), and the C(days) until then.
+  description:
+    - The expiry of each host certificate and trusted CA, with C(kind), C(name), the expiry C(date) and the number of remaining C(days).
   returned: success
   type: list
   elements: dict
 findings:
-  description: What ends within 30 days, in words.
+  description: One message for each certificate or CA that has expired or expires within 30 days.
   returned: success
   type: list
   elements: str

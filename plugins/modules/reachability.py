@@ -7,17 +7,19 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: reachability
-short_description: Check who reaches whom in OVN, and say why not
+short_description: Verify connectivity in OVN and explain why packets are dropped
 version_added: 0.1.0
 description:
-  - Judges expectations by the logical flows that OVN made of the northbound database. It sends no packet, and changes nothing.
-  - It follows the first packet of each connection with C(ovn-trace), in both address families, and the answer to it. ACLs, routes, peers,
-    translations, forwards and every backend of load balancers count.
-  - Where the flows let a packet pass, the southbound database is asked for the hosts on its way. Ports have to be bound and up, gateways
-    to be on a chassis that has a bridge mapping for the uplink, and chassis to share a transport zone.
-  - It fails when an expectation is not met, and names the ACL, the missing route or the port that is down.
-  - Works with any northbound database, whoever filled it. Instances, networks and ACLs are known by name where
-    M(overlay.ovn.networks) made them.
+  - Evaluates connectivity expectations against OVN's logical flows. The module sends no packets and changes nothing.
+  - The module traces the first packet of each connection and its reply with C(ovn-trace), for IPv4 and IPv6. The trace covers ACLs, routes,
+    peerings, NAT rules, forwards, every load balancer backend and every ECMP next hop.
+  - If the flows allow a packet, the module checks the hosts on its path in the southbound database. Ports must be bound and up, gateways
+    must be on a chassis with a bridge mapping for the uplink, and the chassis must share a transport zone.
+  - An expectation that forbids a connection also covers indirect paths to the target, such as forwards, load balancers, DNAT rules and
+    routed prefixes, unless it sets O(expectations[].direct=true).
+  - The task fails if an expectation is not met, and reports the cause, such as an ACL, a missing route or a port that is down.
+  - The module works with any northbound database. Instances, networks and ACLs are identified by name if M(overlay.ovn.networks) created
+    them.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,33 +30,34 @@ extends_documentation_fragment:
 options:
   ignore_down:
     description:
-      - Whether ports that nothing is attached to are taken for up, and hosts are not looked at.
+      - Whether to evaluate only the logical configuration. Ports without an attached interface are then treated as up, and chassis are not
+        checked.
     type: bool
     default: false
   details:
     description:
-      - Whether each connection is told with the entries, ports and flows that it rests on.
+      - Whether to return the resources, ports and logical flows on the path of each connection.
     type: bool
     default: false
   sb_connection:
     description:
-      - Where the southbound database listens, which has the logical flows.
-      - If not given, the environment variable E(OVN_SB_DB) is used; there, separate endpoints by commas.
+      - The endpoints of the southbound database, which contains the logical flows.
+      - If this option is not set, the comma-separated endpoints in the environment variable E(OVN_SB_DB) are used.
     type: list
     elements: str
     default: [unix:/var/run/ovn/ovnsb_db.sock]
 notes:
-  - The host that the task runs on needs C(ovn-trace), which every central host has.
-  - Whether a host is alive, and its tunnels carry packets, no database knows. The playbook C(explain) asks the hosts, too.
-  - What is beyond the uplinks is not looked at, nor firewalls on the hosts or in the instances. The outside is taken to route to all
-    addresses that a network does not hide, and answers to what was translated to come back.
+  - The host that runs the task needs C(ovn-trace), which is installed on every central host.
+  - The databases do not show whether a host is running or whether its tunnels carry traffic. The C(explain) playbook also checks the hosts.
+  - The module does not check the physical network beyond the uplinks, or firewalls on hosts and in instances. It assumes that the physical
+    network routes all addresses that are not behind NAT, and delivers replies to NAT addresses.
 seealso:
   - module: overlay.ovn.networks
-    description: With O(overlay.ovn.networks#module:expectations) a change is judged before it is made.
+    description: Use O(overlay.ovn.networks#module:expectations) to verify connectivity before a change is applied.
 """
 
 EXAMPLES = r"""
-- name: Who reaches whom
+- name: Verify allowed and forbidden connections
   overlay.ovn.reachability:
     expectations:
       - {from: c1, to: www, port: 443}
@@ -65,42 +68,42 @@ EXAMPLES = r"""
 
 RETURN = r"""
 expectations:
-  description: What became of each expectation.
-  returned: when all of them could be judged
+  description: The result of each connectivity expectation.
+  returned: when all expectations could be evaluated
   type: list
   elements: dict
   contains:
     expectation:
-      description: The expectation as a sentence.
+      description: A human-readable summary of the expectation.
       type: str
       sample: c1 reaches www (tcp port 443)
     met:
-      description: Whether it is so.
+      description: Whether the expectation is met.
       type: bool
     checked:
-      description: How many connections it speaks of.
+      description: The number of connections that were checked for the expectation.
       type: int
     broken:
-      description: The connections that are not as expected, 20 at most, each with the reason.
+      description: Up to 20 connections that violate the expectation, each with the reason.
       type: list
       elements: str
-      sample: ["c1 eth0 (10.10.1.10) does not reach www eth0 (10.10.1.20): ACL web drops it: outport == @overlay_acl_web"]
+      sample: ["c1 eth0 (10.10.1.10) does not reach www eth0 (10.10.1.20): ACL web drops the packet: outport == @overlay_acl_web"]
     connections:
-      description: The first 20 connections, those that are not as expected before all others.
+      description: The results of up to 20 connections. Connections that violate the expectation are listed first.
       type: list
       elements: dict
       contains:
         from:
-          description: Who begins it.
+          description: The source of the connection.
           type: str
         to:
-          description: Who is spoken to.
+          description: The destination of the connection.
           type: str
         reached:
-          description: Whether it comes about.
+          description: Whether the connection can be established.
           type: bool
         reason:
-          description: Why not.
+          description: The reason why the connection fails.
           type: str
         via:
           description:
@@ -119,30 +122,30 @@ expectations:
           returned: with O(details)
           type: str
         remedy:
-          description: What to do so that it does.
+          description: The suggested action to make a failing connection work.
           type: str
         chassis:
-          description: The chassis on its way.
+          description: The chassis on the path of the connection.
           type: list
           elements: str
         entries:
-          description: The NICs, networks and ACLs on its way, as they were given to M(overlay.ovn.networks).
+          description: The configuration of the NICs, networks and ACLs on the path of the connection, as passed to M(overlay.ovn.networks).
           returned: with O(details)
           type: dict
         ports:
           description:
-            - The ports of NICs and gateways on its way, each with C(name), C(addresses), C(up), C(chassis), C(requested_chassis) and,
-              of a gateway, C(uplink).
+            - The NIC and gateway ports on the path of the connection, each with C(name), C(addresses), C(up), C(chassis) and
+              C(requested_chassis). Gateway ports also have C(uplink).
           returned: with O(details)
           type: list
           elements: dict
         flows:
-          description: The logical flows of ACLs, routes, policies and translations that its first packet met.
+          description: The logical flows for ACLs, routes, router policies and NAT that the connection's first packet matched.
           returned: with O(details)
           type: list
           elements: str
         path:
-          description: The networks and routers that its first packet met.
+          description: The networks and routers that the connection's first packet passed through.
           type: list
           elements: str
 """

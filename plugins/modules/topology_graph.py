@@ -7,12 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: topology_graph
-short_description: Draw OVN's networks, and the hosts they are on
+short_description: Generate a diagram of OVN networks and hosts
 version_added: 0.1.0
 description:
-  - Draws uplinks, routers, networks and NICs of a northbound database, whoever filled it.
-  - As a page it also shows the hosts with what is on each. It can be searched, zoomed and printed, and needs no other file.
-  - The page shows the way of each of O(expectations), and where it ends. Who is not there is left out of them.
+  - Generates a diagram of the uplinks, routers, networks and NICs in any northbound database, including one that other tools manage.
+  - The HTML format is a self-contained page that supports search, zoom and printing. It also shows each host with its NICs and gateways.
+  - The HTML page shows the packet path for each item of O(expectations) and where the path ends. Sources and destinations that do not exist
+    are skipped.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -23,7 +24,8 @@ extends_documentation_fragment:
 options:
   format:
     description:
-      - What the picture is. V(html) is a page, V(svg) an image, V(mermaid) a flowchart for Markdown.
+      - The output format of the diagram. V(html) is an interactive page, V(svg) is an image, and V(mermaid) is a flowchart for Markdown
+        documents.
     type: str
     choices:
       - html
@@ -32,8 +34,8 @@ options:
     default: html
   view:
     description:
-      - V(logical) shows the networks, and a page has the hosts beside them. V(physical) shows the hosts alone, with what is on each, and
-        needs O(sb_connection).
+      - The view to draw. V(logical) shows the networks, and in HTML format also the hosts. V(physical) shows only the hosts with their NICs
+        and gateways, and requires O(sb_connection).
     type: str
     choices:
       - logical
@@ -41,28 +43,28 @@ options:
     default: logical
   title:
     description:
-      - What the page is called.
+      - The title of the HTML page.
     type: str
     default: OVN
   sb_connection:
     description:
-      - Where the southbound database listens. Without it, the hosts are left out.
-      - If not given, the environment variable E(OVN_SB_DB) is used; there, separate endpoints by commas.
+      - The endpoints of the southbound database. Without an endpoint, the diagram does not show hosts.
+      - If this option is not set, the comma-separated endpoints in the environment variable E(OVN_SB_DB) are used.
     type: list
     elements: str
 seealso:
   - module: overlay.ovn.networks_info
   - module: overlay.ovn.networks
-    description: With O(overlay.ovn.networks#module:graph) a change is drawn before it is made.
+    description: Use O(overlay.ovn.networks#module:graph) to preview a change as a diagram.
 """
 
 EXAMPLES = r"""
-- name: Draw the networks
+- name: Generate an HTML diagram of the networks
   overlay.ovn.topology_graph:
     sb_connection: [unix:/var/run/ovn/ovnsb_db.sock]
   register: drawn
 
-- name: Keep the page
+- name: Save the diagram to a file
   ansible.builtin.copy:
     content: "{{ drawn.graph }}"
     dest: /var/www/html/networks.html
@@ -71,7 +73,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 graph:
-  description: The picture, as text.
+  description: The diagram, as HTML, SVG or Mermaid text.
   returned: success
   type: str
 """

@@ -7,27 +7,30 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: uplink
-short_description: Give OVN a way from this host to the outside
+short_description: Connect OVN to a physical network on a host
 version_added: 0.1.0
 description:
-  - Maps the uplink's name to an Open vSwitch bridge that leads outside, so that the external switches of OVN networks reach
-    the wire. How it is wired follows from what the parent is.
-  - An Open vSwitch bridge is only mapped. It stays as it is, with its ports and settings.
-  - A network card, a bond or a VLAN interface is given to OVN whole, in a bridge of its own. IPv6 and forwarding are switched off on
-    it, and it is brought up. It must not have an address that others can reach, for the host would lose it, and not be shared, as with a
-    macvlan interface. VLAN interfaces over it keep their VLANs.
-  - A Linux bridge keeps its addresses and its other ports. A pair of links leads from it into an Open vSwitch bridge of its own.
-  - When parent, VLAN or type are others than before, the new wiring is prepared first, then takes the old one's place in one
-    transaction. What the old one leaves is cleared away last.
-  - What a card was like is noted in the host's row (C(external_ids:overlay_before:LINK)) before anything is changed, and it becomes so
-    again when it leaves the uplink. The note goes last, so that a task which was killed or refused on the way is made up for by the
-    next one, also where bridge or port are gone meanwhile.
-  - Links do not outlive a restart of the host. A unit of systemd (C(overlay-ovn-uplink-*.service) in C(/etc/systemd/system)) makes them
-    again, or brings the card up, before ovn-controller starts. Without systemd, run the task again after a restart.
-  - With O(state=absent) goes what this module made, and nothing else. A bridge that it made and that holds ports of others is an error.
+  - Connects OVN networks to a physical network by mapping the uplink name to an Open vSwitch bridge on the host. The setup depends on the
+    type of O(parent).
+  - If the parent is an Open vSwitch bridge, the module only adds the bridge mapping. The bridge's ports and settings are not modified.
+  - If the parent is a physical interface, bond or VLAN interface, the module adds it to a dedicated Open vSwitch bridge, disables IPv6 and
+    forwarding on it, and brings it up. The interface must not have a routable IP address, which would stop working, and must not be shared,
+    for example with a macvlan interface. VLAN interfaces on top of the parent keep their VLANs.
+  - If the parent is a Linux bridge, a veth pair connects it to a dedicated Open vSwitch bridge. The Linux bridge keeps its IP addresses and
+    other ports.
+  - When the parent, VLAN or type changes, the module prepares the new connection, switches to it in one transaction, and then removes the
+    old connection.
+  - The original settings of a parent interface are saved in C(external_ids:overlay_before:INTERFACE) of the Open_vSwitch table, and
+    restored when the uplink stops using the interface. The saved settings are deleted last, so the next run can complete an interrupted or
+    failed task even if the bridge or port no longer exists.
+  - After a reboot, the systemd unit C(overlay-ovn-uplink-*.service) in C(/etc/systemd/system) recreates the uplink's interfaces or brings
+    the parent up before ovn-controller starts. On hosts without systemd, run the task again after each reboot.
+  - The module warns if NetworkManager or systemd-networkd has a conflicting configuration for a physical parent, such as DHCP or a
+    different MTU. ifupdown and wicked are not checked.
+  - O(state=absent) deletes only what this module created. The task fails if a bridge that the module created contains unmanaged ports.
 requirements:
-  - ovsdbapp (Python library), to wait for what was written
-  - pyroute2 (Python library), 0.7.2 or newer
+  - ovsdbapp (Python library), to wait until changes are applied
+  - pyroute2 (Python library), 0.6.4 or later
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -39,15 +42,15 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The uplink's name, which is also the physical network's name in OVN.
+      - The name of the uplink. It is also the physical network name in OVN.
     type: str
     required: true
   type:
     description:
-      - What the parent is. The task fails when it is something else.
-      - With V(auto) it is looked up. A Linux bridge is V(native_bridge), also with O(vlan); an Open vSwitch bridge is V(ovs_bridge),
-        with O(vlan) it is V(physical); all else is V(physical).
-      - With V(physical) and O(vlan) any parent will do, for the VLAN interface over it is given to OVN.
+      - The expected type of the parent interface. The task fails if the parent has a different type.
+      - V(auto) detects the type. A Linux bridge is V(native_bridge), an Open vSwitch bridge without O(vlan) is V(ovs_bridge), and any other
+        parent is V(physical).
+      - V(physical) together with O(vlan) accepts any type of parent, because OVN uses the VLAN interface on top of it.
     type: str
     choices:
       - auto
@@ -57,38 +60,43 @@ options:
     default: auto
   parent:
     description:
-      - The host's interface or bridge. It is needed with O(state=present).
+      - The host interface or bridge that connects to the physical network. Required with O(state=present). Open vSwitch fake bridges are
+        not supported.
     type: str
   vlan:
     description:
-      - The uplink's VLAN on the parent, V(1) to V(4094).
-      - Over a card or a bond a VLAN interface is used, the one that is there with that number, else one made as C(PARENT.VLAN). One
-        that was made goes with the uplink. The card under it is brought up and stays up.
-      - None is made over a card that is in a bond or a bridge of others, which would lose the VLAN. Name the bond or the bridge.
-      - At a Linux bridge, which must filter VLANs, the port of the pair carries this VLAN untagged and no other.
+      - The VLAN ID of the uplink on the parent interface, from V(1) to V(4094).
+      - On a physical interface or bond, the module uses the existing VLAN interface with this ID, or creates C(PARENT.VLAN) and deletes it
+        again with the uplink. The parent is brought up and left up.
+      - No VLAN interface is created on a member of a bond or of an unmanaged bridge, because the bond or bridge would stop receiving that
+        VLAN. Use the bond or bridge as O(parent) instead.
+      - A Linux bridge must have VLAN filtering enabled. The uplink's veth port becomes an untagged access port for the VLAN.
     type: int
   gvrp:
     description:
-      - Whether a VLAN interface that this module makes announces its VLAN by GVRP. It has no meaning without one.
+      - Whether to register the uplink's VLAN through GVRP. Applies only to a VLAN interface that this module creates.
     type: bool
     default: false
   mtu:
     description:
-      - The MTU of the card, of the VLAN interface or of the pair, V(576) to V(65535). A card's is left as it is by default, and a
-        pair has that of the Linux bridge at least, which otherwise would follow it down.
-      - Less than a VLAN interface over the card has is refused, as that would be lowered too.
-      - It has no meaning for an Open vSwitch bridge. Internal ports of the bridge in O(bridge) whose MTU nobody set follow the
-        smallest of its ports.
+      - The MTU of the uplink's physical interface, VLAN interface or veth pair, from V(576) to V(65535). By default the MTU of a physical
+        interface is not changed.
+      - A veth pair gets at least the MTU of the Linux bridge, so that the bridge's MTU does not drop.
+      - A value below the MTU of a VLAN interface on top of the parent is rejected, because it would lower that MTU too.
+      - The MTU is ignored if the parent is an Open vSwitch bridge. Internal ports of O(bridge) that have no explicit MTU use the smallest
+        MTU of the bridge's ports.
     type: int
   bridge:
     description:
-      - The name of the Open vSwitch bridge that is made. By default C(ovn) and eight digits that follow from O(name).
-      - A bridge that exists already is used as it is, and so is a parent that is its port already. The integration bridge and the bridge of
-        another uplink are refused.
+      - The name of the Open vSwitch bridge to create for the uplink. The default is C(ovn) followed by eight hexadecimal digits derived
+        from O(name).
+      - An existing bridge is reused unchanged, as is a parent that is already one of its ports. The integration bridge and the bridges of
+        other uplinks are not allowed.
     type: str
   datapath_type:
     description:
-      - The datapath of the bridge that is made, V(system) in the kernel or V(netdev) in user space. It must be the same as that of the integration bridge.
+      - The datapath of the uplink's new bridge, V(system) for the kernel or V(netdev) for userspace. It must match the datapath of the
+        integration bridge.
     type: str
     choices:
       - ''
@@ -96,21 +104,23 @@ options:
       - netdev
   migrate_address:
     description:
-      - Whether to move the host's addresses from a card to the bridge. Only V(false) is supported, and a card with addresses is refused.
-      - Let the host's network configuration make a bridge that has the card as a port and the addresses itself, and give that bridge as
-        O(parent). So the host reaches its addresses at boot, also where Open vSwitch or this module fail.
+      - Whether to move the host's IP addresses from the parent interface to the bridge. Only V(false) is supported, so a physical interface
+        with IP addresses is rejected.
+      - To share an interface between the host and OVN, create a bridge with that interface and its addresses in the host's network
+        configuration, and use the bridge as O(parent). The host then remains reachable after a reboot even if Open vSwitch or this module
+        fails.
     type: bool
     default: false
   force:
     description:
-      - With O(state=absent), whether the uplink goes though networks still reach it on this host.
-      - With O(state=present), whether a mapping of that name to another bridge, which this module did not make, is replaced.
+      - With O(state=absent), remove the uplink even if networks still use it on this host.
+      - With O(state=present), replace an existing bridge mapping for the uplink name that this module did not create.
     type: bool
     default: false
   wait_timeout:
     description:
-      - How many seconds ovn-controller may take, with O(state=absent), to let go of networks that have just been removed. Then it is an
-        error that networks reach the uplink.
+      - With O(state=absent), the number of seconds to wait for ovn-controller to disconnect recently deleted networks from the uplink. The
+        task fails if networks still use the uplink after that time.
     type: int
     default: 15
 seealso:
@@ -119,25 +129,25 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: The second network card leads to the data centre's network
+- name: Use the dedicated interface eth1 as the uplink
   overlay.ovn.uplink:
     name: UPLINK
     parent: eth1
 
-- name: A VLAN of a bond leads there
+- name: Use VLAN 100 on a bond as the uplink
   overlay.ovn.uplink:
     name: UPLINK
     parent: bond0
     vlan: 100
     mtu: 9000
 
-- name: The host's own bridge leads there, and nothing else may be meant
+- name: Use an existing Linux bridge as the uplink
   overlay.ovn.uplink:
     name: UPLINK
     parent: br0
     type: native_bridge
 
-- name: This host leads there no longer
+- name: Remove the uplink from the host
   overlay.ovn.uplink:
     name: UPLINK
     state: absent
@@ -145,21 +155,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as command lines, those of C(ovs-vsctl) and C(ip) among them. Empty when nothing changes.
+  description: The equivalent shell commands for the change, such as C(ovs-vsctl) and C(ip). Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: What changes, row by row and link by link. The same in check mode and after.
+  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 plan:
   description:
-    - How many rows and links the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
+      mode returns the same value.
+    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -175,12 +186,12 @@ bridge:
   type: str
   sample: ovn1f0d3a52
 type:
-  description: What the parent was found to be, or was said to be.
+  description: The detected or specified type of the parent interface.
   returned: when O(state=present)
   type: str
   sample: physical
 parent:
-  description: The bridge, or the interface that is given to OVN, a VLAN interface among them.
+  description: The bridge or interface that the uplink uses. If the uplink uses a VLAN interface, this is its name.
   returned: when O(state=present)
   type: str
   sample: bond0.100

@@ -77,13 +77,13 @@ argument_specs:
             options:
               name:
                 description:
-                  - The NIC's name inside the instance.
-                  - An instance has one NIC in a network, and any number of others inside that one, see C(nested).
+                  - The name of the NIC inside the instance.
+                  - An instance can have one regular NIC per network, plus any number of VLAN NICs nested in it, see C(nested).
                 type: str
                 default: eth0
               network:
                 description:
-                  - The network's name, as given to P(overlay.ovn.network#module).
+                  - The name of the network to connect the NIC to, see P(overlay.ovn.network#module).
                 type: str
                 required: true
               type:
@@ -133,91 +133,105 @@ argument_specs:
                 type: int
               enabled:
                 description:
-                  - Whether the instance runs. The port of a stopped one stays and keeps its addresses, but nothing leads to it any more.
-                    Its name, its routes and its place in groups go until it runs again.
-                  - In a network with C(flavor=incus) a stopped NIC that has a C(requested_chassis) keeps its name, its groups and its
-                    limits, as with Incus.
+                  - Whether the NIC is active. Set this to V(false) for a stopped instance.
+                  - A disabled NIC keeps its port and IP addresses. Its DNS record, routes and port group memberships are removed until it
+                    is enabled again.
+                  - In a network with C(flavor=incus), a disabled NIC with C(requested_chassis) keeps its DNS record, port group memberships
+                    and bandwidth limits, as in Incus.
                 type: bool
                 default: true
               hwaddr:
                 description:
-                  - The NIC's Ethernet address. It follows from the names of network, instance and NIC by default.
+                  - The MAC address of the NIC. By default it is derived from the network, instance and NIC names.
                 type: str
               ipv4_address:
                 description:
-                  - A fixed address instead of one that OVN assigns. It must lie in the network's subnet, and the network needs
-                    C(ipv4_dhcp); one with C(flavor=incus) does not.
-                  - V(none) means that the NIC has no IPv4 address as far as OVN knows. Where the network has IPv6 too, C(ipv6_address) must
-                    be an address or V(none) then.
-                  - Without either OVN chooses one. It gives away neither the first address for hosts nor the last address of a subnet. A
-                    NIC for which none is left is refused.
-                  - Where ports of others have taken what seemed to be left, the NIC is written, the task does all the rest and fails then.
-                    The NIC gets an address as soon as one is free, and tasks that do not name it go on, with a warning.
+                  - A static IPv4 address for the NIC, within the network's subnet. The network must have C(ipv4_dhcp) enabled or use
+                    C(flavor=incus).
+                  - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, C(ipv6_address) must then be an address or
+                    V(none).
+                  - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges) or subnet. Allocation skips the
+                    first host address, the broadcast address, and addresses used by the router, other ports, forwards, load balancers and
+                    health checks.
+                  - If no IPv4 address is free, the task fails without changing anything.
                 type: str
               ipv6_address:
                 description:
-                  - A fixed address. The network needs C(ipv6_dhcp_stateful), but for one with C(flavor=incus). Where there is IPv4,
-                    C(ipv4_address) must be an address or V(none) too.
-                  - V(none) means that the NIC has no IPv6 address as far as OVN knows, and needs the same of C(ipv4_address).
-                  - A NIC with a fixed IPv4 address alone has the IPv6 address that it makes for itself out of its Ethernet address.
-                  - In a subnet that is no /64 OVN chooses no address, so a NIC has a fixed one or none. What needs one, such as
-                    C(ipv6_routes), is refused without it.
+                  - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. In a dual-stack network, both require
+                    C(ipv4_address) to be an address or V(none).
+                  - For a static IPv6 address, the network must have C(ipv6_dhcp_stateful) enabled or use C(flavor=incus).
+                  - If this option is omitted, the NIC gets the EUI-64 IPv6 address derived from its MAC address.
+                  - IPv6 addresses are assigned automatically only in a /64 subnet. In other subnets, options such as C(ipv6_routes) require
+                    a static address.
                 type: str
               ipv4_address_external:
                 description:
-                  - The address that the NIC's connections to the outside come from, instead of the network's. It must be the listen address
-                    of a forward or a load balancer of the network, which needs no targets.
+                  - The IPv4 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
+                  - The address must be the listen address of a forward or load balancer in the same network, which does not need to have
+                    targets.
                 type: str
               ipv6_address_external:
                 description:
-                  - The same for IPv6.
+                  - The IPv6 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
+                  - The address must be the listen address of a forward or load balancer in the same network, which does not need to have
+                    targets.
                 type: str
               ipv4_routes:
                 description:
-                  - Networks behind the NIC, which the network's router and those of its peers send there.
+                  - IPv4 prefixes to route to the NIC from its own network and from peer networks.
                 type: list
                 elements: str
               ipv6_routes:
                 description:
-                  - The same for IPv6.
+                  - IPv6 prefixes to route to the NIC from its own network and from peer networks.
                 type: list
                 elements: str
               ipv4_routes_external:
                 description:
-                  - Networks behind the NIC that the outside reaches too. They lie in what is routed to the uplink, out of its
-                    C(ipv4_ovn_ranges), and nobody else has them unless the uplink's routes are anycast.
-                  - With C(ovn_ingress_mode=l2proxy) the router answers for their addresses on the uplink. They are C(/26) at most then.
+                  - IPv4 prefixes to route to the NIC and to make reachable from the uplink.
+                  - The prefixes must be within the uplink's C(ipv4_routes) and outside its C(ipv4_ovn_ranges). No other resource may use
+                    them unless the uplink has anycast routes.
+                  - With C(ovn_ingress_mode=l2proxy), the router answers ARP requests for each address, and a prefix is limited to 64
+                    addresses (C(/26)).
                 type: list
                 elements: str
               ipv6_routes_external:
                 description:
-                  - The same for IPv6, C(/122) at most.
+                  - IPv6 prefixes to route to the NIC and to make reachable from the uplink.
+                  - The prefixes must be within the uplink's C(ipv6_routes) and outside its C(ipv6_ovn_ranges). No other resource may use
+                    them unless the uplink has anycast routes.
+                  - With C(ovn_ingress_mode=l2proxy), the router answers neighbor discovery requests for each address, and a prefix is
+                    limited to 64 addresses (C(/122)).
                 type: list
                 elements: str
               dns_domain:
                 description:
-                  - The domain of the instance's name, the network's by default.
+                  - The domain of the instance's DNS record. The default is the network's C(dns_domain).
                 type: str
               limits_ingress:
                 description:
-                  - The bandwidth to the instance, such as V(10Mbit). Units are C(bit), C(kbit), C(Mbit), C(Gbit) and so on, C(Kibit) and
-                    C(Mibit) count by 1024. It is rounded down to whole kbit/s.
+                  - The bandwidth limit for traffic to the instance, such as V(10Mbit). The value is rounded down to whole kbit/s.
+                  - The units are C(bit), C(kbit), C(Mbit), C(Gbit) and so on. Binary units such as C(Kibit) and C(Mibit) are multiples of
+                    1024.
                 type: str
               limits_egress:
                 description:
-                  - The bandwidth from the instance.
+                  - The bandwidth limit for traffic from the instance, such as V(10Mbit). The units are the same as for C(limits_ingress).
                 type: str
               limits_max:
                 description:
-                  - Both at once.
+                  - The bandwidth limit for each direction of the NIC's traffic, such as V(100Mbit). Cannot be combined with
+                    C(limits_ingress) or C(limits_egress).
                 type: str
               limits_priority:
                 description:
-                  - The priority of the limits among rules of the switch, 0 to 32767. The default is 100.
+                  - The priority of the NIC's bandwidth limits among the QoS rules of the logical switch, from V(0) to V(32767). The default
+                    is V(100).
                 type: int
               nested:
                 description:
-                  - The NIC of the same instance, in the same network, inside which this one is the VLAN C(vlan).
+                  - The name of a parent NIC that carries this NIC's traffic, tagged with the VLAN ID C(vlan). The parent must belong to the
+                    same instance and network.
                 type: str
               vlan:
                 description:
@@ -225,36 +239,38 @@ argument_specs:
                 type: int
               security_acls:
                 description:
-                  - ACLs of this NIC, beside those of its network. See P(overlay.ovn.network_acl#module).
+                  - The names of the ACLs to apply to the NIC, in addition to the ACLs of its network. See
+                    P(overlay.ovn.network_acl#module).
                 type: list
                 elements: str
               security_acls_default_ingress_action:
                 description:
-                  - What is done with packets to the instance that no ACL is about. The default is the network's. Without any ACL all is
-                    allowed.
+                  - The action for packets to the instance that match no ACL rule. The default is the network's setting. A NIC without any
+                    ACL allows all traffic.
                 type: str
                 choices: [allow, reject, drop]
               security_acls_default_ingress_logged:
                 description:
-                  - Whether those packets are logged. The default is the network's.
+                  - Whether to log packets to the instance that match no ACL rule. The default is the network's setting.
                 type: bool
               security_acls_default_egress_action:
                 description:
-                  - What is done with packets from the instance that no ACL is about. The default is the network's.
+                  - The action for packets from the instance that match no ACL rule. The default is the network's setting. A NIC without any
+                    ACL allows all traffic.
                 type: str
                 choices: [allow, reject, drop]
               security_acls_default_egress_logged:
                 description:
-                  - Whether those packets are logged. The default is the network's.
+                  - Whether to log packets from the instance that match no ACL rule. The default is the network's setting.
                 type: bool
               security_promiscuous:
                 description:
-                  - Whether the NIC also gets packets to Ethernet addresses that are no port's.
+                  - Whether the NIC also receives packets for unknown destination MAC addresses.
                 type: bool
                 default: false
               user:
                 description:
-                  - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
+                  - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
                 type: dict
               state:
                 description:

@@ -36,7 +36,7 @@ argument_specs:
         options:
           name:
             description:
-              - The uplink's name, which is also the name of the physical network in the chassis' bridge mappings.
+              - The name of the uplink. It is also the physical network name in the bridge mappings of each chassis.
             type: str
             required: true
           type:
@@ -66,91 +66,104 @@ argument_specs:
             type: int
           gvrp:
             description:
-              - Whether the hosts announce the VLAN by GVRP. It does not change the network's rows.
+              - Whether the hosts register the uplink's VLAN through GVRP. This is a host setting and does not change the network's OVN
+                configuration.
             type: bool
           ipv4_address:
             description:
-              - Address and prefix length of an uplink of C(type=bridge), which is the gateway, or V(none).
+              - For an uplink with C(type=bridge), the IPv4 address of the bridge in CIDR notation, or V(none). Networks use this address as
+                their gateway.
             type: str
           ipv4_gateway:
             description:
-              - Address and prefix length of the gateway of an uplink of C(type=physical), such as V(198.18.1.1/24). Without it networks get
-                no IPv4 there.
+              - For an uplink with C(type=physical), the IPv4 address of the upstream gateway in CIDR notation, such as V(198.18.1.1/24). If
+                omitted, networks have no IPv4 connectivity through the uplink.
             type: str
           ipv4_gateway_hwaddr:
             description:
-              - The gateway's Ethernet address, for routers that shall not ask for it.
+              - The static MAC address of the uplink's IPv4 gateway. OVN routers use it instead of resolving the gateway through ARP.
             type: str
           ipv4_ovn_ranges:
             description:
-              - Addresses that routers may take, as V(FIRST-LAST). Needed with the gateway.
-              - The gateway's, the network's and the broadcast address may lie in them, and no router gets these.
+              - The IPv4 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. Required if the uplink
+                has an IPv4 gateway.
+              - The ranges may include the gateway, network and broadcast addresses, which are never allocated.
             type: list
             elements: str
           ipv4_dhcp_ranges:
             description:
-              - Addresses that a DHCP server of the uplink hands out, as V(FIRST-LAST). Routers must not have them.
+              - The IPv4 ranges, as V(FIRST-LAST), that an existing DHCP server on the uplink assigns. OVN routers must not use these
+                addresses.
             type: list
             elements: str
           ipv4_routes:
             description:
-              - Prefixes that are routed to the uplink, such as V(203.0.113.0/24).
-              - Addresses of forwards and load balancers must lie in them. So must subnets without translation, when there are any.
+              - The IPv4 prefixes that the physical network routes to the uplink, such as V(203.0.113.0/24).
+              - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the
+                subnets of networks without NAT must also be within them.
             type: list
             elements: str
           ipv4_routes_anycast:
             description:
-              - Whether several networks may show the same addresses. Needs C(ovn_ingress_mode=routed).
+              - Whether several networks may use the same external IPv4 addresses on the uplink (anycast). Requires
+                C(ovn_ingress_mode=routed).
             type: bool
           ipv6_address:
             description:
-              - Address and prefix length of an uplink of C(type=bridge), which is the gateway, or V(none).
+              - For an uplink with C(type=bridge), the IPv6 address of the bridge in CIDR notation, or V(none). Networks use this address as
+                their gateway.
             type: str
           ipv6_gateway:
             description:
-              - Address and prefix length of the gateway of an uplink of C(type=physical), such as V(fd42:18:1::1/64). Without it networks
-                get no IPv6 there.
+              - For an uplink with C(type=physical), the IPv6 address of the upstream gateway in CIDR notation, such as V(fd42:18:1::1/64).
+                If omitted, networks have no IPv6 connectivity through the uplink.
             type: str
           ipv6_gateway_hwaddr:
             description:
-              - The gateway's Ethernet address, for routers that shall not ask for it.
+              - The static MAC address of the uplink's IPv6 gateway. OVN routers use it instead of resolving the gateway through neighbor
+                discovery.
             type: str
           ipv6_ovn_ranges:
             description:
-              - Addresses that routers may take, as V(FIRST-LAST). Without it a router's address follows from its Ethernet address.
-              - Needed with the gateway of a prefix longer than /64.
+              - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. If omitted, a router's
+                address is derived from its MAC address.
+              - Routers need these ranges if the uplink's IPv6 prefix is longer than /64.
             type: list
             elements: str
           ipv6_dhcp_ranges:
             description:
-              - Addresses that a DHCP server of the uplink hands out, as V(FIRST-LAST). Routers must not have them.
+              - The IPv6 ranges, as V(FIRST-LAST), that an existing DHCP server on the uplink assigns. OVN routers must not use these
+                addresses.
             type: list
             elements: str
           ipv6_routes:
             description:
-              - Prefixes that are routed to the uplink, such as V(2001:db8:77::/64).
-              - Addresses of forwards and load balancers must lie in them. So must subnets without translation, when there are any.
+              - The IPv6 prefixes that the physical network routes to the uplink, such as V(2001:db8:77::/64).
+              - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the
+                subnets of networks without NAT must also be within them.
             type: list
             elements: str
           ipv6_routes_anycast:
             description:
-              - Whether several networks may show the same addresses. Needs C(ovn_ingress_mode=routed).
+              - Whether several networks may use the same external IPv6 addresses on the uplink (anycast). Requires
+                C(ovn_ingress_mode=routed).
             type: bool
           dns_nameservers:
             description:
-              - Name servers that instances are given. The gateways by default.
+              - The DNS servers that networks on this uplink advertise to their instances. The default is the uplink's gateway addresses.
             type: list
             elements: str
           ovn_ingress_mode:
             description:
-              - How the outside reaches addresses behind routers. With V(l2proxy) routers answer for them on the uplink, with V(routed) the
-                uplink's gateway has routes to them.
+              - How inbound traffic from the uplink reaches addresses behind OVN routers.
+              - With V(l2proxy), the routers answer ARP and neighbor discovery requests for these addresses. With V(routed), the upstream
+                gateway must have routes to them.
             type: str
             choices: [l2proxy, routed]
             default: l2proxy
           user:
             description:
-              - What LXD keeps under C(user.*), for the reader. It makes no rows; the database remembers it.
+              - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
             type: dict
           state:
             description:
