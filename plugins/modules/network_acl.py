@@ -34,7 +34,8 @@ notes:
     no matching ingress rule. In this check the destinations V(@internal) and V(@external) do not match, unless one rule lists both.
   - B(Infrastructure traffic) is allowed regardless of default actions. This covers ARP, neighbor discovery, router advertisements, DHCP,
     multicast membership reports, DNS to the network's name servers, ping to the router, ICMP errors with a TTL of 255, and TCP resets.
-    Explicit rules take precedence over these exceptions, so a V(drop) rule without conditions can block some of them.
+    Explicit rules take precedence over these exceptions, so a V(drop) rule without conditions can block some of them. If a rule blocks the
+    reset or ICMP error of a V(reject), the sender sees a timeout instead.
   - B(Addresses.) Rules identify a sending NIC, and the NICs of a named ACL, by the IP addresses of the NIC's OVN port. Other addresses, such as
     prefixes routed to the NIC or IPv6 privacy addresses, are not included. Packets from such addresses match egress rules only with
     O(flavor=lxd), and only toward the router or a NIC on the same chassis. Default actions apply to all addresses.

@@ -27,7 +27,7 @@ from .servers import Server
 # The uplink and the host on it are attached to the first chassis.
 GATEWAY, UPLINK, OUTSIDE = "hv0", "UPLINK", "outside"
 # Long enough for the benchmark of 250 networks on a busy machine.
-TIMEOUT = 600
+TIMEOUT = 300
 PCAP_HEADER, PCAP_RECORD = 24, 16
 
 
@@ -53,6 +53,8 @@ class DummyChassis:
         self._control = stack.enter_context(socket.socket(socket.AF_UNIX))
         self._control.settimeout(TIMEOUT)
         self._control.connect(str(self.folder / "vswitchd.ctl"))
+        # ovn-controller 25.03 crashes if it connects before ovn-northd has populated the southbound database.
+        subprocess.run(["ovn-sbctl", f"--db={southbound.endpoint}", f"--timeout={TIMEOUT}", "wait-until", "SB_Global", ".", "options!={}"], check=True)
         stack.callback(Controller(self.server.endpoint, self.folder).stop)
 
     def vsctl(self, *commands: str) -> None:

@@ -39,6 +39,12 @@ class Connection:
             ingress += self._matching(sender, "egress", self._acls(sender) & self._acls(receiver), in_peer=True)
         return _strongest(ingress) or self._default(receiver, "ingress") or "allow"
 
+    def may_lose_reset(self) -> bool:
+        """Return whether an explicit rule can block the TCP reset of a rejection, so that the sender sees a drop."""
+        reset = Connection(self.config, self.receiver, self.sender, self.version, 0)
+        ends = (reset.sender, "egress"), (reset.receiver, "ingress")
+        return any(action != "allow" for nic, direction in ends for action, _reversed in reset._matching(nic, direction, self._acls(nic)))
+
     def _named(self, kind: str, name: str) -> dict:
         return next((each for each in self.config[kind] if each["name"] == name), {})
 

@@ -43,15 +43,25 @@ def mismatches(fabric: Fabric, cases: list[tuple[Connection, str]]) -> list[str]
             return "allow"
         return "reject" if fabric.seen(number, RST | ACK) else "drop"
 
+    def accepted(each: Connection, verdict: str) -> set[str]:
+        return {verdict, "drop"} if verdict == "reject" and each.may_lose_reset() else {verdict}
+
+    def unanswered() -> list[tuple[int, Connection]]:
+        return [(number, each) for number, each, verdict in sent[-BATCH:] if observed(number, each) == "drop" and "drop" not in accepted(each, verdict)]
+
     sent: list[tuple[int, Connection, str]] = []
     for start in range(0, len(cases), BATCH):
         sent += [(fabric.connect(each.sender["instance"], syn(each.sender, each.receiver, each.version, each.port)), each, verdict)
                  for each, verdict in cases[start:start + BATCH]]
-        if not fabric.wait(lambda: all(verdict == "drop" or observed(number, each) != "drop" for number, each, verdict in sent[-BATCH:])):
+        if fabric.wait(lambda: not unanswered(), 5):
+            continue
+        for number, each in unanswered():  # retransmit once, as TCP would
+            fabric.send(each.sender["instance"], syn(each.sender, each.receiver, each.version, each.port)._replace(source_port=number, sequence=number))
+        if not fabric.wait(lambda: not unanswered()):
             break
     fabric.wait(lambda: False, 0.2)  # a packet that should have been dropped may still be under way
     return [f"{each.sender['instance']} to {each.receiver['instance']}, IPv{each.version} port {each.port}: {observed(number, each)}, expected {verdict}"
-            for number, each, verdict in sent if observed(number, each) != verdict]
+            for number, each, verdict in sent if observed(number, each) not in accepted(each, verdict)]
 
 
 def deviations_from_model(fabric: Fabric, config: dict) -> list[str]:

@@ -124,9 +124,21 @@ document:
       ipv4_address: 10.15.0.1/24
       ipv4_dhcp_gateway: none
       ipv6_address: fd42:15::1/64
+    # A peer of guarded that shares its ACLs.
+    - name: vault
+      network: none
+      ipv4_address: 10.16.0.1/24
+      ipv6_address: fd42:16::1/64
+    # An unrelated tenant with the subnets of guarded.
+    - name: twin
+      network: none
+      ipv4_address: 10.13.0.1/24
+      ipv6_address: fd42:13::1/64
+      ipv6_dhcp_stateful: true
 
   network_peers:
     - {network: web, target_network: app}
+    - {network: guarded, target_network: vault}
 
   network_address_sets:
     - {name: partners, addresses: [198.18.1.1, "fd42:18:1::1"]}
@@ -208,6 +220,17 @@ document:
     - {network: guarded, instance: g3, requested_chassis: host2, security_acls: [clients]}
     - {network: guarded, instance: g4, requested_chassis: host2, security_acls: [nothing]}
     - {network: guarded, instance: g5, requested_chassis: host3}
+    - {network: vault, instance: v1, requested_chassis: host1, security_acls: [guard]}
+    - {network: vault, instance: v2, requested_chassis: host1, security_acls: [guard-incus]}
+    - {network: vault, instance: v3, requested_chassis: host1, security_acls: [clients]}
+    # Two NICs of unrelated tenants with the same addresses.
+    - {network: guarded, instance: g6, requested_chassis: host3, ipv4_address: 10.13.0.16, ipv6_address: "fd42:13::16"}
+    - network: twin
+      instance: t1
+      requested_chassis: host2
+      ipv4_address: 10.13.0.16
+      ipv6_address: fd42:13::16
+      security_acls: [clients]
     - {network: routed, instance: r1, requested_chassis: host1}
     - {network: routed, instance: r2, requested_chassis: host3}
     - {network: quiet, instance: q1, requested_chassis: host1}

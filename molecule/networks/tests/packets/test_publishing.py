@@ -108,6 +108,7 @@ def test_a_forward_inside_the_network(version: int) -> None:
         listen = at(SUBNET, version, 200)
         assert knock("w3", f"tcp,{listen},80") == [f"w2 {address('w3', version)}"]
         assert knock("w1", f"tcp,{listen},80") == [f"w2 {address('w1', version)}"]
+        assert knock("a1", f"tcp,{listen},80") == [f"w2 {address('a1', version)}"], "from a peer network"
 
 
 def answering(who: str, version: int) -> set[str]:
