@@ -3,70 +3,76 @@
 ---
 argument_specs:
   main:
-    short_description: Run OVN's databases and ovn-northd
+    short_description: Deploy the OVN databases and ovn-northd
     description:
-      - Installs OVN's central packages, lets the databases listen on tcp ports 6641 (northbound) and 6642 (southbound),
-        and starts them and ovn-northd. They speak TLS, with the certificates that the role P(overlay.ovn.pki#role) has given the hosts.
-      - One host has databases for itself. Several hosts are one cluster, whose servers speak to each other on ports 6643 and 6644. It
-        works while more than half of them do. Hosts that come to the group later join it, also where one host has stood alone so far, whose
-        rows are kept.
-      - Who founds the cluster and who joins it follows from the databases that are on the hosts. Where these cannot become one without a
-        loss, the role says so, and changes nothing.
-      - A host that goes leaves the cluster with the playbook C(central_remove), whether it answers or not. A server that is counted and
-        whose host is in the group no more is refused until then.
-      - Ends when both databases listen and ovn-northd is at work.
-      - With O(ovn_state=absent) the services are stopped, and the databases are deleted. The packages stay.
+      - Installs the OVN central packages and starts ovn-northd, the northbound database (TCP port 6641) and the southbound database (TCP
+        port 6642). New deployments use TLS, with certificates from the P(overlay.ovn.pki#role) role, which this role runs if necessary.
+      - A single central host runs standalone databases. Several central hosts form a RAFT cluster (ports 6643 and 6644), which stays
+        available while a majority of its members is up. Hosts that you add later join the cluster, and a standalone database is converted
+        without losing data.
+      - The role inspects the existing databases to decide which host bootstraps the cluster and which hosts join. If forming one cluster
+        would lose data, the role fails without making changes.
+      - To remove a working or dead cluster member, run the C(central_remove) playbook. The role fails while the cluster has a member that
+        is not in the central group.
+      - The role waits until both databases accept connections and ovn-northd is running.
+      - With O(ovn_state=absent), the role stops the services and deletes the databases. The packages stay installed.
     author:
       - overlay.ovn contributors
     options:
       ovn_central_group:
         description:
-          - The inventory group of the hosts that run OVN's databases.
+          - Name of the inventory group whose hosts run the OVN databases and ovn-northd.
         type: str
         default: ovn_central
       ovn_central_address:
         description:
-          - Variable of a central host. The address that its databases listen on.
-          - Default is C(ansible_host) where that is an IP address, else the host's default IPv4 address.
-          - A member of a cluster keeps its address.
+          - IP address on which the OVN databases of a central host listen. Set it per host.
+          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
+          - The address of a RAFT cluster member cannot be changed.
         type: str
       ovn_central_election_timer:
         description:
-          - When a cluster is made, after how many milliseconds without a word from its leader the others elect a new one. A cluster that is
-            there keeps its own.
+          - RAFT election timeout in milliseconds. If the leader is silent for this long, the other members elect a new leader.
+          - The timeout is applied only when a cluster is created. An existing cluster keeps its value.
         type: int
         default: 4000
       ovn_central_inactivity_probe:
         description:
-          - With TLS, after how many milliseconds of silence a database asks a client whether it is still there. A chassis that is busy for
-            twice as long loses its connection.
+          - Idle time in milliseconds after which an OVN database sends an inactivity probe to a TLS client. A chassis that is unresponsive
+            for twice this time is disconnected.
         type: int
         default: 60000
       ovn_central_firewall:
         description:
-          - Whether a table of nftables keeps all but central hosts from the ports 6643, 6644 and 16642 of a cluster with TLS.
-          - Turn it off only where a firewall of yours does so. On 6644 and 16642 the certificate of any chassis has all rights.
+          - Whether to install nftables firewall rules that allow only central hosts to reach ports 6643, 6644 and 16642 of a RAFT cluster
+            with TLS.
+          - Disable the rules only if your own firewall protects these ports. On ports 6644 and 16642, any chassis certificate grants full
+            access to the southbound database.
         type: bool
         default: true
       ovn_central_admitted:
         description:
-          - More addresses or networks that may reach these ports, such as those of relays and of ovn-ic.
+          - Additional IP addresses or subnets that the firewall allows to reach ports 6643, 6644 and 16642, for example those of OVSDB
+            relays or ovn-ic.
         type: list
         elements: str
         default: []
       ovn_central_options: &central_options
         description:
-          - More options of ovn-ctl, see ovn-ctl(8). None can have a blank or a quote in it, and the databases keep their ports.
-          - Without TLS and with C(--db-nb-create-insecure-remote=no), or the same of C(sb), that database listens only where rows of
-            M(overlay.ovn.nb_connection), or C(ovn-sbctl set-connection), say. The role does not wait for it then.
+          - Additional command-line options for C(ovn-ctl), which starts the databases and ovn-northd. See ovn-ctl(8). An option must not
+            contain whitespace or quotes, or change a database port.
+          - Without TLS, C(--db-nb-create-insecure-remote=no) and C(--db-sb-create-insecure-remote=no) disable the default listener of a
+            database, and the role does not wait for that database. Configure its listeners with M(overlay.ovn.nb_connection) or C(ovn-sbctl
+            set-connection).
         type: list
         elements: str
         default: []
       ovn_tls:
         description:
-          - Whether the databases and their clients speak TLS, with certificates of the role P(overlay.ovn.pki#role).
-          - Without it, whoever reaches the ports of the databases owns the networks.
-          - The default applies to new sites. If this variable is not set, an existing site keeps its transport, with a warning for plain TCP.
+          - Whether connections to the OVN databases use TLS, with certificates from the P(overlay.ovn.pki#role) role.
+          - Without TLS, anyone who can reach the database ports controls the networks.
+          - The default applies to new deployments. If this variable is not set, an existing deployment keeps its transport, with a warning
+            for plain TCP.
         type: bool
         default: true
       ovn_rbac:
@@ -79,128 +85,143 @@ argument_specs:
         default: true
       ovn_distribution:
         description:
-          - Variable of a host. Whose names of packages, services and files it has. Default is what its facts say.
+          - Distribution family that determines the package names, service names and file paths on a host. By default, the family is
+            detected from the host's facts.
         type: str
         choices: [Debian, RedHat, Fedora, Suse]
       ovn_manage_packages:
         description:
-          - Variable of a host. Whether packages are installed there. With V(false) all that is needed is taken to be there.
+          - Whether the role installs packages on the host. With V(false), the required packages must already be installed.
         type: bool
         default: true
       ovn_manage_services:
         description:
-          - Variable of a host. With V(false) others run Open vSwitch and OVN there, and nothing is started or stopped. Databases are left
-            as they are. A chassis gets the settings of the inventory, and keeps them when it is taken away.
+          - Whether the role starts and stops the Open vSwitch and OVN services on the host. Set it to V(false) if another tool manages
+            these services.
+          - With V(false), the databases on a central host are not reconfigured. A chassis still receives the settings from the inventory,
+            and keeps them when the chassis is removed.
         type: bool
         default: true
       ovn_service_user:
         description:
-          - The user that OVN's daemons run as. Default is V(root) on Debian, and V(openvswitch) on the others.
+          - User account that the OVN daemons run as. Defaults to V(root) on the Debian family and V(openvswitch) on other distributions.
         type: str
       ovn_central_packages:
         description:
-          - The packages of a central host, the one with OVN's daemons first. Default is that of O(ovn_distribution).
+          - Packages to install on a central host. List the package that contains the OVN daemons first. The default depends on
+            O(ovn_distribution).
         type: list
         elements: str
       ovn_central_options_file:
         description:
-          - The file in which the units find the options of ovn-ctl. Default is that of O(ovn_distribution).
-          - This, and the two options that follow, are the same on all central hosts.
+          - Path to the environment file from which the systemd units read the C(ovn-ctl) options. The default depends on
+            O(ovn_distribution).
+          - Use the same value on all central hosts.
         type: path
       ovn_central_options_variable:
         description:
-          - The variable in that file. Default is that of O(ovn_distribution).
+          - Name of the environment variable that holds the C(ovn-ctl) options in O(ovn_central_options_file). The default depends on
+            O(ovn_distribution).
+          - Use the same value on all central hosts.
         type: str
       ovn_central_units:
         description:
-          - Whether the role adds units for the databases, as where the packages have none. Default is V(false) on Debian only.
+          - Whether to install systemd units for the OVN databases, for distributions whose packages have none. Defaults to V(false) on the
+            Debian family and V(true) elsewhere.
+          - Use the same value on all central hosts.
         type: bool
       ovn_state:
         description:
-          - V(absent) takes away what the role makes.
-          - Set it in a playbook for one run, as playbooks/teardown.yml does, not in the inventory.
+          - Whether the role creates its configuration (V(present)) or deletes it (V(absent)).
+          - Set this variable for a single run, as the C(teardown) playbook does. Do not set it in the inventory.
         type: str
         choices:
           - present
           - absent
         default: present
   preflight:
-    short_description: Check that no chassis loses the southbound database
+    short_description: Verify that all chassis will keep their database connection
     description:
-      - Chassis look for the southbound database where they were told that it is. With another O(ovn_tls) or O(ovn_central_address) it is
-        there no longer, and a chassis that is not told in the same run gets nothing new. Such a run is refused, with the names of these
-        chassis.
-      - To be run on central hosts, in a play that has all hosts of the run. Writes nothing.
+      - Changing O(ovn_tls) or O(ovn_central_address) changes the southbound database endpoint, so a chassis that is not reconfigured in the
+        same run stops receiving updates. This entry point fails in that case and lists the affected chassis.
+      - Run this entry point on the central hosts, in a play that contains all hosts of the run. No changes are made.
     author:
       - overlay.ovn contributors
     options:
       ovn_central_force:
         description:
-          - Whether chassis may be left behind. The next run of the playbook C(site) that reaches them connects them again, or C(restore)
-            those that were evacuated.
-          - Meant for one run, with C(-e).
+          - Whether to change the database endpoints even if chassis outside this run lose their connection. Those chassis reconnect when
+            the C(site) playbook next reaches them, or C(return_to_service) if they are evacuated.
+          - Pass this variable with C(-e) for a single run.
         type: bool
         default: false
       ovn_central_group: &central_group
         description:
-          - The inventory group of the hosts that run OVN's databases.
+          - Name of the inventory group whose hosts run the OVN databases and ovn-northd.
         type: str
         default: ovn_central
       ovn_central_address: &central_address
         description:
-          - Variable of a central host. The address that its databases listen on.
-          - Default is C(ansible_host) where that is an IP address, else the host's default IPv4 address.
+          - IP address on which the OVN databases of a central host listen. Set it per host.
+          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
         type: str
       ovn_central_options: *central_options
       ovn_tls:
         description:
-          - Whether the databases and their clients speak TLS.
+          - Whether connections to the OVN databases use TLS, with certificates from the P(overlay.ovn.pki#role) role.
+          - Without TLS, anyone who can reach the database ports controls the networks.
+          - The default applies to new deployments. If this variable is not set, an existing deployment keeps its transport, with a warning
+            for plain TCP.
         type: bool
         default: true
   remove:
-    short_description: Take hosts out of the clusters of the databases
+    short_description: Remove hosts from the RAFT clusters
     description:
-      - Lets the clusters forget the servers of C(ovn_hosts), whether these answer or not. A host that answers gives up its databases.
-      - To be run on all central hosts. Refuses what would leave a cluster without a leader, or without hosts.
+      - Removes the hosts in C(ovn_hosts) from the northbound and southbound RAFT clusters, even if the hosts are unreachable. On a
+        reachable host, the database files are deleted.
+      - Run this entry point on all central hosts. A removal that would leave a cluster without a quorum or without members is rejected.
     author:
       - overlay.ovn contributors
     options:
       ovn_hosts:
         description:
-          - The hosts, a list or a text with commas or lines. One that the inventory has no more is named by its address.
+          - Central hosts to remove, as a list or as a string separated by commas or newlines. Use the IP address for a host that is no
+            longer in the inventory.
         type: raw
       ovn_central_group: *central_group
       ovn_central_address: *central_address
   backup:
-    short_description: Back up the databases
+    short_description: Back up the OVN databases
     description:
-      - Each host of the play gets a backup of both databases, which is read back before older ones go.
+      - Writes a backup of the northbound and southbound databases on each host of the play. The new backup is verified before old backups
+        are deleted.
     author:
       - overlay.ovn contributors
     options:
       ovn_central_backup_dir: &backup_dir
         description:
-          - Where the backups are on each central host, each in a folder of its own.
+          - Directory on each central host that holds the database backups, one subdirectory per backup.
         type: path
         default: /var/backups/ovn
       ovn_central_backup_keep:
         description:
-          - How many backups stay of those that are named by their time.
+          - Number of timestamped database backups to keep. Named backups are not counted.
         type: int
         default: 14
       ovn_central_backup_name:
         description:
-          - A name for this backup, in place of the time. It stays until you delete it.
+          - Name to use for the database backup instead of a timestamp. A named backup is never deleted automatically.
         type: str
       ovn_central_compact:
         description:
-          - Whether each server writes its file anew afterwards, without its log. A leader hands over its lead for that.
+          - Whether to compact the database files after the backup, which discards their transaction logs. A RAFT leader transfers its
+            leadership before compacting.
         type: bool
         default: false
   restore:
-    short_description: Choose the backup that the databases go back to
+    short_description: Select the database backup to restore
     description:
-      - The first step of the playbook C(central_restore). Writes nothing.
+      - Selects a backup and previews the changes, as the first step of the C(central_restore) playbook. No changes are made.
     author:
       - overlay.ovn contributors
     options:
@@ -215,22 +236,23 @@ argument_specs:
         type: raw
       ovn_restore_host:
         description:
-          - The host whose copy of it is taken. Default is the first that has one.
+          - Central host whose copy of the backup is restored. Defaults to the first host that has the backup.
         type: str
       ovn_restore_convert:
         description:
-          - Whether a backup of another release of OVN is converted.
+          - Whether to convert a backup from another OVN release to the installed database schema.
         type: bool
         default: false
       ovn_central_confirm: &confirm
         description:
-          - Whether it is done. Without it the run says what would be lost, and fails. Meant for one run, with C(-e).
+          - Confirm that the OVN databases may be replaced. Without confirmation, the run reports which data would be lost and then fails.
+          - Pass this variable with C(-e) for a single run.
         type: bool
         default: false
   recover:
-    short_description: Choose the server with whose rows a cluster begins anew
+    short_description: Select the member from which to rebuild a RAFT cluster after quorum loss
     description:
-      - The first step of the playbook C(central_recover). Writes nothing.
+      - Selects the surviving member with the longest RAFT log, as the first step of the C(central_recover) playbook. No changes are made.
     author:
       - overlay.ovn contributors
     options:

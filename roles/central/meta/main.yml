@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: OVN's databases and ovn-northd.
+  description: Deploy the OVN databases and ovn-northd.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -3,65 +3,65 @@
 ---
 argument_specs:
   main:
-    short_description: Make a host a chassis
+    short_description: Configure a host as an OVN chassis
     description:
-      - Installs Open vSwitch and ovn-controller, starts them, writes who the host is and where the southbound database is, and waits
-        until the chassis is registered there.
-      - Two hosts of the inventory with one system-id or one tunnel address are an error, before anything is written.
-      - With O(ovn_state=absent) ovn-controller is stopped and the host leaves the cluster. Open vSwitch and the packages stay.
+      - Installs and starts Open vSwitch and ovn-controller, configures the system ID, tunnel addresses and southbound database endpoints,
+        and waits until the chassis is registered in the southbound database.
+      - If two inventory hosts have the same system ID or tunnel address, the role fails before making changes.
+      - With O(ovn_state=absent), the role stops ovn-controller and unregisters the chassis. Open vSwitch keeps running and the packages
+        stay installed.
     author:
       - overlay.ovn contributors
     options:
       ovn_central_group: &id001
         description:
-          - The inventory group of the hosts that run OVN's databases.
+          - Name of the inventory group whose hosts run the OVN databases and ovn-northd.
         type: str
         default: ovn_central
       ovn_chassis_group: &id002
         description:
-          - The inventory group of the hosts that run ovn-controller.
+          - Name of the inventory group whose hosts run ovn-controller.
         type: str
         default: ovn_chassis
       ovn_central_address: &id003
         description:
-          - Variable of a central host. The address that its databases listen on.
-          - Default is C(ansible_host) where that is an IP address, else the host's default IPv4 address.
+          - IP address on which the OVN databases of a central host listen. Set it per host.
+          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
         type: str
       ovn_southbound_connection: &id004
         description:
-          - Endpoints of the southbound database.
-          - Default is port 6642 of each central host's address.
+          - Endpoints of the OVN southbound database, such as V(ssl:198.18.0.11:6642). Defaults to port 6642 on each central host.
         type: list
         elements: str
       ovn_system_id: &id005
         description:
-          - Variable of a chassis. Its name in the southbound database, unique in the cluster.
-          - Default is the host's name in the inventory.
+          - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.
         type: str
       ovn_chassis_force:
         description:
-          - Whether a host may become another chassis than it is (another O(ovn_system_id)), or take the name or tunnel address of
-            one that is gone. What it was leaves the southbound database and the groups of gateways, and the ports of its instances
-            ask for the new name.
-          - Meant for one run, with C(-e). Everything of the host is interrupted.
+          - Whether a host may change its O(ovn_system_id), or reuse the system ID or tunnel address of a chassis that no longer exists. The
+            old chassis is deleted from the southbound database and its HA chassis groups, and the ports of its instances are bound to the
+            new system ID.
+          - The change interrupts all OVN traffic on the host. Pass this variable with C(-e) for a single run.
         type: bool
         default: false
       ovn_encap_ip: &id006
         description:
-          - Variable of a chassis. Addresses that tunnels end at, unique in the cluster.
-          - Default is C(ansible_host) where that is an IP address, else the host's default IPv4 address.
+          - IP addresses of the host's tunnel endpoints. Set them per host, because no two chassis may share an address.
+          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
         type: list
         elements: str
       ovn_encap_type:
         description:
-          - Kinds of tunnels.
+          - Encapsulation protocols for the tunnels between chassis.
         type: list
         elements: str
         default:
           - geneve
       ovn_bridge_datapath_type:
         description:
-          - Datapath of the bridges, V(system) in the kernel or V(netdev) in userspace. Empty leaves what is.
+          - Datapath type of the Open vSwitch bridges, V(system) for the kernel or V(netdev) for userspace. An empty string keeps the
+            current type.
         type: str
         choices:
           - ''
@@ -70,226 +70,224 @@ argument_specs:
         default: ''
       ovn_integration_bridge: &id007
         description:
-          - Name of the integration bridge, of one chassis or of all.
-          - A chassis whose bridge has NICs keeps it. The documentation on operations says how to lead it to another one.
+          - Name of the Open vSwitch integration bridge, to which instance NICs are attached. The name can differ between hosts.
+          - The name cannot be changed while NICs are attached to the bridge. Detach them first.
         type: str
         default: br-int
       ovn_chassis_settings:
         description:
-          - >-
-            Variable of a chassis or of all. The other settings of a chassis, as M(overlay.ovn.chassis) knows them. What is not given stays
-            as it is.
-          - A group's value and a host's are not merged; combine them in the inventory where both are needed.
+          - Additional ovn-controller and Open vSwitch settings, passed to M(overlay.ovn.chassis). Omitted settings keep their current
+            values.
+          - A host variable replaces a group variable entirely. To use both, merge them with the C(combine) filter in the inventory.
         type: dict
         options:
           remote_probe_interval:
             description:
-              - Milliseconds of silence before the connection to the southbound database is probed, V(1000) or more. V(0) switches that off.
-              - OVN's default is V(5000). Busy servers and many chassis want more, such as V(60000).
+              - Inactivity probe interval of the southbound database connection, in milliseconds. Use at least V(1000), or V(0) to disable
+                probes.
+              - The OVN default is V(5000). Use a higher value, such as V(60000), with busy servers or many chassis.
             type: int
           openflow_probe_interval:
             description:
-              - Seconds of silence before the connection to the integration bridge is probed, V(5) or more. V(0) switches that off.
-              - OVN up to 23.09. Newer releases do not probe.
+              - Inactivity probe interval of the OpenFlow connection to the integration bridge, in seconds. Use at least V(5), or V(0) to
+                disable probes.
+              - Releases after OVN 23.09 ignore this setting.
             type: int
           monitor_all:
             description:
-              - Whether ovn-controller follows the whole southbound database. It costs memory on the host, and relieves the server.
-              - OVN's default is V(false). V(true) is better where most hosts have instances in most networks.
+              - Whether ovn-controller monitors the whole southbound database, which uses more memory on the chassis but reduces the load on
+                the server.
+              - The OVN default is V(false). Prefer V(true) if most hosts have instances in most networks.
             type: bool
           match_northd_version:
             description:
-              - Whether ovn-controller stops to follow the database while ovn-northd is of another version, for upgrades out of order.
-              - OVN's default is V(false).
+              - Whether ovn-controller stops processing database changes while its version differs from that of ovn-northd. This protects
+                against upgrades in the wrong order.
+              - The OVN default is V(false).
             type: bool
           bridge_remote:
             description:
-              - >-
-                Where ovn-controller finds the management socket of the integration bridge. OVN's default is C(unix:BRIDGE.mgmt) in Open
-                vSwitch's run directory.
-              - OVN 24.09 and newer.
+              - OpenFlow management socket through which ovn-controller connects to the integration bridge. The OVN default is
+                C(unix:BRIDGE.mgmt) in the Open vSwitch run directory.
+              - Requires OVN 24.09 or later.
             type: str
           bridge_remote_probe_interval:
             description:
-              - Milliseconds of silence before that connection is probed. OVN's default is V(0), never.
-              - OVN 24.09 and newer.
+              - Inactivity probe interval of the OpenFlow connection to the integration bridge, in milliseconds. The OVN default is V(0),
+                which disables probes.
+              - Requires OVN 24.09 or later.
             type: int
           encap_ip_default:
             description:
-              - Which of several addresses in C(encap_ip) is used where nothing says which one. An empty text leaves it to OVN.
-              - OVN 24.09 and newer.
+              - Default tunnel address of a chassis that has several addresses in C(ovn_encap_ip). An empty string lets OVN choose.
+              - Requires OVN 24.09 or later.
             type: str
           encap_csum:
             description:
-              - Whether other chassis shall send tunnel packets with checksums. OVN's default is V(true).
+              - Whether other chassis add checksums to the tunnel packets that they send to this chassis. The OVN default is V(true).
             type: bool
           encap_tos:
             description:
-              - >-
-                The type of service of tunnel packets, V(0) to V(255), V(inherit) to take it from the packet inside, or V(none), OVN's
-                default.
+              - Type of service (ToS) of tunnel packets. Use V(0) to V(255), V(inherit) to copy the value from the inner packet, or V(none),
+                the OVN default.
             type: str
           encap_df_default:
             description:
-              - Whether tunnel packets forbid to be fragmented. Open vSwitch's default is V(true).
+              - Whether to set the Don't Fragment (DF) bit on tunnel packets. The Open vSwitch default is V(true).
             type: bool
           set_local_ip:
             description:
-              - Whether tunnels begin at the address in C(encap_ip) whatever the host's routes say.
-              - OVN up to 24.03. Newer releases always do that.
+              - Whether tunnels use C(ovn_encap_ip) as their source address regardless of the host's routing table.
+              - Releases after OVN 24.03 always set the source address.
             type: bool
           enable_flow_based_tunnels:
             description:
-              - >-
-                Whether all chassis share one tunnel port of each kind. Experimental, without BFD, so without failover of gateways. OVN's
-                default is V(false).
-              - OVN 26.03 and newer.
+              - Whether to use one shared tunnel port per encapsulation type instead of one per remote chassis. This feature is experimental
+                and has no BFD, so gateway failover does not work. The OVN default is V(false).
+              - Requires OVN 26.03 or later.
             type: bool
           transport_zones:
             description:
-              - Tunnels are made only among chassis that share a zone. An empty list stands for all chassis.
+              - Transport zones of the chassis. Tunnels are created only between chassis that share a zone. With an empty list, the chassis
+                is in the default zone, together with all other chassis that have no zones.
             type: list
             elements: str
           is_interconn:
             description:
-              - Whether this host is a gateway between OVN deployments. OVN's default is V(false).
+              - Whether the chassis is an interconnection gateway between OVN deployments. The OVN default is V(false).
             type: bool
           bridge_mappings:
             description:
-              - Which bridge carries which physical network, merged entry by entry.
+              - Mapping of physical network names to Open vSwitch bridges. The entries are merged with the existing ones.
             type: dict
           chassis_mac_mappings:
             description:
-              - Which Ethernet address stands for this host on which physical network, merged entry by entry.
+              - Mapping of physical network names to the MAC address that this chassis uses on each network. The entries are merged with the
+                existing ones.
             type: dict
           cms_options:
             description:
-              - Notes of a cloud management system, merged entry by entry.
-              - A value of V(true) stands for an entry without a value, such as C(enable-chassis-as-gw).
+              - Chassis options for a cloud management system (C(ovn-cms-options)). The entries are merged with the existing ones.
+              - Use V(true) for a flag that has no value, such as C(enable-chassis-as-gw).
             type: dict
           enable_lflow_cache:
             description:
-              - Whether ovn-controller keeps what it worked out of logical flows. OVN's default is V(true).
+              - Whether ovn-controller uses its logical flow cache. The OVN default is V(true).
             type: bool
           limit_lflow_cache:
             description:
-              - The most entries of that cache. OVN's default is no limit.
+              - Maximum number of entries in the logical flow cache. By default, OVN sets no limit.
             type: int
           memlimit_lflow_cache_kb:
             description:
-              - The most memory of that cache, in KB. OVN's default is no limit.
+              - Maximum size of the logical flow cache, in KB. By default, OVN sets no limit.
             type: int
           trim_limit_lflow_cache:
             description:
-              - The number of entries from which memory is given back when the cache shrinks. OVN's default is V(10000).
+              - Number of entries that the logical flow cache must reach before ovn-controller releases memory when the cache shrinks. The
+                OVN default is V(10000).
             type: int
           trim_wmark_perc_lflow_cache:
             description:
-              - >-
-                To which share of its highest number of entries the cache must shrink for that, in percent, V(0) to V(100). OVN's default is
-                V(50).
+              - Percentage of its peak size, V(0) to V(100), below which the logical flow cache must shrink before ovn-controller releases
+                memory. The OVN default is V(50).
             type: int
           trim_timeout_ms:
             description:
-              - Milliseconds without any change after which memory is given back in any case. OVN's default is V(30000).
+              - Idle time in milliseconds after which ovn-controller releases unused memory, regardless of the cache size. The OVN default
+                is V(30000).
             type: int
           ofctrl_wait_before_clear:
             description:
-              - Milliseconds that a starting ovn-controller keeps the flows of the one before it. OVN's default is V(0).
-              - OVN up to 25.03. Newer releases keep them until the new ones are ready.
+              - Time in milliseconds that ovn-controller waits after a restart before it clears the existing OpenFlow flows. The OVN default
+                is V(0).
+              - Releases after OVN 25.03 ignore this setting and keep the old flows until the new flows are ready.
             type: int
           garp_max_timeout_sec:
             description:
-              - >-
-                Seconds between announcements of addresses on physical networks at most, without end. OVN's default is V(0), a few
-                announcements at the beginning only. V(30) helps where switches forget addresses.
-              - OVN 23.09 and newer.
+              - Maximum interval in seconds between gratuitous ARP announcements on physical networks. With V(0), the OVN default, only a
+                few initial announcements are sent. With a value such as V(30) they repeat indefinitely, which helps if switches expire the
+                addresses.
+              - Requires OVN 23.09 or later.
             type: int
           arp_nd_max_timeout_sec:
             description:
-              - >-
-                Seconds at most between questions for the Ethernet address of a route's next hop. OVN's default is V(0), it asks without
-                pause.
-              - OVN 25.03 and newer.
+              - Maximum interval in seconds between the ARP or neighbor discovery requests that resolve the MAC address of an ECMP next hop.
+                With V(0), the OVN default, requests are sent continuously.
+              - Requires OVN 25.03 or later.
             type: int
           ct_zone_range:
             description:
-              - >-
-                The zones of connection tracking that ovn-controller may use, two numbers of V(1) to V(65535) with a dash between them.
-                OVN's default is all of them.
-              - OVN 24.09 and newer.
+              - Range of connection tracking zones that ovn-controller may use, as C(MIN-MAX) with values from V(1) to V(65535). By default,
+                OVN uses all zones.
+              - Requires OVN 24.09 or later.
             type: str
           dynamic_routing_port_mapping:
             description:
-              - >-
-                Which interface of this host learns the routes for which name (C(dynamic-routing-port-name) of router ports), merged
-                entry by entry.
-              - OVN 25.03 and newer.
+              - Mapping of the C(dynamic-routing-port-name) values of router ports to the host interfaces on which routes are learned. The
+                entries are merged with the existing ones.
+              - Requires OVN 25.03 or later.
             type: dict
           cleanup_on_exit:
             description:
-              - Whether ovn-controller takes its chassis out of the southbound database when it ends. OVN's default is V(false).
-              - OVN 25.09 and newer.
+              - Whether ovn-controller deletes its chassis from the southbound database when it exits. The OVN default is V(false).
+              - Requires OVN 25.09 or later.
             type: bool
           evpn_vxlan_ports:
             description:
-              - The UDP ports of EVPN's tunnels.
-              - OVN 25.09 and newer.
+              - UDP ports of the EVPN VXLAN tunnels.
+              - Requires OVN 25.09 or later.
             type: list
             elements: str
           evpn_local_ip:
             description:
-              - Where EVPN's tunnels begin, as C(ADDRESS), or as C(VNI-ADDRESS) for one VXLAN network.
-              - OVN 25.09 and newer, more than one with 26.03 and newer.
+              - Source addresses of the EVPN tunnels, each as C(ADDRESS), or as C(VNI-ADDRESS) for a single VXLAN network.
+              - Requires OVN 25.09 or later. More than one address requires OVN 26.03 or later.
             type: list
             elements: str
           hw_offload:
             description:
-              - Whether Open vSwitch hands flows to network cards that can take them (C(other_config:hw-offload)). The default is V(false).
-              - >-
-                It takes effect when ovs-vswitchd is started again; see C(restart_needed). The module does not do that, as it interrupts
-                traffic.
+              - Whether Open vSwitch offloads flows to network adapters that support it (C(other_config:hw-offload)). The Open vSwitch
+                default is V(false).
+              - A change takes effect after you restart ovs-vswitchd. The role does not restart it, because a restart interrupts traffic.
             type: bool
           vlan_limit:
             description:
-              - >-
-                How many VLAN tags of a packet are looked at (C(other_config:vlan-limit)). V(0) for as many as Open vSwitch can, as networks
-                with VLANs inside of VLANs need. ovn-controller sets V(0) when it starts.
+              - Maximum number of VLAN tags that Open vSwitch matches in a packet (C(other_config:vlan-limit)). V(0) means as many as are
+                supported, which QinQ requires. ovn-controller sets V(0) when it starts.
             type: int
           external_ids:
             description:
-              - Other keys of the host's row, merged key by key. A key whose value is null is removed, one with an option of its own too.
-              - >-
-                C(KEY-CHASSIS), such as C(ovn-encap-ip-host1), stands for C(KEY) where several ovn-controllers run on a host (OVN 23.03 and
-                newer). ovn-controller prefers it. A task that sets an option whose key is hidden by one of these warns.
+              - Additional C(external_ids) keys of the host's C(Open_vSwitch) record. Unlisted keys are kept, and a key with a null value is
+                deleted. A null value also deletes a key that has a dedicated option.
+              - For hosts with several ovn-controller instances (OVN 23.03 or later), a key C(KEY-CHASSIS), such as C(ovn-encap-ip-host1),
+                overrides C(KEY). The role warns if such a key overrides an option that you set.
             type: dict
           other_config:
             description:
-              - >-
-                Other settings of Open vSwitch, in C(other_config) of the host's row, merged key by key. A key whose value is null is
-                removed.
+              - Additional C(other_config) keys of the host's C(Open_vSwitch) record. Unlisted keys are kept, and a key with a null value is
+                deleted.
             type: dict
           replace:
             description:
-              - Whether the maps given hold exactly the entries given.
+              - Whether dictionary settings, such as C(bridge_mappings), replace the existing entries instead of being merged with them.
             type: bool
       ovn_ovs_bridges:
         description:
-          - >-
-            Variable of a chassis. Bridges of Open vSwitch beside the integration bridge and those of uplinks, as M(overlay.ovn.ovs_bridge)
-            knows them.
-          - They stay when O(ovn_state=absent), as others may have ports in them.
+          - Open vSwitch bridges to create on the chassis, in addition to the integration and uplink bridges. Each item is passed to
+            M(overlay.ovn.ovs_bridge).
+          - The bridges are kept with O(ovn_state=absent), because other software may have ports on them.
         type: list
         elements: dict
         options:
           name:
             description:
-              - The bridge's name, at most 15 characters.
+              - Name of the bridge, at most 15 characters.
             type: str
             required: true
           datapath_type:
             description:
-              - V(system) is the kernel's datapath, V(netdev) the one in user space. An empty text stands for V(system).
+              - Datapath type of the bridge, V(system) for the kernel or V(netdev) for userspace. An empty string means V(system).
             type: str
             choices:
               - ''
@@ -297,31 +295,32 @@ argument_specs:
               - netdev
           fail_mode:
             description:
-              - What the bridge does without a controller. With V(standalone) it switches by itself, with V(secure) it drops.
+              - Behavior of the bridge without an OpenFlow controller. V(standalone) acts as a learning switch, and V(secure) drops packets
+                that match no flow.
             type: str
             choices:
               - standalone
               - secure
           mcast_snooping_enable:
             description:
-              - Whether multicast goes only where it was asked for.
+              - Whether to enable multicast snooping, which forwards multicast traffic only to subscribed ports.
             type: bool
           stp_enable:
             description:
-              - Whether the bridge speaks the spanning tree protocol.
+              - Whether to enable the Spanning Tree Protocol (STP) on the bridge.
             type: bool
           rstp_enable:
             description:
-              - Whether the bridge speaks the rapid spanning tree protocol.
+              - Whether to enable the Rapid Spanning Tree Protocol (RSTP) on the bridge.
             type: bool
           protocols:
             description:
-              - The versions of OpenFlow that the bridge speaks, such as V(OpenFlow15).
+              - OpenFlow versions to enable on the bridge, such as V(OpenFlow15).
             type: list
             elements: str
           unset:
             description:
-              - Options whose values are taken back, so that Open vSwitch's defaults hold again. What is not named is left as it is.
+              - Names of options to reset to their Open vSwitch defaults. An option that is merely omitted keeps its current value.
             type: list
             elements: str
             choices:
@@ -330,63 +329,59 @@ argument_specs:
               - protocols
           other_config:
             description:
-              - Settings of the bridge, such as V(hwaddr) or V(disable-in-band).
-              - Keys that are not named are left as they are, a key whose value is null is removed.
+              - Settings in the C(other_config) column of the bridge, such as V(hwaddr) or V(disable-in-band).
+              - Unlisted keys are kept, and a key with a null value is deleted.
             type: dict
           external_ids:
             description:
-              - Notes of yours on the bridge.
-              - Keys that are not named are left as they are, a key whose value is null is removed.
+              - Custom key-value metadata to store in the C(external_ids) column.
+              - Unlisted keys are kept, and a key with a null value is deleted.
             type: dict
           state:
             description:
-              - Whether it shall be there.
+              - Whether the bridge should exist.
             type: str
             choices:
               - present
               - absent
       ovn_ovs_bonds:
         description:
-          - Variable of a chassis. Bonds of Open vSwitch, as M(overlay.ovn.ovs_bond) knows them.
-          - They go when O(ovn_state=absent). A host that is reached through one of them is cut off then.
+          - Open vSwitch bonds to create on the chassis. Each item is passed to M(overlay.ovn.ovs_bond).
+          - The bonds are deleted with O(ovn_state=absent). If Ansible connects through one of them, the host becomes unreachable.
         type: list
         elements: dict
         options:
           name:
             description:
-              - The bond's name, at most 15 characters. A link of that name is not made.
+              - Name of the bond, at most 15 characters. No Linux interface with this name is created.
             type: str
             required: true
           bridge:
             description:
-              - >-
-                The bridge that holds the bond. It is needed with C(state: present).
-              - >-
-                With C(state: absent) a bond of that name in another bridge is left alone.
+              - Bridge that contains the bond. Required with C(state=present).
+              - With C(state=absent), a bond of the same name on another bridge is not deleted.
             type: str
           interfaces:
             description:
-              - >-
-                The links that are its members, two or more. They are needed with C(state: present).
+              - Member interfaces of the bond, at least two. Required with C(state=present).
             type: list
             elements: str
           interface_type:
             description:
-              - The type of all members, such as V(dpdk). By default they are links of this host, which must be there.
+              - Open vSwitch interface type of all bond members, such as V(dpdk). By default, the members are Linux interfaces that must
+                already exist.
             type: str
           interface_options:
             description:
-              - >-
-                Options of members by their names, such as V({"dpdk0":{"dpdk-devargs":"0000:04:00.0"}}). A name that is a PCI
-                address cannot be one.
-              - Keys that are not named are left as they are, a key whose value is null is removed.
+              - Interface options for each bond member, by member name, such as V({"dpdk0":{"dpdk-devargs":"0000:04:00.0"}}). A PCI address
+                cannot be used as a member name.
+              - Unlisted keys are kept, and a key with a null value is deleted.
             type: dict
           bond_mode:
             description:
-              - >-
-                How traffic is spread. With V(active-backup) one member carries all of it, with V(balance-slb) it is spread by Ethernet
-                address and VLAN, with V(balance-tcp) by flow, which needs LACP on the switch.
-              - Open vSwitch's default is V(active-backup).
+              - Load balancing mode of the bond. V(active-backup) sends all traffic through one member. V(balance-slb) balances by source
+                MAC address and VLAN. V(balance-tcp) balances by flow and requires LACP on the switch.
+              - The Open vSwitch default is V(active-backup).
             type: str
             choices:
               - active-backup
@@ -394,8 +389,9 @@ argument_specs:
               - balance-tcp
           lacp:
             description:
-              - Whether the switch is told about the bond. V(active) begins to speak, V(passive) answers. Open vSwitch's default is V(off).
-              - Where the switch does not answer, the bond carries nothing, unless C(lacp-fallback-ab) in C(other_config) is V(true).
+              - LACP mode of the bond. V(active) initiates negotiation with the switch, and V(passive) only responds. The Open vSwitch
+                default is V(off).
+              - If LACP negotiation fails, the bond carries no traffic unless C(lacp-fallback-ab) is V(true) in C(other_config).
             type: str
             choices:
               - active
@@ -403,24 +399,24 @@ argument_specs:
               - 'off'
           bond_updelay:
             description:
-              - For how many milliseconds a member must be up before it is used. Open vSwitch's default is V(0).
+              - Time in milliseconds that a bond member must be up before it is enabled. The Open vSwitch default is V(0).
             type: int
           bond_downdelay:
             description:
-              - For how many milliseconds a member must be down before it is not used any longer. Open vSwitch's default is V(0).
+              - Time in milliseconds that a bond member must be down before it is disabled. The Open vSwitch default is V(0).
             type: int
           tag:
             description:
-              - The VLAN of an access port.
+              - VLAN ID of the bond when it is an access port.
             type: int
           trunks:
             description:
-              - The VLANs of a trunk port. All, when it has none.
+              - VLAN IDs that the bond carries as a trunk port. An empty list allows all VLANs.
             type: list
             elements: int
           vlan_mode:
             description:
-              - How the bond treats VLAN tags. It follows from C(tag) and C(trunks) when it is not given.
+              - VLAN tagging mode of the bond. By default, Open vSwitch derives the mode from C(tag) and C(trunks).
             type: str
             choices:
               - access
@@ -430,7 +426,7 @@ argument_specs:
               - trunk
           unset:
             description:
-              - Options whose values are taken back, so that Open vSwitch's defaults hold again. What is not named is left as it is.
+              - Names of options to reset to their Open vSwitch defaults. An option that is merely omitted keeps its current value.
             type: list
             elements: str
             choices:
@@ -443,202 +439,204 @@ argument_specs:
               - bond_downdelay
           other_config:
             description:
-              - Settings of the bond, such as V(lacp-time), V(lacp-fallback-ab) or V(bond-rebalance-interval).
-              - Keys that are not named are left as they are, a key whose value is null is removed.
+              - Settings in the C(other_config) column of the bond, such as V(lacp-time), V(lacp-fallback-ab) or V(bond-rebalance-interval).
+              - Unlisted keys are kept, and a key with a null value is deleted.
             type: dict
           external_ids:
             description:
-              - Notes of yours on the row.
-              - Keys that are not named are left as they are, a key whose value is null is removed.
+              - Custom key-value metadata to store in the C(external_ids) column.
+              - Unlisted keys are kept, and a key with a null value is deleted.
             type: dict
           state:
             description:
-              - Whether it shall be there.
+              - Whether the bond should exist.
             type: str
             choices:
               - present
               - absent
       ovn_ovs_patches:
         description:
-          - Variable of a chassis. Pairs of patch ports between bridges, as M(overlay.ovn.ovs_patch) knows them.
-          - They go when O(ovn_state=absent).
+          - Pairs of patch ports that connect Open vSwitch bridges on the chassis. Each item is passed to M(overlay.ovn.ovs_patch).
+          - The patch ports are deleted with O(ovn_state=absent).
         type: list
         elements: dict
         options:
           name:
             description:
-              - The port in C(bridge).
+              - Name of the patch port on the first bridge, C(bridge).
             type: str
             required: true
           bridge:
             description:
-              - >-
-                The first bridge. With C(state: absent) a port of that name in another bridge is left alone.
+              - First of the two bridges to connect. With C(state=absent), a port of the same name on another bridge is not deleted.
             type: str
             required: true
           peer:
             description:
-              - The port in C(peer_bridge).
+              - Name of the patch port on the second bridge, C(peer_bridge).
             type: str
             required: true
           peer_bridge:
             description:
-              - >-
-                The second bridge. With C(state: absent) a port of that name in another bridge is left alone.
+              - Second of the two bridges to connect. With C(state=absent), a port of the same name on another bridge is not deleted.
             type: str
             required: true
           state:
             description:
-              - Whether it shall be there.
+              - Whether the pair of patch ports should exist.
             type: str
             choices:
               - present
               - absent
       ovn_ovs_managers:
         description:
-          - Who else may connect to Open vSwitch's database, as M(overlay.ovn.ovs_manager) knows them.
-          - They go when O(ovn_state=absent).
+          - OVSDB manager connections, which give remote clients access to the host's Open vSwitch database. Each item is passed to
+            M(overlay.ovn.ovs_manager).
+          - The managers are deleted with O(ovn_state=absent).
         type: list
         elements: dict
         options:
           target:
             description:
-              - >-
-                Where the database listens, V(ptcp:[PORT][:ADDRESS]) without or V(pssl:[PORT][:ADDRESS]) with TLS. The port is V(6640) by
-                default. Without an address it is all IPv4 addresses; V([::]) is all IPv4 and IPv6 addresses.
-              - Or where it connects to, V(tcp:HOST[:PORT]) or V(ssl:HOST[:PORT]).
-              - IPv6 addresses stand in brackets.
+              - Connection target of the OVSDB manager. Write IPv6 addresses in brackets.
+              - To listen, use V(ptcp:[PORT][:ADDRESS]), or V(pssl:[PORT][:ADDRESS]) for TLS. The default is port V(6640) on all IPv4
+                addresses. The address V([::]) listens on all IPv4 and IPv6 addresses.
+              - To connect to a remote manager, use V(tcp:HOST[:PORT]) or V(ssl:HOST[:PORT]).
             type: str
             required: true
           connection_mode:
             description:
-              - Whether the connection goes over Open vSwitch's own bridges (V(in-band)) or past them.
+              - Whether the manager connection passes through the Open vSwitch bridges (V(in-band)) or a separate network (V(out-of-band)).
             type: str
             choices:
               - in-band
               - out-of-band
           inactivity_probe:
             description:
-              - After how many idle milliseconds the other side is probed. V(0) for never.
-              - Where it was never set Open vSwitch decides, 5 seconds.
+              - Idle time in milliseconds before an inactivity probe is sent on the manager connection. V(0) disables probes. The Open
+                vSwitch default is 5 seconds.
             type: int
           max_backoff:
             description:
-              - How many milliseconds at most may pass between two attempts to connect, V(1000) or more.
-              - Where it was never set Open vSwitch decides, 8 seconds.
+              - Maximum time in milliseconds between attempts to connect to the manager, at least V(1000). The Open vSwitch default is 8
+                seconds.
             type: int
           other_config:
             description:
-              - Further settings of the connection. V(dscp) is the mark of its packets, V(0) to V(63).
-              - Keys that are not named are left as they are, a key whose value is null is removed.
+              - Settings in the C(other_config) column of the manager. The key V(dscp) sets the DSCP value of its packets, V(0) to V(63).
+              - Unlisted keys are kept, and a key with a null value is deleted.
             type: dict
           external_ids:
             description:
-              - Notes of yours on the row.
-              - Keys that are not named are left as they are, a key whose value is null is removed.
+              - Custom key-value metadata to store in the C(external_ids) column.
+              - Unlisted keys are kept, and a key with a null value is deleted.
             type: dict
           state:
             description:
-              - Whether it shall be there.
+              - Whether the manager connection should exist.
             type: str
             choices:
               - present
               - absent
       ovn_ovs_ssl:
         description:
-          - >-
-            The files that Open vSwitch and ovn-controller make TLS connections with, as M(overlay.ovn.ovs_ssl) knows them. They must lie on
+          - Your own TLS key and certificates for Open vSwitch and ovn-controller, passed to M(overlay.ovn.ovs_ssl). The files must exist on
             the host.
-          - The setting goes when O(ovn_state=absent), the files stay.
-          - For O(ovn_tls=false). Else they are those of the role P(overlay.ovn.pki#role).
+          - Use this variable with O(ovn_tls=false). Otherwise, the chassis uses the certificates from the P(overlay.ovn.pki#role) role.
+          - With O(ovn_state=absent), the TLS configuration is deleted but the files are kept.
         type: dict
         options:
           private_key:
             description:
-              - The host's private key, the name of a file in PEM form. Needed to make the row.
+              - Path to the PEM private key on the host. Required when TLS is first configured.
             type: path
           certificate:
             description:
-              - The host's certificate, the name of a file in PEM form. Needed to make the row.
+              - Path to the PEM certificate on the host. Required when TLS is first configured.
             type: path
           ca_cert:
             description:
-              - The certificate of the authority that others are checked with, the name of a file in PEM form. Needed to make the row.
+              - Path to the PEM CA certificate that is used to verify peers. Required when TLS is first configured.
             type: path
           bootstrap_ca_cert:
             description:
-              - >-
-                Whether the certificate of the authority is taken from the first peer where the file is not there. Whoever is that first
-                peer is trusted from then on.
+              - Whether to obtain the CA certificate from the first peer if the CA file does not exist. That peer is trusted without
+                verification.
             type: bool
           external_ids:
             description:
-              - Notes of yours on the row.
-              - Keys that are not named are left as they are, a key whose value is null is removed.
+              - Custom key-value metadata to store in the C(external_ids) column.
+              - Unlisted keys are kept, and a key with a null value is deleted.
             type: dict
       ovn_tls:
         description:
-          - Whether the databases and their clients speak TLS, with certificates of the role P(overlay.ovn.pki#role).
-          - Without it, whoever reaches the ports of the databases owns the networks.
+          - Whether connections to the OVN databases use TLS, with certificates from the P(overlay.ovn.pki#role) role.
+          - Without TLS, anyone who can reach the database ports controls the networks.
+          - The default applies to new deployments. If this variable is not set, an existing deployment keeps its transport, with a warning
+            for plain TCP.
         type: bool
         default: true
       ovn_wait_timeout:
         description:
-          - How many seconds it waits until the host is registered in the southbound database.
+          - Maximum time in seconds to wait for the chassis to register in the southbound database.
         type: int
         default: 60
       ovn_distribution:
         description:
-          - Variable of a host. Whose names of packages, services and files it has. Default is what its facts say.
+          - Distribution family that determines the package names, service names and file paths on a host. By default, the family is
+            detected from the host's facts.
         type: str
         choices: [Debian, RedHat, Fedora, Suse]
       ovn_manage_packages:
         description:
-          - Variable of a host. Whether packages are installed there. With V(false) all that is needed is taken to be there.
+          - Whether the role installs packages on the host. With V(false), the required packages must already be installed.
         type: bool
         default: true
       ovn_manage_services:
         description:
-          - Variable of a host. With V(false) others run Open vSwitch and OVN there, and nothing is started or stopped. Databases are left
-            as they are. A chassis gets the settings of the inventory, and keeps them when it is taken away.
+          - Whether the role starts and stops the Open vSwitch and OVN services on the host. Set it to V(false) if another tool manages
+            these services.
+          - With V(false), the databases on a central host are not reconfigured. A chassis still receives the settings from the inventory,
+            and keeps them when the chassis is removed.
         type: bool
         default: true
       ovn_service_user:
         description:
-          - The user that OVN's daemons run as. Default is V(root) on Debian, and V(openvswitch) on the others.
+          - User account that the OVN daemons run as. Defaults to V(root) on the Debian family and V(openvswitch) on other distributions.
         type: str
       ovn_ovs_connection:
         description:
-          - Variable of a host. Where its Open_vSwitch database listens.
+          - Endpoints of the host's local Open vSwitch database.
         type: list
         elements: str
         default: ["unix:/var/run/openvswitch/db.sock"]
       ovn_chassis_packages:
         description:
-          - The packages of a chassis, the one with ovn-controller first. Default is that of O(ovn_distribution).
+          - Packages to install on a chassis host. List the package that contains ovn-controller first. The default depends on
+            O(ovn_distribution).
         type: list
         elements: str
       ovn_ovs_service:
         description:
-          - The service of Open vSwitch. Default is that of O(ovn_distribution).
+          - Name of the systemd service that runs Open vSwitch. The default depends on O(ovn_distribution).
         type: str
       ovn_controller_service:
         description:
-          - The service of ovn-controller. Default is that of O(ovn_distribution).
+          - Name of the systemd service that runs ovn-controller. The default depends on O(ovn_distribution).
         type: str
       ovn_state:
         description:
-          - V(absent) takes away what the role makes.
-          - Set it in a playbook for one run, as playbooks/teardown.yml does, not in the inventory.
+          - Whether the role creates its configuration (V(present)) or deletes it (V(absent)).
+          - Set this variable for a single run, as the C(teardown) playbook does. Do not set it in the inventory.
         type: str
         choices:
           - present
           - absent
         default: present
   preflight:
-    short_description: Check who is who among the chassis
+    short_description: Validate the system IDs and tunnel addresses of the chassis
     description:
-      - Only the checks of the role. Writes nothing.
+      - Runs only the inventory validation of the chassis role. No changes are made.
     author:
       - overlay.ovn contributors
     options:

@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: Open vSwitch and ovn-controller on a host that carries instances or gateways.
+  description: Configure Open vSwitch and ovn-controller on instance and gateway hosts.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

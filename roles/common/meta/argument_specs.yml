@@ -13,39 +13,38 @@ argument_specs:
     options:
       ovn_central_group:
         description:
-          - The inventory group of the hosts that run OVN's databases.
+          - Name of the inventory group whose hosts run the OVN databases and ovn-northd.
         type: str
         default: ovn_central
       ovn_central_address:
         description:
-          - Variable of a central host. The address that its databases listen on.
-          - Default is C(ansible_host) where that is an IP address, else the host's default IPv4 address.
+          - IP address on which the OVN databases of a central host listen. Set it per host.
+          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
         type: str
       ovn_northbound_connection:
         description:
-          - Endpoints of the northbound database.
-          - Default is port 6641 of each central host's address.
+          - Endpoints of the OVN northbound database, such as V(ssl:198.18.0.11:6641). Defaults to port 6641 on each central host.
         type: list
         elements: str
       ovn_northbound_host:
         description:
-          - The host that northbound tasks run on. It needs python3-ovsdbapp, and has to reach the database.
-          - Default is the first central host that answers.
+          - Host on which the tasks that access the northbound database run. The host needs C(python3-ovsdbapp) and network access to the
+            database.
+          - Defaults to the first reachable central host that has the databases.
         type: str
       ovn_southbound_connection:
         description:
-          - Endpoints of the southbound database.
-          - Default is port 6642 of each central host's address.
+          - Endpoints of the OVN southbound database, such as V(ssl:198.18.0.11:6642). Defaults to port 6642 on each central host.
         type: list
         elements: str
       ovn_system_id:
         description:
-          - The host's name in the southbound database, its name in the inventory by default.
+          - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.
         type: str
   select_hosts:
     short_description: Select the hosts listed in ovn_hosts
     description:
-      - Puts the hosts of C(ovn_hosts) into the group C(ovn_chosen).
+      - Adds the hosts listed in C(ovn_hosts) to the in-memory inventory group C(ovn_chosen).
     author:
       - overlay.ovn contributors
     options:
@@ -55,7 +54,7 @@ argument_specs:
         type: raw
       ovn_chassis_group: &chassis_group
         description:
-          - The inventory group of the hosts that run ovn-controller.
+          - Name of the inventory group whose hosts run ovn-controller.
         type: str
         default: ovn_chassis
   chosen:

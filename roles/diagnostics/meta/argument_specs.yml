@@ -5,7 +5,8 @@ argument_specs:
   status:
     short_description: Read the state of the databases
     description:
-      - Run on the central hosts. The C(status) playbook then sends test pings and reports the result.
+      - Reads the RAFT cluster, chassis and network state for the C(status) playbook, which then sends test pings and reports the result.
+        Run this entry point on the central hosts.
     author:
       - overlay.ovn contributors
     options:
@@ -24,7 +25,7 @@ argument_specs:
   explain:
     short_description: Trace a connection and explain the result
     description:
-      - Run on the central and chassis hosts. No packet is sent.
+      - Traces a connection through the OVN logical flows without sending packets. Run this entry point on the central and chassis hosts.
     author:
       - overlay.ovn contributors
     options:
@@ -49,7 +50,7 @@ argument_specs:
   graph:
     short_description: Draw the networks and hosts
     description:
-      - Run on the central hosts. The graph is written to a file on the controller.
+      - Writes a diagram of the network topology to a file on the controller. Run this entry point on the central hosts.
     author:
       - overlay.ovn contributors
     options:
@@ -71,7 +72,8 @@ argument_specs:
   support:
     short_description: Collect a redacted support bundle
     description:
-      - Run on the central and chassis hosts. Secrets are redacted; names and addresses are not.
+      - Collects logs and OVN state into an archive on the controller. Secrets are redacted; names and addresses are not. Run this entry
+        point on the central and chassis hosts.
     author:
       - overlay.ovn contributors
     options:

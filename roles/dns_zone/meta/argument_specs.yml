@@ -3,117 +3,122 @@
 ---
 argument_specs:
   main:
-    short_description: Serve the DNS zones of networks
+    short_description: Serve DNS zones for OVN networks
     description:
-      - Installs NSD, an authoritative name server, writes a zone file for each zone with P(overlay.ovn.network_zone#module), and serves
-        them.
-      - Run it again, or from time to time, for new instances to get their names. NSD reads a zone again when its file has changed, and
-        tells the zone's peers.
-      - One host is enough. Others that shall serve the zones too get them from it, as peers.
-      - A zone that is not named any more is no longer served. What others configured in NSD stays.
+      - Installs the authoritative name server NSD, generates a file for each zone with P(overlay.ovn.network_zone#module), and serves the
+        zones.
+      - Run the role again, or on a schedule, to publish records for new instances. When a zone file changes, NSD reloads the zone and
+        notifies its secondary servers.
+      - One DNS host is sufficient. List secondary servers in C(peers) to let them transfer the zones.
+      - A zone that you remove from O(ovn_dns_zones) is no longer served. NSD configuration that the role did not create is kept.
     author:
       - overlay.ovn contributors
     options:
       ovn_central_group:
         description:
-          - The inventory group of the hosts that run OVN's databases.
+          - Name of the inventory group whose hosts run the OVN databases and ovn-northd.
         type: str
         default: ovn_central
       ovn_central_address:
         description:
-          - Variable of a central host. The address that its databases listen on.
-          - Default is C(ansible_host) where that is an IP address, else the host's default IPv4 address.
+          - IP address on which the OVN databases of a central host listen. Set it per host.
+          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
         type: str
       ovn_northbound_connection:
         description:
-          - Where the northbound database listens, as seen from the name server. The central hosts' addresses by default.
+          - Endpoints through which the DNS server reaches the OVN northbound database. Defaults to port 6641 on each central host.
         type: list
         elements: str
       ovn_dns_addresses:
         description:
-          - The addresses that NSD listens on. All addresses of the host by default, which leaves no room for another server on port 53,
-            such as a resolver on the loopback address.
+          - IP addresses on which NSD listens. By default, NSD listens on all addresses, which conflicts with any other service on port 53,
+            such as a local resolver.
         type: list
         elements: str
         default: []
       ovn_dns_zones:
         description:
-          - The zones, those of names and those that lead back.
+          - Forward and reverse DNS zones to serve.
         type: list
         elements: dict
         default: []
         options:
           name:
             description:
-              - The zone's name, such as V(lab.example) or V(1.10.10.in-addr.arpa). Networks name it with C(dns_zone_forward),
-                C(dns_zone_reverse_ipv4) or C(dns_zone_reverse_ipv6).
+              - Name of the DNS zone, such as V(lab.example) or V(1.10.10.in-addr.arpa). Networks reference the zone with
+                C(dns_zone_forward), C(dns_zone_reverse_ipv4) or C(dns_zone_reverse_ipv6).
             type: str
             required: true
           dns_nameservers:
             description:
-              - The names of the zone's name servers, the primary one first.
+              - Host names for the NS records of the zone, with the primary name server first.
             type: list
             elements: str
             required: true
           dns_contact:
             description:
-              - The mail address of who answers for the zone, V(hostmaster@ZONE) by default.
+              - Email address of the zone administrator, for the SOA record. Defaults to V(hostmaster@ZONE).
             type: str
           network_nat:
             description:
-              - Whether addresses are in the zone that their network translates.
+              - Whether the zone includes records for addresses that are behind NAT.
             type: bool
             default: true
           records:
             description:
-              - Records of your own, see P(overlay.ovn.network_zone#module).
+              - Custom DNS records to add to the zone. See P(overlay.ovn.network_zone#module) for the format.
             type: list
             elements: dict
             default: []
           peers:
             description:
-              - Servers that may transfer the zone, and are told when it has changed.
+              - Secondary DNS servers that may transfer the zone and are notified when it changes. Each server needs an address, a TSIG key
+                or both.
             type: list
             elements: dict
             default: []
             options:
               name:
                 description:
-                  - The peer's name. Its key is called C(ZONE_NAME).
+                  - Name of the secondary DNS server. Its TSIG key is named C(ZONE_NAME), where C(ZONE) is the zone name and C(NAME) is this
+                    value.
                 type: str
                 required: true
               address:
                 description:
-                  - The peer's address. Without it the key alone decides, and nobody is told.
+                  - IP address of the secondary DNS server. If omitted, zone transfers are authorized by the TSIG key alone and no
+                    notifications are sent.
                 type: str
               key:
                 description:
-                  - The secret of the peer's TSIG key (hmac-sha256), in base64. Without it the address alone decides.
+                  - Base64-encoded TSIG secret (hmac-sha256) of the secondary DNS server. If omitted, zone transfers are authorized by IP
+                    address alone.
                 type: str
                 no_log: true
       ovn_distribution:
         description:
-          - Variable of a host. Whose names of packages, services and files it has. Default is what its facts say.
+          - Distribution family that determines the package names, service names and file paths on a host. By default, the family is
+            detected from the host's facts.
         type: str
         choices: [Debian, RedHat, Fedora, Suse]
       ovn_manage_packages:
         description:
-          - Variable of a host. Whether packages are installed there. With V(false) all that is needed is taken to be there.
+          - Whether the role installs packages on the host. With V(false), the required packages must already be installed.
         type: bool
         default: true
       ovn_dns_packages:
         description:
-          - The packages of a name server, that of NSD first.
+          - Packages to install on a DNS server. List the NSD package first.
         type: list
         elements: str
         default: [nsd]
       ovn_dns_configuration_dir:
         description:
-          - The folder whose files NSD's configuration includes. Default is that of O(ovn_distribution).
+          - Directory from which NSD includes configuration files. The default depends on O(ovn_distribution).
         type: path
       ovn_state:
         description:
-          - Whether the zones are served.
+          - Whether to serve the DNS zones (V(present)) or stop serving them (V(absent)).
         type: str
         choices:
           - present

@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: A name server for the instances of networks.
+  description: Serve DNS zones with records for the instances on OVN networks.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

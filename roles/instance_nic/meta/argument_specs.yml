@@ -3,66 +3,65 @@
 ---
 argument_specs:
   main:
-    short_description: Give instances their NICs
+    short_description: Attach containers and virtual machines to OVN networks
     description:
-      - Makes the ports of all NICs of the play's hosts in their networks in one transaction, unless the role
-        P(overlay.ovn.network#role) has done so before. Then attaches those of each host's instances there, and waits until they are up.
-      - NICs that are marked absent are removed first.
-      - An instance whose C(host) changes is moved. The new host attaches its NICs, then the ports go over, then the
-        old host lets go. Nothing leaves a host before the other has done its part.
+      - Creates the logical switch ports for all NICs on the hosts of the play in one transaction, unless the P(overlay.ovn.network#role)
+        role has already created them. The role then attaches each NIC on its host and waits until the port is up.
+      - NICs with C(state=absent) are deleted first.
+      - If the C(host) of an instance changes, its NICs are attached on the new host, the ports are bound to that host, and only then are
+        the NICs detached from the old host.
     author:
       - overlay.ovn contributors
     options:
       ovn_central_group: &id001
         description:
-          - The inventory group of the hosts that run OVN's databases.
+          - Name of the inventory group whose hosts run the OVN databases and ovn-northd.
         type: str
         default: ovn_central
       ovn_central_address: &id002
         description:
-          - Variable of a central host. The address that its databases listen on.
-          - Default is C(ansible_host) where that is an IP address, else the host's default IPv4 address.
+          - IP address on which the OVN databases of a central host listen. Set it per host.
+          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
         type: str
       ovn_northbound_connection: &id003
         description:
-          - Endpoints of the northbound database.
-          - Default is port 6641 of each central host's address.
+          - Endpoints of the OVN northbound database, such as V(ssl:198.18.0.11:6641). Defaults to port 6641 on each central host.
         type: list
         elements: str
       ovn_northbound_host: &id004
         description:
-          - The host that northbound tasks run on. It needs python3-ovsdbapp, and has to reach the database.
-          - Default is the first central host that answers.
+          - Host on which the tasks that access the northbound database run. The host needs C(python3-ovsdbapp) and network access to the
+            database.
+          - Defaults to the first reachable central host that has the databases.
         type: str
       ovn_southbound_connection: &id005
         description:
-          - Endpoints of the southbound database.
-          - Default is port 6642 of each central host's address.
+          - Endpoints of the OVN southbound database, such as V(ssl:198.18.0.11:6642). Defaults to port 6642 on each central host.
         type: list
         elements: str
       ovn_instances: &id006
         description:
-          - The instances and their NICs.
+          - List of instances (containers and virtual machines) and their NICs.
         type: raw
         default: []
         options:
           name:
             description:
-              - Name of the instance, also in DNS.
+              - Name of the instance, which is also its DNS host name.
             type: str
             required: true
           id:
             description:
-              - What stands for it in the names of its ports, such as the UUID that LXD gave it. Default is its name.
+              - Identifier of the instance in the names of its logical switch ports, such as its LXD UUID. Defaults to the instance name.
             type: str
           host:
             description:
-              - Inventory name of the chassis that carries the instance.
+              - Inventory name of the chassis host on which the instance runs.
             type: str
             required: true
           state:
             description:
-              - V(absent) removes all its NICs.
+              - Whether the NICs of the instance should exist. V(absent) deletes all of its NICs.
             type: str
             choices:
               - present
@@ -70,7 +69,7 @@ argument_specs:
             default: present
           nics:
             description:
-              - Its NICs.
+              - Network interfaces (NICs) of the instance.
             type: list
             elements: dict
             required: true
@@ -88,48 +87,49 @@ argument_specs:
                 required: true
               type:
                 description:
-                  - What the instance is. V(veth) puts an interface into the network namespace of a container, V(tap) makes a TAP for a
-                    virtual machine, V(representor) takes the interface that stands for a virtual function. V(link) takes C(host_name),
-                    which the instance's own tool makes whenever it starts.
+                  - How the NIC is attached on the host. V(veth) creates a veth pair into the network namespace of a container. V(tap)
+                    creates a TAP device for a virtual machine. V(representor) uses the representor of an SR-IOV virtual function. V(link)
+                    uses the interface C(host_name), which the container runtime or hypervisor creates whenever the instance starts.
                 type: str
                 choices: [veth, tap, representor, link]
                 default: veth
               host_name:
                 description:
-                  - Name of its end on the host, at most 15 characters. Default follows from the name of the port.
+                  - Name of the host-side interface of the NIC, at most 15 characters. By default, the name is derived from the logical port
+                    name.
                 type: str
               netns:
                 description:
-                  - Network namespace of a container on its host, or the container itself, see the option C(netns) of the module
-                    P(overlay.ovn.nic#module). It must exist, unless C(persistent) is true.
-                  - A NIC of another type needs none, nor does one that is nested.
+                  - Network namespace or container in which to create the NIC. See the C(netns) option of P(overlay.ovn.nic#module) for the
+                    accepted forms. The namespace must exist unless C(persistent) is true.
+                  - Only NICs of type V(veth) that are not nested need a namespace.
                 type: str
               persistent:
                 description:
-                  - Makes the network namespace C(netns), and has the host make it again with its NIC at each start. Containers that join it
-                    (C(/run/netns/NAME)) have the NIC however often they are started anew.
+                  - Whether to create the network namespace C(netns), and to recreate it with the NIC at every boot. Containers that join
+                    the namespace (C(/run/netns/NAME)) keep the NIC across restarts.
                 type: bool
                 default: false
               multi_queue:
                 description:
-                  - Whether the TAP of a virtual machine has several queues.
+                  - Whether to create the TAP device of a virtual machine with multiqueue support.
                 type: bool
                 default: false
               tap_user:
                 description:
-                  - The user who may open the TAP beside root, by name or number.
+                  - Name or UID of the user who may open the TAP device, in addition to root.
                 type: str
               tap_group:
                 description:
-                  - The group whose members may open the TAP, by name or number.
+                  - Name or GID of the group whose members may open the TAP device.
                 type: str
               parent:
                 description:
-                  - With C(type=representor), the card whose virtual function the instance uses.
+                  - Physical interface that provides the SR-IOV virtual function of a NIC with C(type=representor).
                 type: str
               vf:
                 description:
-                  - With C(type=representor), the number of the virtual function.
+                  - Index of the SR-IOV virtual function of a NIC with C(type=representor).
                 type: int
               enabled:
                 description:
@@ -235,7 +235,7 @@ argument_specs:
                 type: str
               vlan:
                 description:
-                  - VLAN of a nested NIC, 1 to 4095.
+                  - VLAN ID, V(1) to V(4095), that identifies the traffic of a nested NIC on its parent NIC.
                 type: int
               security_acls:
                 description:
@@ -274,35 +274,36 @@ argument_specs:
                 type: dict
               state:
                 description:
-                  - V(absent) removes the NIC.
+                  - Whether the NIC should exist.
                 type: str
                 choices: [present, absent]
                 default: present
       ovn_only: &only
         description:
-          - Names of instances, a list or a text with commas or lines. Nothing is done about others.
-          - playbooks/instances.yml needs it; do not set it in the inventory.
+          - Names of the instances to process, as a list or as a string separated by commas or newlines. All other instances are left
+            unchanged.
+          - The C(instances) playbook requires this variable. Do not set it in the inventory.
         type: raw
       ovn_networks: &id007
         description:
-          - The networks, as for the role P(overlay.ovn.network#role). Only C(name) and C(base_name) are read.
+          - List of networks, in the format of the P(overlay.ovn.network#role) role. This role uses the list only to derive the names of
+            logical ports.
         type: raw
         default: []
       ovn_system_id:
         description:
-          - Variable of a chassis. Its name in the southbound database, unique in the cluster.
-          - Default is the host's name in the inventory.
+          - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.
         type: str
       ovn_integration_bridge:
         description:
-          - Name of the integration bridge.
+          - Name of the Open vSwitch integration bridge, to which instance NICs are attached.
         type: str
         default: br-int
       ovn_wait:
         description:
-          - What a change of the northbound database waits for. V(sb) is until ovn-northd has seen it, V(hv) until every chassis has
-            done it.
-          - Unless it is V(none), each host waits until its NICs are up, too.
+          - How far a northbound database change must propagate before the role continues. V(sb) waits until ovn-northd has updated the
+            southbound database, V(hv) waits until every chassis has applied the change, and V(none) does not wait.
+          - Unless the value is V(none), each host also waits until its NICs are up.
         type: str
         choices:
           - none
@@ -311,29 +312,29 @@ argument_specs:
         default: sb
       ovn_wait_timeout:
         description:
-          - How many seconds it waits.
+          - Maximum time in seconds to wait for OVN to apply a change.
         type: int
         default: 60
       ovn_ovs_connection:
         description:
-          - Variable of a host. Where its Open_vSwitch database listens.
+          - Endpoints of the host's local Open vSwitch database.
         type: list
         elements: str
         default: ["unix:/var/run/openvswitch/db.sock"]
       ovn_state: &id008
         description:
-          - V(absent) takes away what the role makes.
-          - Set it in a playbook for one run, as playbooks/teardown.yml does, not in the inventory.
+          - Whether the role creates its configuration (V(present)) or deletes it (V(absent)).
+          - Set this variable for a single run, as the C(teardown) playbook does. Do not set it in the inventory.
         type: str
         choices:
           - present
           - absent
         default: present
   absent:
-    short_description: Detach NICs that go
+    short_description: Detach the NICs that are being deleted
     description:
-      - Detaches the NICs that are marked absent from the instances of the host, or all with O(ovn_state=absent).
-      - Their ports go afterwards, with the role P(overlay.ovn.network#role).
+      - Detaches the host's NICs that have C(state=absent), or all of its NICs with O(ovn_state=absent).
+      - Run the P(overlay.ovn.network#role) role afterwards to delete the logical switch ports.
     author:
       - overlay.ovn contributors
     options:
@@ -342,10 +343,11 @@ argument_specs:
       ovn_networks: *id007
       ovn_state: *id008
   detach:
-    short_description: Detach the NICs of the host's instances
+    short_description: Detach all instance NICs from the host
     description:
-      - The host's half only. The ports stay in the networks and keep their addresses, and the role's main tasks attach the NICs again.
-      - playbooks/evacuate.yml and playbooks/decommission.yml run this.
+      - Detaches the host interfaces of the NICs but keeps their logical switch ports and addresses. The C(main) entry point reattaches the
+        NICs.
+      - The C(evacuate) and C(decommission) playbooks use this entry point.
     author:
       - overlay.ovn contributors
     options:

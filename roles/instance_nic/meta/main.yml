@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: NICs of instances, in OVN and on their hosts.
+  description: Attach containers and virtual machines to OVN networks.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

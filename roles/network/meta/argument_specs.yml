@@ -5,74 +5,79 @@ argument_specs:
   main:
     short_description: Manage OVN networks
     description:
-      - Makes everything that the networks need in the northbound database, and what belongs to them, down to the ports of the
-        instances' NICs. All of it is one transaction, which is done once, on one host.
-      - Gateways that the role P(overlay.ovn.uplink#role) wired in the same playbook join the networks of that uplink.
-        None leaves here; in site.yml the tasks C(left) follow, for hosts that are in the group of gateways no longer.
+      - Configures networks, ACLs, address sets, forwards, load balancers, peerings and the logical ports of NICs in the northbound
+        database. All changes are applied from one host in a single transaction.
+      - Hosts that the P(overlay.ovn.uplink#role) role attached to an uplink earlier in the playbook become gateways of the networks on that
+        uplink. This entry point never removes a gateway; the C(site) playbook removes former gateways in a later play.
     author:
       - overlay.ovn contributors
     options: &main
       ovn_central_group: &central_group
         description:
-          - The inventory group of the hosts that run OVN's databases.
+          - Name of the inventory group whose hosts run the OVN databases and ovn-northd.
         type: str
         default: ovn_central
       ovn_chassis_group: &chassis_group
         description:
-          - The inventory group of the hosts that run ovn-controller.
+          - Name of the inventory group whose hosts run ovn-controller.
         type: str
         default: ovn_chassis
       ovn_gateways_group: &gateways_group
         description:
-          - The inventory group of the chassis that are wired to uplinks.
-          - All chassis are gateways when there is no such group, or when it is empty.
+          - Name of the inventory group whose chassis are attached to the uplinks and act as gateways.
+          - If the group is missing or empty, all chassis are gateways.
         type: str
         default: ovn_gateways
       ovn_central_address: &central_address
         description:
-          - Variable of a central host. The address that its databases listen on.
-          - Default is C(ansible_host) where that is an IP address, else the host's default IPv4 address.
+          - IP address on which the OVN databases of a central host listen. Set it per host.
+          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
         type: str
       ovn_northbound_connection: &northbound_connection
         description:
-          - Endpoints of the northbound database.
-          - Default is port 6641 of each central host's address.
+          - Endpoints of the OVN northbound database, such as V(ssl:198.18.0.11:6641). Defaults to port 6641 on each central host.
         type: list
         elements: str
       ovn_ca_cert: &ca_cert
         description:
-          - For databases that others have set up with TLS, the certificate of the authority to trust. The name of a file on the host that
-            northbound tasks run on, in PEM form. With C(ovn_tls) it is there by default, as are the next two.
+          - Path to the PEM CA certificate that is used to verify the OVN databases, on the host that runs northbound tasks.
+          - Set this path for databases that this collection did not deploy. With C(ovn_tls), the default is the file from the
+            P(overlay.ovn.pki#role) role.
         type: path
       ovn_certificate: &certificate
         description:
-          - The certificate to show them, the name of a file there.
+          - Path to the PEM client certificate for the OVN databases, on the host that runs northbound tasks.
+          - Set this path for databases that this collection did not deploy. With C(ovn_tls), the default is the file from the
+            P(overlay.ovn.pki#role) role.
         type: path
       ovn_private_key: &private_key
         description:
-          - The key of O(ovn_certificate), the name of a file there.
+          - Path to the PEM private key of the client certificate O(ovn_certificate), on the host that runs northbound tasks.
+          - Set this path for databases that this collection did not deploy. With C(ovn_tls), the default is the file from the
+            P(overlay.ovn.pki#role) role.
         type: path
       ovn_verify_host: &verify_host
         description:
-          - Whether the databases' certificates must name their hosts. Those of C(ovs-pki) and MicroOVN do not.
+          - Whether to verify that the certificate of a database server matches its host name or IP address. Set it to V(false) for
+            certificates from C(ovs-pki) or MicroOVN, which do not match.
         type: bool
         default: true
       ovn_northbound_host: &northbound_host
         description:
-          - The host that northbound tasks run on. It needs python3-ovsdbapp, and has to reach the database.
-          - Default is the first central host that answers.
+          - Host on which the tasks that access the northbound database run. The host needs C(python3-ovsdbapp) and network access to the
+            database.
+          - Defaults to the first reachable central host that has the databases.
         type: str
       ovn_southbound_connection: &southbound_connection
         description:
-          - Endpoints of the southbound database.
-          - Default is port 6642 of each central host's address.
+          - Endpoints of the OVN southbound database, such as V(ssl:198.18.0.11:6642). Defaults to port 6642 on each central host.
         type: list
         elements: str
       ovn_networks_force:
         description:
-          - Whether a network that goes takes everything along that is in it, also NICs, forwards and peers that the inventory does
-            not name; and whether C(ipv4_dhcp_ranges) may take addresses from NICs that use them.
-          - Meant for one run, with C(-e).
+          - Whether deleting a network also deletes its NICs, forwards and peerings that are not in the inventory, and whether
+            C(ipv4_dhcp_ranges) may exclude addresses that NICs are using.
+          - Pass this variable with C(-e) for a single run.
         type: bool
         default: false
       ovn_prune:
@@ -137,8 +142,9 @@ argument_specs:
         default: 50
       ovn_expectations:
         description:
-          - Who shall reach whom, and who shall not. site.yml warns before a change that breaks one, and fails in the end when one is not
-            met. playbooks/status.yml checks them too.
+          - List of connections that must be allowed or blocked, used as reachability tests.
+          - The C(site) playbook warns before applying a change that would violate an expectation, and fails at the end of the run if one is
+            not met. The C(status) playbook also verifies the expectations.
         type: raw
         default: []
         options:
@@ -187,8 +193,8 @@ argument_specs:
             default: false
       ovn_plan_graph:
         description:
-          - A file on the controller. A check run draws the networks of the inventory into it, and marks what it would add, change and
-            destroy. It is a page, or by its ending an image (C(.svg)) or a Mermaid flowchart (C(.mmd)).
+          - Path on the controller to which a check mode run writes a network diagram that highlights the planned additions, changes and
+            deletions. The extension C(.svg) selects SVG, C(.md) or C(.mmd) Mermaid, and any other HTML.
         type: path
       ovn_simulate:
         description:
@@ -205,7 +211,7 @@ argument_specs:
         default: warn
       ovn_networks:
         description:
-          - The networks. The keys are LXD's, with underscores; see the module P(overlay.ovn.network#module).
+          - List of OVN networks. The keys are LXD's network options with underscores instead of dots. See P(overlay.ovn.network#module).
         type: raw
         default: []
         options:
@@ -246,8 +252,8 @@ argument_specs:
             default: none
           chassis_order:
             description:
-              - Gateways (their system-ids) in the order in which they shall carry the network's traffic. The first of them that is up does.
-                Gateways that are not named come after them, in an order that follows from their names.
+              - System IDs of the network's gateway chassis in failover order. The first chassis that is up carries the external traffic.
+                Unlisted gateways come last, in a stable order derived from their names.
             type: list
             elements: str
           bridge_hwaddr:
@@ -536,7 +542,7 @@ argument_specs:
             type: str
           state:
             description:
-              - V(absent) removes the network.
+              - Whether the network should exist.
             type: str
             choices: [present, absent]
             default: present
@@ -546,40 +552,45 @@ argument_specs:
             type: str
       ovn_network_acls:
         description:
-          - ACLs, each with the options of the module P(overlay.ovn.network_acl#module), and C(state).
-          - Networks and NICs name them. One with C(state=absent) goes when nothing names it any more.
+          - List of network ACLs (firewall rule sets). Each item accepts C(state) and the options of P(overlay.ovn.network_acl#module).
+          - Networks and NICs reference ACLs in C(security_acls). An ACL can be deleted with C(state=absent) once nothing references it.
         type: raw
         default: []
       ovn_network_address_sets:
         description:
-          - Address sets, each with the options of the module P(overlay.ovn.network_address_set#module), and C(state).
+          - List of named address sets for use in ACL rules. Each item accepts C(state) and the options of
+            P(overlay.ovn.network_address_set#module).
         type: raw
         default: []
       ovn_network_forwards:
         description:
-          - Forwards, each with the options of the module P(overlay.ovn.network_forward#module), and C(state).
+          - List of network forwards (floating IPs and port forwarding). Each item accepts C(state) and the options of
+            P(overlay.ovn.network_forward#module).
         type: raw
         default: []
       ovn_network_load_balancers:
         description:
-          - Load balancers, each with the options of the module P(overlay.ovn.network_load_balancer#module), and C(state).
-          - Those with C(pools) need the NICs of the instances that they name.
+          - List of load balancers. Each item accepts C(state) and the options of P(overlay.ovn.network_load_balancer#module).
+          - Instances that are listed in C(pools) must have a NIC in the network.
         type: raw
         default: []
       ovn_network_peers:
         description:
-          - Pairs of networks, each with the options of the module P(overlay.ovn.network_peer#module), and C(state).
-          - One entry makes both sides.
+          - List of peerings, which route traffic directly between two networks. Each item accepts C(state) and the options of
+            P(overlay.ovn.network_peer#module).
+          - One item configures both directions.
         type: raw
         default: []
       ovn_instances:
         description:
-          - The instances, as for the role P(overlay.ovn.instance_nic#role), which attaches them. Here their NICs get their ports.
+          - List of instances and their NICs, in the format of the P(overlay.ovn.instance_nic#role) role. The network role creates the
+            logical switch ports of the NICs but does not attach them on the hosts.
         type: raw
         default: []
       ovn_uplinks:
         description:
-          - The uplinks that networks reach the outside through. The keys are LXD's, with underscores.
+          - List of uplinks, which connect OVN networks to external networks. The keys are LXD's network options with underscores instead of
+            dots.
         type: raw
         default: []
         options:
@@ -590,26 +601,31 @@ argument_specs:
             required: true
           type:
             description:
-              - LXD's type, which says how the gateway is given. V(physical) is a gateway somewhere outside, V(bridge) a bridge of the hosts
-                whose own address is the gateway.
-              - What C(parent) is each host sees for itself, see P(overlay.ovn.uplink#module). It may differ from host to host.
+              - Type of the uplink, as in LXD. With V(physical), the default gateway is an external router. With V(bridge), the default
+                gateway is the address of a bridge on the hosts.
+              - Each host detects whether C(parent) is an interface or a bridge, so this can differ between hosts. See
+                P(overlay.ovn.uplink#module).
             type: str
             choices: [physical, bridge]
             default: physical
           parent:
             description:
-              - The uplink's interface or bridge on the gateways. A network card, a bond or a VLAN interface must not have an address; a
-                Linux bridge or an Open vSwitch bridge keeps all that it has.
-              - The uplink's name by default with C(type=bridge). C(ovn_uplink_parents) of a host overrides it there.
-              - V(none) where no host is wired to it. A network with C(flavor=incus) then has no gateways.
+              - Interface or bridge that connects the gateway hosts to the uplink. A physical, bond or VLAN interface must not have an IP
+                address. A Linux or Open vSwitch bridge keeps its addresses and ports.
+              - With C(type=bridge), the parent defaults to the uplink name. Use C(ovn_uplink_parents) to override the parent on a host.
+              - V(none) attaches no host to the uplink. A network with C(flavor=incus) then has no gateways.
             type: str
           mtu:
             description:
-              - The MTU of the uplink's interface on the hosts, in bytes, V(576) to V(65535). It does not change the network's rows.
+              - MTU of the uplink interface on the gateway hosts, V(576) to V(65535) bytes. The MTU of the OVN networks is not affected.
+              - An Open vSwitch parent bridge keeps its own MTU. With a Linux parent bridge, the MTU is never set below that of the bridge.
             type: int
           vlan:
             description:
-              - The VLAN of the uplink on the hosts' interface, V(1) to V(4094). It does not change the network's rows.
+              - VLAN ID of the uplink on the parent interface, V(1) to V(4094). The VLAN is configured on the gateway hosts, not in the OVN
+                networks.
+              - On a physical parent, a VLAN interface is used, and created if necessary. A Linux parent bridge must have VLAN filtering
+                enabled.
             type: int
           gvrp:
             description:
@@ -714,7 +730,8 @@ argument_specs:
             type: dict
           state:
             description:
-              - V(absent) takes the gateways off the uplink, once no network is on it any more. It is refused while one is.
+              - Whether the uplink should exist. V(absent) detaches the gateway hosts from the uplink, and is rejected while a network uses
+                the uplink.
             type: str
             choices: [present, absent]
             default: present
@@ -724,13 +741,12 @@ argument_specs:
             type: str
       ovn_system_id:
         description:
-          - Variable of a chassis. Its name in the southbound database, unique in the cluster.
-          - Default is the host's name in the inventory.
+          - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.
         type: str
       ovn_wait:
         description:
-          - What a change of the northbound database waits for. V(sb) is until ovn-northd has seen it, V(hv) until every chassis has
-            done it.
+          - How far a northbound database change must propagate before the role continues. V(sb) waits until ovn-northd has updated the
+            southbound database, V(hv) waits until every chassis has applied the change, and V(none) does not wait.
         type: str
         choices:
           - none
@@ -739,13 +755,13 @@ argument_specs:
         default: sb
       ovn_wait_timeout:
         description:
-          - How many seconds it waits.
+          - Maximum time in seconds to wait for OVN to apply a change.
         type: int
         default: 60
       ovn_state:
         description:
-          - V(absent) takes away what the role makes.
-          - Set it in a playbook for one run, as playbooks/teardown.yml does, not in the inventory.
+          - Whether the role creates its configuration (V(present)) or deletes it (V(absent)).
+          - Set this variable for a single run, as the C(teardown) playbook does. Do not set it in the inventory.
         type: str
         choices:
           - present
@@ -769,9 +785,9 @@ argument_specs:
   evacuate:
     short_description: Remove the host from all HA chassis groups
     description:
-      - Other gateways take over, and that is waited for. The host itself is not needed, and does not join again before
-        C(tasks_from=return_to_service).
-      - playbooks/evacuate.yml runs this.
+      - Fails the host's gateways over to other chassis and waits for the failover. The host can be unreachable, and stays evacuated until
+        the C(return_to_service) entry point runs.
+      - The C(evacuate) playbook uses this entry point.
     author:
       - overlay.ovn contributors
     options:
@@ -786,33 +802,35 @@ argument_specs:
       ovn_southbound_connection: *southbound_connection
       ovn_system_id: &system_id
         description:
-          - The host's name in the southbound database, its name in the inventory by default.
+          - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.
         type: str
       ovn_evacuate_force: &evacuate_force
         description:
-          - Whether networks may lose their last gateway by this.
+          - Whether to remove a gateway chassis even if it is the last gateway of a network, which then loses external connectivity.
         type: bool
         default: false
       ovn_evacuate_ha_chassis_groups: &evacuate_ha_chassis_groups
         description:
-          - HA chassis groups to leave although this collection did not make them.
+          - Names of HA chassis groups that this collection did not create and from which the chassis should also be removed.
         type: list
         elements: str
       ovn_evacuate_router_ports: &evacuate_router_ports
         description:
-          - Router ports whose Gateway_Chassis rows of the chassis go although this collection did not make them.
+          - Names of router ports that this collection did not create and from whose C(Gateway_Chassis) list the chassis should also be
+            removed.
         type: list
         elements: str
       ovn_wait_timeout: &gateway_timeout
         description:
-          - Seconds to wait until the gateways are where they should be, V(60) by default.
+          - Maximum time in seconds to wait for gateway failover to complete. Defaults to V(60).
         type: int
   return_to_service:
     short_description: Add an evacuated host back to its HA chassis groups
     description:
-      - It joins what it left when it was evacuated, and the networks of C(ovn_networks) whose uplink the role
-        P(overlay.ovn.uplink#role) wired it to in the same playbook. Those whose uplink it has lost meanwhile it does not join.
-      - playbooks/return_to_service.yml runs this.
+      - Restores the gateway memberships that the host had before its evacuation, except for networks whose uplink the host no longer has.
+        The host also becomes a gateway of each network in C(ovn_networks) whose uplink the P(overlay.ovn.uplink#role) role attached earlier
+        in the playbook.
+      - The C(return_to_service) playbook uses this entry point.
     author:
       - overlay.ovn contributors
     options: &return_to_service
@@ -830,7 +848,7 @@ argument_specs:
       ovn_system_id: *system_id
       ovn_networks:
         description:
-          - The networks, as the role makes them.
+          - List of OVN networks, in the same format as for the C(main) entry point.
         type: raw
         default: []
       ovn_wait_timeout: *gateway_timeout
@@ -844,7 +862,7 @@ argument_specs:
   leave:
     short_description: Permanently remove hosts from all HA chassis groups
     description:
-      - The first step of playbooks/decommission.yml.
+      - Fails over the gateways of the selected hosts, as the first step of the C(decommission) playbook.
     author:
       - overlay.ovn contributors
     options:
@@ -859,12 +877,12 @@ argument_specs:
       ovn_southbound_connection: *southbound_connection
       ovn_hosts: &hosts
         description:
-          - The hosts, a list or a text with commas or lines, by their names in the inventory, or by their system-ids.
+          - Inventory names or system IDs of the hosts to decommission, as a list or as a string separated by commas or newlines.
         type: raw
         required: true
       ovn_decommission_confirm: &decommission_confirm
         description:
-          - Whether to do it. Otherwise it is only said what would go.
+          - Confirm the permanent removal of the hosts. Without confirmation, the run only reports what would be deleted.
         type: bool
         default: false
       ovn_evacuate_force: *evacuate_force
@@ -874,7 +892,8 @@ argument_specs:
   decommission:
     short_description: Remove hosts from the southbound database
     description:
-      - The last step of playbooks/decommission.yml. A chassis that is still a member of a gateway group is refused.
+      - Deletes the chassis records of the selected hosts, as the last step of the C(decommission) playbook. A chassis that is still in an
+        HA chassis group cannot be deleted.
     author:
       - overlay.ovn contributors
     options:

@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: OVN networks, as LXD builds them.
+  description: Manage OVN networks, ACLs, forwards, load balancers and peerings.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

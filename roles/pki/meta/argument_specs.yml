@@ -3,98 +3,107 @@
 ---
 argument_specs:
   main:
-    short_description: Give hosts their keys and certificates
+    short_description: Issue TLS keys and certificates for OVN hosts
     description:
-      - Two authorities sign. C(central) signs for those who may change networks, which are the central hosts, the host of
-        O(ovn_northbound_host), those of O(ovn_clients_group) and name servers.
-      - C(chassis) signs for chassis, whose certificates open the southbound database alone, and
-        there only what is the chassis' own.
-      - Keys never leave their hosts. A certificate is replaced 60 days before its end, when the role runs.
-      - The files are in C(/etc/ovn/pki/central/current) and C(/etc/ovn/pki/chassis/current).
+      - The role manages two certificate authorities (CAs). The C(central) CA signs the certificates that allow changing networks, for
+        central hosts, O(ovn_northbound_host), the hosts in O(ovn_clients_group) and DNS servers.
+      - The C(chassis) CA signs chassis certificates, which give access only to the southbound database. With RBAC, a chassis can modify
+        only its own rows.
+      - Private keys never leave their hosts. Each run renews the certificates that expire within 60 days.
+      - Keys and certificates are installed in C(/etc/ovn/pki/central/current) and C(/etc/ovn/pki/chassis/current).
     author:
       - overlay.ovn contributors
     options: &options
       ovn_pki_host:
         description:
-          - The host that keeps the authorities. Default is the central host that has them.
-          - Whoever has them can let anybody into the databases. Where the host has none, new ones are made there, and trusted beside
-            those before.
+          - Host that stores the certificate authorities (CAs). Defaults to the central host that already has them.
+          - Anyone with the CA keys can grant access to the OVN databases. If the host has no CAs, new CAs are created there and trusted in
+            addition to the previous ones.
         type: str
       ovn_pki_folder:
         description:
-          - Where the authorities are on that host. For one of your own, put C(cert.pem) and C(key.pem) into C(central) or C(chassis) there.
+          - Directory on the CA host that stores the certificate authorities. To use your own CA, place its C(cert.pem) and C(key.pem) in
+            the C(central) or C(chassis) subdirectory.
         type: path
         default: /etc/overlay-ovn/authorities
       ovn_pki_files:
         description:
-          - Variable of a host. Files on that host with keys and certificates of your own, which are checked and copied into place.
-          - Their authority's C(cert.pem) has to be in O(ovn_pki_folder); its key is not needed.
+          - Paths on the host to externally issued certificates and private keys, which the role validates and installs. Set this variable
+            per host.
+          - The C(cert.pem) of the issuing CA must be in O(ovn_pki_folder). The CA's private key is not needed.
         type: dict
         options:
           central:
-            description: What a central host, or a client of the northbound database, shows.
+            description:
+              - Certificate and private key for a central host or a client of the northbound database.
             type: dict
             options: &files
-              certificate: {description: The certificate., type: path, required: true}
-              private_key: {description: Its key., type: path, required: true}
+              certificate: {description: Path to the PEM certificate on the host., type: path, required: true}
+              private_key: {description: Path to the PEM private key on the host., type: path, required: true}
           chassis:
-            description: What a chassis shows.
+            description:
+              - Certificate and private key that a chassis presents to the southbound database.
             type: dict
             options: *files
       ovn_pki_names:
         description:
-          - Variable of a central host. More names and addresses by which clients reach it.
+          - Additional DNS names and IP addresses (subject alternative names) for the certificate of a central host. Set them per host.
         type: list
         elements: str
         default: []
       ovn_clients_group:
         description:
-          - The inventory group of other hosts that get a certificate for the northbound database.
+          - Name of the inventory group whose hosts receive a client certificate for the northbound database.
         type: str
         default: ovn_clients
       ovn_central_force:
         description:
-          - Whether authorities may change while chassis do not hear of it. Meant for one run, with C(-e).
+          - Whether to change the CAs even if some chassis are outside this run and will not receive the new CA certificates.
+          - Pass this variable with C(-e) for a single run.
         type: bool
         default: false
       ovn_central_group:
         description:
-          - The inventory group of the hosts that run OVN's databases.
+          - Name of the inventory group whose hosts run the OVN databases and ovn-northd.
         type: str
         default: ovn_central
       ovn_chassis_group:
         description:
-          - The inventory group of the hosts that run ovn-controller.
+          - Name of the inventory group whose hosts run ovn-controller.
         type: str
         default: ovn_chassis
       ovn_dns_group:
         description:
-          - The inventory group of the hosts that serve names. They read the northbound database.
+          - Name of the inventory group of the DNS servers, which need a client certificate to read the northbound database.
         type: str
         default: ovn_dns
       ovn_central_address:
         description:
-          - Variable of a central host. The address that its databases listen on, which its certificate names.
+          - IP address on which the OVN databases of a central host listen. The address is included in the host's certificate.
         type: str
       ovn_northbound_host:
         description:
-          - The host that northbound tasks run on. Default is the first central host that answers.
+          - Host on which the tasks that access the northbound database run. The host needs C(python3-ovsdbapp) and network access to the
+            database.
+          - Defaults to the first reachable central host that has the databases.
         type: str
       ovn_system_id:
         description:
-          - The chassis' name, which its certificate bears. Default is the host's name in the inventory.
+          - Name of the chassis in the southbound database, used as the common name of its certificate. Defaults to the inventory hostname.
         type: str
   rotate:
-    short_description: Replace keys and certificates, or the authorities
+    short_description: Rotate host certificates or certificate authorities
     description:
-      - To be run on all hosts that have certificates, as the playbook C(rotate) does. A run that was broken off can be run again.
+      - Replaces the private key and certificate of each host. Run this entry point on all hosts that have certificates, as the C(rotate)
+        playbook does. An interrupted rotation can safely be repeated.
     author:
       - overlay.ovn contributors
     options:
       <<: *options
       ovn_rotate:
         description:
-          - With V(authorities) these are new, too, unless they are your own, and all former ones are trusted no longer.
+          - Scope of the rotation. V(certificates) replaces the host keys and certificates. V(authorities) also replaces the CAs, except
+            those that you supplied, and stops trusting all previous CAs.
         type: str
         choices: [certificates, authorities]
         default: certificates

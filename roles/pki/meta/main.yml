@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: Keys and certificates for OVN's databases and chassis.
+  description: Issue and renew TLS certificates for the OVN databases and chassis.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -3,26 +3,27 @@
 ---
 argument_specs:
   main:
-    short_description: Check the inventory's lists before anything is written
+    short_description: Validate the OVN inventory
     description:
-      - Whether uplinks, networks, instances and gateways fit together. Writes nothing.
+      - Validates the uplinks, networks, instances and gateway hosts in the inventory, and the references between them. No changes are made.
     author:
       - overlay.ovn contributors
     options:
       ovn_chassis_group:
         description:
-          - The inventory group of the hosts that run ovn-controller.
+          - Name of the inventory group whose hosts run ovn-controller.
         type: str
         default: ovn_chassis
       ovn_gateways_group:
         description:
-          - The inventory group of the chassis that are wired to uplinks.
-          - All chassis are gateways when there is no such group, or when it is empty.
+          - Name of the inventory group whose chassis are attached to the uplinks and act as gateways.
+          - If the group is missing or empty, all chassis are gateways.
         type: str
         default: ovn_gateways
       ovn_uplinks:
         description:
-          - The uplinks that networks reach the outside through. The keys are LXD's, with underscores.
+          - List of uplinks, which connect OVN networks to external networks. The keys are LXD's network options with underscores instead of
+            dots.
         type: raw
         default: []
         options:
@@ -33,28 +34,31 @@ argument_specs:
             required: true
           type:
             description:
-              - LXD's type, which says how the gateway is given. V(physical) is a gateway somewhere outside, V(bridge) a bridge of the hosts
-                whose own address is the gateway.
-              - What C(parent) is each host sees for itself, see P(overlay.ovn.uplink#module). It may differ from host to host.
+              - Type of the uplink, as in LXD. With V(physical), the default gateway is an external router. With V(bridge), the default
+                gateway is the address of a bridge on the hosts.
+              - Each host detects whether C(parent) is an interface or a bridge, so this can differ between hosts. See
+                P(overlay.ovn.uplink#module).
             type: str
             choices: [physical, bridge]
             default: physical
           parent:
             description:
-              - The uplink's interface or bridge on the gateways. A network card, a bond or a VLAN interface must not have an address; a
-                Linux bridge or an Open vSwitch bridge keeps all that it has.
-              - The uplink's name by default with C(type=bridge). C(ovn_uplink_parents) of a host overrides it there.
-              - V(none) where no host is wired to it. A network with C(flavor=incus) then has no gateways.
+              - Interface or bridge that connects the gateway hosts to the uplink. A physical, bond or VLAN interface must not have an IP
+                address. A Linux or Open vSwitch bridge keeps its addresses and ports.
+              - With C(type=bridge), the parent defaults to the uplink name. Use C(ovn_uplink_parents) to override the parent on a host.
+              - V(none) attaches no host to the uplink. A network with C(flavor=incus) then has no gateways.
             type: str
           mtu:
             description:
-              - The MTU of the uplink's interface on the hosts, in bytes, V(576) to V(65535). It does not change the network's rows. An Open
-                vSwitch bridge keeps its own, and at a Linux bridge it never becomes less than the bridge's.
+              - MTU of the uplink interface on the gateway hosts, V(576) to V(65535) bytes. The MTU of the OVN networks is not affected.
+              - An Open vSwitch parent bridge keeps its own MTU. With a Linux parent bridge, the MTU is never set below that of the bridge.
             type: int
           vlan:
             description:
-              - The VLAN of the uplink on the hosts' interface, V(1) to V(4094). It does not change the network's rows.
-              - Over a card a VLAN interface is used, which is made when there is none. A Linux bridge must filter VLANs.
+              - VLAN ID of the uplink on the parent interface, V(1) to V(4094). The VLAN is configured on the gateway hosts, not in the OVN
+                networks.
+              - On a physical parent, a VLAN interface is used, and created if necessary. A Linux parent bridge must have VLAN filtering
+                enabled.
             type: int
           gvrp:
             description:
@@ -159,7 +163,8 @@ argument_specs:
             type: dict
           state:
             description:
-              - V(absent) takes the gateways off the uplink, once no network is on it any more. It is refused while one is.
+              - Whether the uplink should exist. V(absent) detaches the gateway hosts from the uplink, and is rejected while a network uses
+                the uplink.
             type: str
             choices: [present, absent]
             default: present
@@ -169,7 +174,7 @@ argument_specs:
             type: str
       ovn_networks:
         description:
-          - The networks. The keys are LXD's, with underscores; see the module P(overlay.ovn.network#module).
+          - List of OVN networks. The keys are LXD's network options with underscores instead of dots. See P(overlay.ovn.network#module).
         type: raw
         default: []
         options:
@@ -210,8 +215,8 @@ argument_specs:
             default: none
           chassis_order:
             description:
-              - Gateways (their system-ids) in the order in which they shall carry the network's traffic. The first of them that is up does.
-                Gateways that are not named come after them, in an order that follows from their names.
+              - System IDs of the network's gateway chassis in failover order. The first chassis that is up carries the external traffic.
+                Unlisted gateways come last, in a stable order derived from their names.
             type: list
             elements: str
           bridge_hwaddr:
@@ -500,7 +505,7 @@ argument_specs:
             type: str
           state:
             description:
-              - V(absent) removes the network.
+              - Whether the network should exist.
             type: str
             choices: [present, absent]
             default: present
@@ -510,27 +515,27 @@ argument_specs:
             type: str
       ovn_instances:
         description:
-          - The instances and their NICs.
+          - List of instances (containers and virtual machines) and their NICs.
         type: raw
         default: []
         options:
           name:
             description:
-              - Name of the instance, also in DNS.
+              - Name of the instance, which is also its DNS host name.
             type: str
             required: true
           id:
             description:
-              - What stands for it in the names of its ports, such as the UUID that LXD gave it. Default is its name.
+              - Identifier of the instance in the names of its logical switch ports, such as its LXD UUID. Defaults to the instance name.
             type: str
           host:
             description:
-              - Inventory name of the chassis that carries the instance.
+              - Inventory name of the chassis host on which the instance runs.
             type: str
             required: true
           state:
             description:
-              - V(absent) removes all its NICs.
+              - Whether the NICs of the instance should exist. V(absent) deletes all of its NICs.
             type: str
             choices:
               - present
@@ -538,7 +543,7 @@ argument_specs:
             default: present
           nics:
             description:
-              - Its NICs.
+              - Network interfaces (NICs) of the instance.
             type: list
             elements: dict
             required: true
@@ -556,48 +561,49 @@ argument_specs:
                 required: true
               type:
                 description:
-                  - What the instance is. V(veth) puts an interface into the network namespace of a container, V(tap) makes a TAP for a
-                    virtual machine, V(representor) takes the interface that stands for a virtual function. V(link) takes C(host_name),
-                    which the instance's own tool makes whenever it starts.
+                  - How the NIC is attached on the host. V(veth) creates a veth pair into the network namespace of a container. V(tap)
+                    creates a TAP device for a virtual machine. V(representor) uses the representor of an SR-IOV virtual function. V(link)
+                    uses the interface C(host_name), which the container runtime or hypervisor creates whenever the instance starts.
                 type: str
                 choices: [veth, tap, representor, link]
                 default: veth
               host_name:
                 description:
-                  - Name of its end on the host, at most 15 characters. Default follows from the name of the port.
+                  - Name of the host-side interface of the NIC, at most 15 characters. By default, the name is derived from the logical port
+                    name.
                 type: str
               netns:
                 description:
-                  - Network namespace of a container on its host, or the container itself, see the option C(netns) of the module
-                    P(overlay.ovn.nic#module). It must exist, unless C(persistent) is true.
-                  - A NIC of another type needs none, nor does one that is nested.
+                  - Network namespace or container in which to create the NIC. See the C(netns) option of P(overlay.ovn.nic#module) for the
+                    accepted forms. The namespace must exist unless C(persistent) is true.
+                  - Only NICs of type V(veth) that are not nested need a namespace.
                 type: str
               persistent:
                 description:
-                  - Makes the network namespace C(netns), and has the host make it again with its NIC at each start. Containers that join it
-                    (C(/run/netns/NAME)) have the NIC however often they are started anew.
+                  - Whether to create the network namespace C(netns), and to recreate it with the NIC at every boot. Containers that join
+                    the namespace (C(/run/netns/NAME)) keep the NIC across restarts.
                 type: bool
                 default: false
               multi_queue:
                 description:
-                  - Whether the TAP of a virtual machine has several queues.
+                  - Whether to create the TAP device of a virtual machine with multiqueue support.
                 type: bool
                 default: false
               tap_user:
                 description:
-                  - The user who may open the TAP beside root, by name or number.
+                  - Name or UID of the user who may open the TAP device, in addition to root.
                 type: str
               tap_group:
                 description:
-                  - The group whose members may open the TAP, by name or number.
+                  - Name or GID of the group whose members may open the TAP device.
                 type: str
               parent:
                 description:
-                  - With C(type=representor), the card whose virtual function the instance uses.
+                  - Physical interface that provides the SR-IOV virtual function of a NIC with C(type=representor).
                 type: str
               vf:
                 description:
-                  - With C(type=representor), the number of the virtual function.
+                  - Index of the SR-IOV virtual function of a NIC with C(type=representor).
                 type: int
               enabled:
                 description:
@@ -703,7 +709,7 @@ argument_specs:
                 type: str
               vlan:
                 description:
-                  - VLAN of a nested NIC, 1 to 4095.
+                  - VLAN ID, V(1) to V(4095), that identifies the traffic of a nested NIC on its parent NIC.
                 type: int
               security_acls:
                 description:
@@ -742,7 +748,7 @@ argument_specs:
                 type: dict
               state:
                 description:
-                  - V(absent) removes the NIC.
+                  - Whether the NIC should exist.
                 type: str
                 choices: [present, absent]
                 default: present

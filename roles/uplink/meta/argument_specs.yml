@@ -3,34 +3,35 @@
 ---
 argument_specs:
   main:
-    short_description: Wire a gateway to its uplinks
+    short_description: Attach gateway hosts to their uplinks
     description:
-      - On gateways maps each uplink to an Open vSwitch bridge of the host, or to one that it makes, with the uplink's interface in it or
-        a pair of links to a Linux bridge. Does nothing on other hosts.
-      - Run in the same playbook before the role P(overlay.ovn.network#role), which lets the hosts that were wired join the networks'
-        gateways.
+      - Maps each uplink to an Open vSwitch bridge on the gateway hosts. Unless the parent is already such a bridge, the role creates one
+        and adds the parent interface, or a veth pair if the parent is a Linux bridge. Hosts that are not gateways are skipped.
+      - Run this role before the P(overlay.ovn.network#role) role in the same playbook, so that the attached hosts become gateways of the
+        networks.
     author:
       - overlay.ovn contributors
     options:
       ovn_central_group:
         description:
-          - The inventory group of the hosts that run OVN's databases.
+          - Name of the inventory group whose hosts run the OVN databases and ovn-northd.
         type: str
         default: ovn_central
       ovn_chassis_group: &chassis_group
         description:
-          - The inventory group of the hosts that run ovn-controller.
+          - Name of the inventory group whose hosts run ovn-controller.
         type: str
         default: ovn_chassis
       ovn_gateways_group: &gateways_group
         description:
-          - The inventory group of the chassis that are wired to uplinks.
-          - All chassis are gateways when there is no such group, or when it is empty.
+          - Name of the inventory group whose chassis are attached to the uplinks and act as gateways.
+          - If the group is missing or empty, all chassis are gateways.
         type: str
         default: ovn_gateways
       ovn_uplinks:
         description:
-          - The uplinks that networks reach the outside through. The keys are LXD's, with underscores.
+          - List of uplinks, which connect OVN networks to external networks. The keys are LXD's network options with underscores instead of
+            dots.
         type: raw
         default: []
         options:
@@ -41,28 +42,31 @@ argument_specs:
             required: true
           type:
             description:
-              - LXD's type, which says how the gateway is given. V(physical) is a gateway somewhere outside, V(bridge) a bridge of the hosts
-                whose own address is the gateway.
-              - What C(parent) is each host sees for itself, see P(overlay.ovn.uplink#module). It may differ from host to host.
+              - Type of the uplink, as in LXD. With V(physical), the default gateway is an external router. With V(bridge), the default
+                gateway is the address of a bridge on the hosts.
+              - Each host detects whether C(parent) is an interface or a bridge, so this can differ between hosts. See
+                P(overlay.ovn.uplink#module).
             type: str
             choices: [physical, bridge]
             default: physical
           parent:
             description:
-              - The uplink's interface or bridge on the gateways. A network card, a bond or a VLAN interface must not have an address; a
-                Linux bridge or an Open vSwitch bridge keeps all that it has.
-              - The uplink's name by default with C(type=bridge). C(ovn_uplink_parents) of a host overrides it there.
-              - V(none) where no host is wired to it. A network with C(flavor=incus) then has no gateways.
+              - Interface or bridge that connects the gateway hosts to the uplink. A physical, bond or VLAN interface must not have an IP
+                address. A Linux or Open vSwitch bridge keeps its addresses and ports.
+              - With C(type=bridge), the parent defaults to the uplink name. Use C(ovn_uplink_parents) to override the parent on a host.
+              - V(none) attaches no host to the uplink. A network with C(flavor=incus) then has no gateways.
             type: str
           mtu:
             description:
-              - The MTU of the uplink's interface on the hosts, in bytes, V(576) to V(65535). It does not change the network's rows. An Open
-                vSwitch bridge keeps its own, and at a Linux bridge it never becomes less than the bridge's.
+              - MTU of the uplink interface on the gateway hosts, V(576) to V(65535) bytes. The MTU of the OVN networks is not affected.
+              - An Open vSwitch parent bridge keeps its own MTU. With a Linux parent bridge, the MTU is never set below that of the bridge.
             type: int
           vlan:
             description:
-              - The VLAN of the uplink on the hosts' interface, V(1) to V(4094). It does not change the network's rows.
-              - Over a card a VLAN interface is used, which is made when there is none. A Linux bridge must filter VLANs.
+              - VLAN ID of the uplink on the parent interface, V(1) to V(4094). The VLAN is configured on the gateway hosts, not in the OVN
+                networks.
+              - On a physical parent, a VLAN interface is used, and created if necessary. A Linux parent bridge must have VLAN filtering
+                enabled.
             type: int
           gvrp:
             description:
@@ -167,7 +171,8 @@ argument_specs:
             type: dict
           state:
             description:
-              - V(absent) takes the gateways off the uplink, once no network is on it any more. It is refused while one is.
+              - Whether the uplink should exist. V(absent) detaches the gateway hosts from the uplink, and is rejected while a network uses
+                the uplink.
             type: str
             choices: [present, absent]
             default: present
@@ -177,17 +182,19 @@ argument_specs:
             type: str
       ovn_uplink_parents:
         description:
-          - Variable of a gateway. What an uplink is there, by its name, where it differs from what C(ovn_uplinks) says of all hosts.
-          - A value is the interface or bridge, or a dictionary with any of C(parent), C(type) (as in P(overlay.ovn.uplink#module); it is
-            looked up by default), C(vlan), C(gvrp), C(mtu) and C(bridge). C(vlan) and C(mtu) of V(null) mean none here.
-          - V(none) where the host is not wired to the uplink. One that was leaves the gateways of the networks on it, then gets its card
-            back. That is refused where it is their last gateway, unless C(ovn_evacuate_force=true). What else reached the uplink there,
-            such as a switch made with M(overlay.ovn.topology), loses it.
+          - Per-host overrides of the interface settings in C(ovn_uplinks), keyed by uplink name.
+          - Each value is the name of the parent interface or bridge, or a dictionary with any of C(parent), C(type), C(vlan), C(gvrp),
+            C(mtu) and C(bridge), as in P(overlay.ovn.uplink#module). The C(type) is detected by default. A null C(vlan) or C(mtu) unsets
+            that option on this host.
+          - The value V(none) detaches the host from the uplink. The host stops being a gateway of the uplink's networks, and its parent
+            interface is released. Removing the last gateway of a network requires C(ovn_evacuate_force=true). Anything else that uses the
+            uplink on this host, such as a switch created with M(overlay.ovn.topology), is also disconnected.
         type: dict
         default: {}
       ovn_bridge_datapath_type:
         description:
-          - Datapath of the bridges, V(system) in the kernel or V(netdev) in userspace. Empty leaves what is.
+          - Datapath type of the Open vSwitch bridges, V(system) for the kernel or V(netdev) for userspace. An empty string keeps the
+            current type.
         type: str
         choices:
           - ''
@@ -196,25 +203,25 @@ argument_specs:
         default: ''
       ovn_ovs_connection:
         description:
-          - Variable of a host. Where its Open_vSwitch database listens.
+          - Endpoints of the host's local Open vSwitch database.
         type: list
         elements: str
         default: ["unix:/var/run/openvswitch/db.sock"]
       ovn_state:
         description:
-          - V(absent) takes away what the role makes.
-          - Set it in a playbook for one run, as playbooks/teardown.yml does, not in the inventory.
+          - Whether the role creates its configuration (V(present)) or deletes it (V(absent)).
+          - Set this variable for a single run, as the C(teardown) playbook does. Do not set it in the inventory.
         type: str
         choices:
           - present
           - absent
         default: present
   warm_neighbours:
-    short_description: Let routers learn the way outside
+    short_description: Warm up the neighbor caches of OVN routers
     description:
-      - Where an uplink was wired or a network made in the same playbook, the gateways ping the networks' addresses on the uplink once,
-        as LXD does. Whether anybody answers does not matter.
-      - playbooks/site.yml runs this after the role P(overlay.ovn.network#role).
+      - After an uplink was attached or a network was created in the same playbook, the gateway hosts ping the uplink address of each router
+        once, as LXD does. Unanswered pings are ignored.
+      - The C(site) playbook runs this entry point after the P(overlay.ovn.network#role) role.
     author:
       - overlay.ovn contributors
     options:

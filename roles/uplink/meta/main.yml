@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: The wiring of a gateway chassis to the networks outside.
+  description: Attach OVN gateway hosts to external networks.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:
