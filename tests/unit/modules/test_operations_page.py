@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""docs/operations.md says what the scenario day2 does, row by row."""
+"""The guide "Changes and downtime" agrees with the day2 scenario. A comment in each section lists the IDs of its operations."""
 
 from __future__ import annotations
 
@@ -12,23 +12,28 @@ import pytest
 
 yaml = pytest.importorskip("yaml")
 
-PLACE = Path(__file__).parents[3]
-OPERATIONS = yaml.safe_load((PLACE / "molecule" / "day2" / "tests" / "operations.yml").read_text())
-TABLE = [line for line in (PLACE / "docs" / "operations.md").read_text().splitlines() if line.startswith("| ")][2:]
-ROWS = [[cell.strip() for cell in line.strip("|").split("|")] for line in TABLE]
+ROOT = Path(__file__).parents[3]
+OPERATIONS = yaml.safe_load((ROOT / "molecule/day2/tests/operations.yml").read_text())
+GUIDE = (ROOT / "docs/docsite/rst/guide_changes.rst").read_text()
+SECTIONS = re.findall(r"^\.\. operations: (.+)\n\n((?:.+\n)+)", GUIDE, re.MULTILINE)
 
 
-def test_each_operation_has_its_row_and_each_row_its_operation():
-    assert [row[0] for row in ROWS] == [each["name"] for each in OPERATIONS]
+def test_each_operation_is_documented_once() -> None:
+    documented = [each for ids, _text in SECTIONS for each in ids.split()]
+    assert sorted(documented) == sorted(each["id"] for each in OPERATIONS)
+    assert len(set(documented)) == len(documented)
+    assert GUIDE.count(":Downtime:") == len(SECTIONS), "a section states a downtime but lists no operation"
 
 
-@pytest.mark.parametrize(("row", "operation"), list(zip(ROWS, OPERATIONS)), ids=[each["name"] for each in OPERATIONS])
-def test_a_row_tells_what_the_scenario_allows(row, operation):
-    what, edit, foreseen, interrupted, refused = row
-    assert edit or set(operation.get("edit", {})) <= {"ovn_instances.n.state", "ovn_network_forwards"}, "it says what to edit"
-    measured = {str(seconds) for seconds in operation.get("loss", {}).values()}
-    assert set(re.findall(r"(\d+) s\b", interrupted)) <= measured, "it tells no time that nobody measures"
-    assert interrupted != "nothing" or not measured, "nothing is interrupted where no loss is allowed for"
-    assert refused or "refused" not in operation, what
-    assert "fails" in foreseen or "refused" not in operation, "a check run foresees it"
-    assert all(f"`{command}`" in " ".join(row) for command in operation.get("plays", [])), "what the scenario runs is what the page says"
+@pytest.mark.parametrize(("ids", "text"), SECTIONS, ids=[ids.split()[0] for ids, _text in SECTIONS])
+def test_section_matches_its_operations(ids: str, text: str) -> None:
+    fields = dict(re.findall(r"^:([\w ]+): (.+)", re.sub(r"\n +", " ", text), re.MULTILINE))
+    operations = [each for each in OPERATIONS if each["id"] in ids.split()]
+    limits = {str(seconds) for each in operations for seconds in each.get("loss", {}).values()}
+    assert set(re.findall(r"(\d+) s\b", fields["Downtime"])) == limits
+    assert fields["Procedure"]
+    for operation in operations:
+        if "refused" in operation:
+            assert fields["Restrictions"] and fields["Check mode"].startswith("Fails")
+        for command in operation.get("plays", []):
+            assert f"``{command.replace('.yml', '')}``" in fields["Procedure"]

@@ -87,7 +87,7 @@ def _writer() -> Iterator[Writer]:
 @pytest.fixture(name="_small_disks")
 def small_disks() -> Iterator[None]:
     def move(command: str) -> None:
-        """One after the other: docs/control-plane.md tells what Open vSwitch 3.5.0 has made of restarts that overlapped."""
+        """One after the other: guide_cluster.rst tells what Open vSwitch 3.5.0 has made of restarts that overlapped."""
         for name in CHASSIS:
             host(name).check_output(f"systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb && cp /var/lib/ovn/*.db /tmp && {command} "
                                     f"/var/lib/ovn && mv /tmp/*.db /var/lib/ovn && {RESTART}")
