@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Three hosts: the first runs OVN's databases, all carry instances, two are wired to the uplink.
-# Try it without changing anything: ansible-playbook -i playbooks/inventory.example playbooks/site.yml --check
+# Three chassis hosts. host1 also runs the OVN databases; host1 and host2 are gateways to the uplink.
+# Dry run: ansible-playbook -i playbooks/inventory.example playbooks/site.yml --become --check
 all:
   children:
     ovn_central:
@@ -16,16 +16,16 @@ all:
           ansible_host: 198.18.0.12
         host3:
           ansible_host: 198.18.0.13
-          # Tunnels end here instead of at ansible_host.
+          # Tunnel endpoint address. Defaults to ansible_host.
           # ovn_encap_ip: 198.18.100.13
-          # Name in the southbound database, the inventory's by default. Choose once: another name is refused.
+          # Chassis name in the southbound database. Defaults to the inventory name; changing it later requires ovn_chassis_force.
           # ovn_system_id: host3
-    # Without this group all chassis are gateways.
+    # Hosts that carry external traffic. If this group is missing or empty, all chassis are gateways.
     ovn_gateways:
       hosts:
         host1:
         host2:
-          # Its way to the uplink is another than the others': an interface of another name, or a bridge that the host keeps.
+          # Override the parent of the uplink on this host with another interface or an existing bridge.
           ovn_uplink_parents:
             UPLINK: eth2
             # UPLINK: br0

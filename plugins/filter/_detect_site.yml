@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: _detect_site
-  short_description: detect the transport of an existing site (internal)
+  short_description: Detect the transport of an existing site (internal)
   version_added: 0.1.0
   description:
     - This filter is internal to the roles of this collection and can change without notice.

@@ -3,29 +3,29 @@
 ---
 DOCUMENTATION:
   name: anonymous_peers
-  short_description: see which peers of DNS zones anybody could be
+  short_description: Find DNS zone transfer peers that have no access restriction (internal)
   version_added: 0.1.0
   description:
-    - Finds the peers that have neither an address nor a key.
-    - The roles of this collection use it, see P(overlay.ovn.dns_zone#role).
+    - Finds the zone transfer peers that have neither an IP address nor a TSIG key.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   options:
     _input:
       description:
-        - The zones, as C(ovn_dns_zones) of the role.
+        - DNS zones, in the format of C(ovn_dns_zones).
       type: list
       elements: dict
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Find DNS zone transfer peers that have no access restriction
     ansible.builtin.debug:
       msg: "{{ ovn_dns_zones | overlay.ovn.anonymous_peers }}"
 
 RETURN:
   _value:
     description:
-      - The zone and the name of each.
+      - The zone name and peer name of each unrestricted peer.
     type: list
     elements: str

@@ -3,45 +3,45 @@
 ---
 DOCUMENTATION:
   name: central_arguments
-  short_description: make the options of ovn-ctl
+  short_description: Build the ovn-ctl options for a central host (internal)
   version_added: 0.1.0
   description:
-    - Where the databases of a central host listen, with which certificates, and whom they join.
-    - The roles of this collection use it.
+    - Builds the C(ovn-ctl) options for the listen addresses, TLS certificates and RAFT peers of the OVN databases.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: others, certificates, tls
   options:
     _input:
       description:
-        - The host's address, one of IPv6 in brackets.
+        - IP address of the central host, in brackets if it is IPv6.
       type: str
       required: true
     others:
       description:
-        - Those of the other central hosts.
+        - IP addresses of the other central hosts.
       type: list
       elements: str
       required: true
     certificates:
       description:
-        - The folder of key and certificates; empty where none are needed.
+        - Directory that contains the private key and certificates, or an empty string if none are needed.
       type: str
       required: true
     tls:
       description:
-        - Whether the databases speak TLS.
+        - Whether the OVN databases use TLS.
       type: bool
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Build the ovn-ctl options for a central host
     ansible.builtin.debug:
       msg: "{{ '198.18.0.11' | overlay.ovn.central_arguments(['198.18.0.12'], '', false) }}"
 
 RETURN:
   _value:
     description:
-      - The options.
+      - The command-line options for C(ovn-ctl).
     type: list
     elements: str

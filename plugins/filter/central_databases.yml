@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: central_databases
-  short_description: see where the databases are
+  short_description: Derive the OVN database endpoints from the inventory (internal)
   version_added: 0.1.0
   description:
-    - The addresses of the central hosts, and the endpoints of their databases.
-    - The roles of this collection use it, see P(overlay.ovn.central#role).
+    - Returns the IP addresses of the central hosts and the endpoints of their databases.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, tls
@@ -19,25 +19,26 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The central hosts.
+        - Inventory names of the central hosts.
       type: list
       elements: str
       required: true
     tls:
       description:
-        - Whether the databases speak TLS.
+        - Whether the OVN databases use TLS.
       type: bool
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Derive the OVN database endpoints from the inventory
     ansible.builtin.debug:
       msg: "{{ hostvars | overlay.ovn.central_databases(groups.ovn_central, false) }}"
 
 RETURN:
   _value:
     description:
-      - C(addresses) has the address of each host, which is empty where it is not known, and C(places) the same as an endpoint has it, with
-        brackets around IPv6. C(northbound) and C(southbound) are lists of endpoints, of all hosts or of none.
-      - C(admin) has two such lists of where a central host has all rights.
+      - C(addresses) maps each central host to its IP address, or to an empty string if the address is unknown. C(places) is the same
+        mapping with IPv6 addresses in brackets.
+      - C(northbound) and C(southbound) list the database endpoints of all central hosts, and are empty if any address is unknown.
+      - C(admin) contains the two endpoint lists that give central hosts full access.
     type: dict

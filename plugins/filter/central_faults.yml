@@ -3,40 +3,40 @@
 ---
 DOCUMENTATION:
   name: central_faults
-  short_description: see what is wrong with options of ovn-ctl
+  short_description: Validate custom ovn-ctl options (internal)
   version_added: 0.1.0
   description:
-    - Whether options would keep the databases from starting, or from being found.
-    - The roles of this collection use it, see P(overlay.ovn.central#role).
+    - Finds C(ovn-ctl) options that would prevent the databases from starting or clients from connecting.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: address, tls
   options:
     _input:
       description:
-        - The options, as C(ovn_central_options) of the role.
+        - The C(ovn-ctl) options from C(ovn_central_options).
       type: list
       elements: str
       required: true
     address:
       description:
-        - The address that the databases listen on.
+        - IP address on which the OVN databases listen.
       type: str
       required: true
     tls:
       description:
-        - Whether the databases speak TLS.
+        - Whether the OVN databases use TLS.
       type: bool
       default: false
 
 EXAMPLES: |
-  - name: Show it
+  - name: Validate custom ovn-ctl options
     ansible.builtin.debug:
       msg: "{{ ovn_central_options | overlay.ovn.central_faults('198.18.0.11') }}"
 
 RETURN:
   _value:
     description:
-      - What is wrong.
+      - One error message per invalid option.
     type: list
     elements: str

@@ -3,29 +3,29 @@
 ---
 DOCUMENTATION:
   name: central_listeners
-  short_description: see which databases ovn-ctl lets listen
+  short_description: List the databases for which ovn-ctl opens a listener (internal)
   version_added: 0.1.0
   description:
-    - Both, but for one whose listener the options turn off.
-    - The roles of this collection use it.
+    - Returns the northbound and southbound databases, omitting any whose default listener the C(ovn-ctl) options disable.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   options:
     _input:
       description:
-        - Options for ovn-ctl, C(ovn_central_options).
+        - The C(ovn-ctl) options from C(ovn_central_options).
       type: list
       elements: str
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: List the databases for which ovn-ctl opens a listener
     ansible.builtin.debug:
       msg: "{{ ovn_central_options | overlay.ovn.central_listeners }}"
 
 RETURN:
   _value:
     description:
-      - Each with C(key), C(name), C(port) and C(unit).
+      - The C(key), C(name), C(port) and systemd C(unit) of each listening database.
     type: list
     elements: dict

@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: change_keeper
-  short_description: see which host keeps a change of the networks
+  short_description: Find the host that stores an undo record (internal)
   version_added: 0.1.0
   description:
-    - Each run keeps the way back on the central host that it worked on. This finds the one for C(ovn_undo).
-    - The roles of this collection use it, see P(overlay.ovn.network#role).
+    - Finds a central host whose undo history contains the change that C(ovn_undo) selects.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, asked
@@ -19,23 +19,23 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The central hosts that answer.
+        - Inventory names of the reachable central hosts.
       type: list
       elements: str
       required: true
     asked:
       description:
-        - The name of the change, or V(last).
+        - Name of the undo record, or V(last) for the latest change.
       type: str
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Find the host that stores an undo record
     ansible.builtin.debug:
       msg: "{{ hostvars | overlay.ovn.change_keeper(ansible_play_hosts, 'last') }}"
 
 RETURN:
   _value:
     description:
-      - The host; null where none has this change.
+      - Inventory name of the host, or null if no host has the undo record.
     type: str

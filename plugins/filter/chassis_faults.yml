@@ -3,34 +3,34 @@
 ---
 DOCUMENTATION:
   name: chassis_faults
-  short_description: see whether each chassis is one of its own
+  short_description: Validate chassis system IDs and tunnel addresses (internal)
   version_added: 0.1.0
   description:
-    - Whether the chassis of an inventory have system-ids and tunnel addresses of their own.
-    - The roles of this collection use it, see P(overlay.ovn.instance_nic#role).
+    - Checks that each chassis in the inventory has a unique system ID and unique tunnel addresses.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: southbound
   options:
     _input:
       description:
-        - For each chassis its C(host), C(system_id) and C(encap_ips), and whether the run is for it (C(running)).
+        - The host name, system ID and tunnel addresses of each chassis, as returned by P(overlay.ovn.chassis_identities#filter).
       type: list
       elements: dict
       required: true
     southbound:
       description:
-        - Whether an endpoint of the southbound database is known.
+        - Whether a southbound database endpoint is known.
       type: bool
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Validate chassis system IDs and tunnel addresses
     ansible.builtin.debug:
       msg: "{{ identities | overlay.ovn.chassis_faults(true) }}"
 
 RETURN:
   _value:
     description:
-      - All faults in one text, which is empty where there is none.
+      - A message that lists all validation errors, or an empty string if there are none.
     type: str

@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: chassis_identities
-  short_description: see who each chassis is
+  short_description: List the system ID and tunnel addresses of each chassis (internal)
   version_added: 0.1.0
   description:
-    - The system-ids and tunnel addresses of hosts, by their variables and, where these do not say, their facts.
-    - The roles of this collection use it, see P(overlay.ovn.chassis#role).
+    - Reads system IDs and tunnel addresses from host variables, falling back to host facts.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, running
@@ -19,26 +19,26 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The chassis.
+        - Inventory names of the chassis hosts.
       type: list
       elements: str
       required: true
     running:
       description:
-        - The hosts of this run.
+        - Inventory names of the hosts in the current run.
       type: list
       elements: str
       default: []
 
 EXAMPLES: |
-  - name: Show it
+  - name: List the system ID and tunnel addresses of each chassis
     ansible.builtin.debug:
       msg: "{{ hostvars | overlay.ovn.chassis_identities(groups.ovn_chassis, ansible_play_hosts) }}"
 
 RETURN:
   _value:
     description:
-      - For each chassis its C(host), C(system_id) and C(encap_ips), which are none where they are not known yet, and whether this run is
-        for it (C(running)).
+      - The C(host), C(system_id) and C(encap_ips) of each chassis, and whether the chassis is in the current run (C(running)). C(encap_ips)
+        is empty if the addresses are not known yet.
     type: list
     elements: dict

@@ -3,41 +3,41 @@
 ---
 DOCUMENTATION:
   name: chassis_left
-  short_description: see which chassis a run does not tell where the databases are
+  short_description: List the registered chassis that a run will not reconfigure (internal)
   version_added: 0.1.0
   description:
-    - The chassis that are registered, and do not hear of a change. Those of other zones (OVN interconnection) have a database of their own,
-      and are left out.
-    - The roles of this collection use it, see P(overlay.ovn.central#role).
+    - Finds the chassis that would miss a change of the database endpoints. Remote chassis from OVN interconnection are ignored, because
+      they use another database.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: identities, told
   options:
     _input:
       description:
-        - The C(chassis) of M(overlay.ovn.chassis_membership_info).
+        - The C(chassis) return value of M(overlay.ovn.chassis_membership_info).
       type: list
       elements: dict
       required: true
     identities:
       description:
-        - Who the chassis of the inventory are, as P(overlay.ovn.chassis_identities#filter) says.
+        - The host name, system ID and tunnel addresses of each chassis, as returned by P(overlay.ovn.chassis_identities#filter).
       type: list
       elements: dict
       required: true
     told:
       description:
-        - The hosts that the run tells, if they answer.
+        - Inventory names of the hosts that the run reconfigures if they are reachable.
       type: list
       elements: str
       required: true
 
 EXAMPLES: |
-  - name: Look which chassis are connected
+  - name: Read the registered chassis
     overlay.ovn.chassis_membership_info:
     register: connected
 
-  - name: Show who is not in this run
+  - name: List the registered chassis that a run will not reconfigure
     ansible.builtin.debug:
       msg: "{{ connected.chassis | overlay.ovn.chassis_left(identities, ansible_play_hosts_all) }}"
     vars:
@@ -46,6 +46,6 @@ EXAMPLES: |
 RETURN:
   _value:
     description:
-      - The names of the chassis, each with the reason in parentheses.
+      - The names of the chassis that are not reconfigured, each with the reason in parentheses.
     type: list
     elements: str

@@ -3,40 +3,41 @@
 ---
 DOCUMENTATION:
   name: cluster_plan
-  short_description: see what central hosts have to do to be one cluster
+  short_description: Plan the RAFT cluster membership of the central hosts (internal)
   version_added: 0.1.0
   description:
-    - Which host founds the clusters of the databases, and who joins them, from what M(overlay.ovn.cluster_info) says of each host.
-    - The role P(overlay.ovn.central#role) uses it.
+    - Determines which central host bootstraps the RAFT clusters and which hosts join them.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: addresses, running, tls, probe
   options:
     _input:
       description:
-        - The results of a loop of M(overlay.ovn.cluster_info) over all central hosts, with O(overlay.ovn.cluster_info#module:rows=true).
+        - The results of a loop of M(overlay.ovn.cluster_info) over all central hosts. The module must run with
+          O(overlay.ovn.cluster_info#module:rows=true).
       type: list
       elements: dict
       required: true
     addresses:
       description:
-        - The address of each central host.
+        - IP addresses of the central hosts, by host name.
       type: dict
       required: true
     running:
       description:
-        - The hosts that something can be done on. The others are only looked at.
+        - Inventory names of the hosts that the run may modify. Other central hosts are only inspected.
       type: list
       elements: str
       required: true
     tls:
       description:
-        - Whether the databases speak TLS.
+        - Whether the OVN databases use TLS.
       type: bool
       default: false
     probe:
       description:
-        - The inactivity probe of their listeners, in milliseconds.
+        - Inactivity probe interval of the database listeners, in milliseconds.
       type: int
       default: 60000
     rbac:
@@ -51,18 +52,18 @@ DOCUMENTATION:
       default: false
 
 EXAMPLES: |
-  - name: Show it
+  - name: Plan the RAFT cluster membership of the central hosts
     ansible.builtin.debug:
-      msg: "{{ looked.results | overlay.ovn.cluster_plan(addresses, ansible_play_hosts) }}"
+      msg: "{{ cluster_info.results | overlay.ovn.cluster_plan(addresses, ansible_play_hosts) }}"
 
 RETURN:
   _value:
     description:
-      - What keeps the databases from being one cluster in C(faults), a text that is empty where nothing does.
-      - C(steps) has a list for each host, with the options of M(overlay.ovn.cluster_member), what is to be done as C(action), and the
-        servers that the cluster is to count no longer as C(ghosts).
-      - C(moves) is whether there are any. C(restarts) and C(rejoins) are the hosts that have other options, or speak something else,
-        followers first. C(failing) are those that the cluster lacks.
-      - C(listeners) are the rows of Connection that change, and C(serving) is whether clients can connect by now as they are to.
-      - C(sources) are the addresses from which the hosts connect to each other.
+      - C(faults) is an error message, or an empty string if there are no errors.
+      - C(steps) lists, per host, the options for M(overlay.ovn.cluster_member), the C(action) to perform and the stale members to remove
+        (C(ghosts)). C(moves) is true if there are any steps.
+      - C(restarts) lists the hosts whose options changed, and C(rejoins) those whose RAFT transport changed, followers first. C(failing)
+        lists the hosts that are not working cluster members.
+      - C(listeners) contains the C(Connection) rows to change. C(serving) is true if clients can already connect with the desired settings.
+      - C(sources) lists the source addresses of the connections between central hosts.
     type: dict

@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: cluster_rebuild
-  short_description: see with whose rows the databases begin anew
+  short_description: Select the data from which to rebuild the OVN databases (internal)
   version_added: 0.1.0
   description:
-    - Those of a backup, or, where a cluster has no leader, those of the server with the longest log.
-    - The role P(overlay.ovn.central#role) uses it.
+    - Selects a backup to restore or, after quorum loss, the RAFT member with the longest log.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: backups, asked
@@ -20,22 +20,23 @@ DOCUMENTATION:
       required: true
     backups:
       description:
-        - The files of backups by host, as C(ansible.builtin.find) returns them. Without them the logs decide.
+        - Backup files by host, as returned by C(ansible.builtin.find). If omitted, the member with the longest RAFT log is selected.
       type: dict
     asked:
       description:
-        - The name of a backup, or V(last).
+        - Name of the backup to restore, or V(last) for the newest backup.
       type: str
       default: ""
 
 EXAMPLES: |
-  - name: Show it
+  - name: Select the data from which to rebuild the OVN databases
     ansible.builtin.debug:
-      msg: "{{ looked.results | overlay.ovn.cluster_rebuild }}"
+      msg: "{{ cluster_info.results | overlay.ovn.cluster_rebuild }}"
 
 RETURN:
   _value:
     description:
-      - What is against it in C(faults), a text that is empty where nothing is.
-      - C(sources) has for each database its C(name), the C(host), the backup as C(src), and what may be lost as C(text).
+      - C(faults) is an error message, or an empty string if there are no errors.
+      - C(sources) contains, for each database, its C(name), the source C(host), the backup file (C(src)) and a description of the possible
+        data loss (C(text)).
     type: dict

@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: cluster_removal
-  short_description: see how central hosts can leave the clusters of the databases
+  short_description: Plan the removal of hosts from the RAFT clusters (internal)
   version_added: 0.1.0
   description:
-    - Which servers the clusters are to forget for hosts to go, from what M(overlay.ovn.cluster_info) says of each host.
-    - The playbook C(central_remove) uses it.
+    - Determines which RAFT members the C(central_remove) playbook removes, and in which order.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: addresses, asked
@@ -20,25 +20,26 @@ DOCUMENTATION:
       required: true
     addresses:
       description:
-        - The address of each central host.
+        - IP addresses of the central hosts, by host name.
       type: dict
       required: true
     asked:
       description:
-        - The hosts that are to go, by name, or by address where the inventory has them no more.
+        - Inventory names of the hosts to remove, or IP addresses for hosts that are no longer in the inventory.
       type: list
       elements: str
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Plan the removal of hosts from the RAFT clusters
     ansible.builtin.debug:
-      msg: "{{ looked.results | overlay.ovn.cluster_removal(addresses, ['host3']) }}"
+      msg: "{{ cluster_info.results | overlay.ovn.cluster_removal(addresses, ['host3']) }}"
 
 RETURN:
   _value:
     description:
-      - What is against it in C(faults), a text that is empty where nothing is.
-      - C(hosts) are the central hosts that go, C(answering) those of them that answer.
-      - C(steps) are the options of M(overlay.ovn.cluster_member) for each server, in their order, with the host to use it on as C(member).
+      - C(faults) is an error message, or an empty string if there are no errors.
+      - C(hosts) lists the central hosts to remove, and C(answering) those that are reachable.
+      - C(steps) lists the options for M(overlay.ovn.cluster_member) in execution order, each with the host on which to run the module
+        (C(member)).
     type: dict

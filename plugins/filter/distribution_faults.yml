@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: distribution_faults
-  short_description: see on which hosts the roles cannot work
+  short_description: Check that hosts run a supported distribution (internal)
   version_added: 0.1.0
   description:
-    - Whether the roles know the packages and services of hosts, or need not.
-    - The roles of this collection use it, see P(overlay.ovn.preflight#role).
+    - Finds the hosts for which the roles need package or service names but have none.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, central, known
@@ -19,30 +19,30 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The hosts to look at.
+        - Inventory names of the hosts to check.
       type: list
       elements: str
       required: true
     central:
       description:
-        - The hosts in the group of central hosts.
+        - Inventory names of the central hosts.
       type: list
       elements: str
       required: true
     known:
       description:
-        - The distributions that the roles have names for.
+        - Names of the supported distribution families.
       type: list
       elements: str
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Check that hosts run a supported distribution
     ansible.builtin.debug:
       msg: "{{ hostvars | overlay.ovn.distribution_faults(ansible_play_hosts, groups.ovn_central, ['Debian']) }}"
 
 RETURN:
   _value:
     description:
-      - All faults in one text, which is empty where there is none.
+      - A message that lists all validation errors, or an empty string if there are none.
     type: str

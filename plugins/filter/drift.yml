@@ -3,10 +3,11 @@
 ---
 DOCUMENTATION:
   name: drift
-  short_description: tell what differs between an inventory, the databases and the hosts
+  short_description: Build the configuration drift report (internal)
   version_added: 0.1.0
   description:
-    - The playbook C(drift) shows it.
+    - Lists the differences between the inventory, the OVN databases and the hosts for the C(drift) playbook.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: compared, hostvars, system_ids
@@ -19,30 +20,32 @@ DOCUMENTATION:
       required: true
     compared:
       description:
-        - What M(overlay.ovn.networks) says of the inventory's networks in check mode, with O(overlay.ovn.networks#module:purge).
+        - The result of running M(overlay.ovn.networks) on the inventory's networks in check mode, with
+          O(overlay.ovn.networks#module:purge).
       type: dict
       required: true
     hostvars:
       description:
-        - The variables of all hosts, with what the role instance_nic has learnt there.
+        - The C(hostvars) variable, including the results that the C(instance_nic) role registered.
       type: dict
       required: true
     system_ids:
       description:
-        - The chassis of the inventory, by host.
+        - The system IDs of the chassis, by host name.
       type: dict
       required: true
 
 EXAMPLES: |
-  - name: Fail where something differs
+  - name: Fail if there is configuration drift
     ansible.builtin.assert:
-      that: __told.differences | length == 0
-      fail_msg: "{{ __told.differences }}"
+      that: report.differences | length == 0
+      fail_msg: "{{ report.differences }}"
     vars:
-      __told: "{{ info | overlay.ovn.drift(compared, hostvars, {'host1': 'host1'}) }}"
+      report: "{{ info | overlay.ovn.drift(compared, hostvars, {'host1': 'host1'}) }}"
 
 RETURN:
   _value:
     description:
-      - C(differences), and as C(others) what other systems keep in these networks. Both are lists of texts.
+      - Two lists of messages. C(differences) describes the drift, and C(others) describes rows that other systems manage in the same
+        networks.
     type: dict

@@ -3,10 +3,11 @@
 ---
 DOCUMENTATION:
   name: explain
-  short_description: say in words who reaches whom, and why not
+  short_description: Format a connection trace as a report (internal)
   version_added: 0.1.0
   description:
-    - Makes lines of text of what M(overlay.ovn.reachability) returns. The playbook C(explain) shows them.
+    - Converts a result of M(overlay.ovn.reachability) to the text that the C(explain) playbook prints.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hostvars, system_ids, central
@@ -18,29 +19,30 @@ DOCUMENTATION:
       required: true
     hostvars:
       description:
-        - The variables of all hosts, C(hostvars). They have what the playbook has asked the hosts.
+        - The C(hostvars) variable, including the host state that the C(explain) playbook registered.
       type: dict
       required: true
     system_ids:
       description:
-        - What the chassis are called, by host.
+        - The system IDs of the chassis, by host name.
       type: dict
       required: true
     central:
       description:
-        - The central hosts, which keep the last changes.
+        - Inventory names of the central hosts, which store the history of recent changes.
       type: list
       elements: str
       required: true
 
 EXAMPLES: |
-  - name: Why does it not get through?
+  - name: Format a connection trace as a report
     ansible.builtin.debug:
       msg: "{{ found | overlay.ovn.explain(hostvars, hostvars | overlay.ovn.system_ids(groups.ovn_chassis), groups.ovn_central) }}"
 
 RETURN:
   _value:
     description:
-      - Whether each connection comes about. Of the first one also what to do, its entries, ports, flows, links and tunnels.
+      - Report lines with the verdict for each connection. For the first connection, the report adds a suggested action and the related
+        configuration, ports, flows, interfaces and tunnels.
     type: list
     elements: str

@@ -3,41 +3,43 @@
 ---
 DOCUMENTATION:
   name: extra_lists
-  short_description: add entries from a text to the lists of an inventory
+  short_description: Merge ovn_extra into the resource lists of the inventory (internal)
   version_added: 0.1.0
   description:
-    - That is how the playbooks understand C(ovn_extra), which the text area of a survey fills.
+    - Parses C(ovn_extra), which an AWX survey can supply as text, and merges its resources into lists such as C(ovn_networks).
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: host, extra, only
   options:
     _input:
       description:
-        - The variables of all hosts.
+        - The variables of all hosts, C(hostvars).
       type: dict
       required: true
     host:
       description:
-        - Whose lists are added to.
+        - Inventory name of the host whose resource lists are extended.
       type: str
       required: true
     extra:
       description:
-        - Entries by the names of their lists, as a dictionary or as its YAML.
+        - Additional resources by variable name, as a dictionary or a YAML string.
       type: raw
       required: true
     only:
       description:
-        - The one list that is asked for, if not all.
+        - Name of the only resource list to return. By default, all merged lists are returned.
       type: str
 
 EXAMPLES: |
-  - name: Show the networks with one more
+  - name: Merge ovn_extra into the resource lists of the inventory
     ansible.builtin.debug:
       msg: "{{ hostvars | overlay.ovn.extra_lists(inventory_hostname, 'ovn_networks: [{name: guests}]') }}"
 
 RETURN:
   _value:
     description:
-      - C(lists) by their names, and C(faults), a text that is empty where nothing is wrong.
+      - C(lists) contains the merged resource lists by variable name.
+      - C(faults) is an error message, or an empty string if there are no errors.
     type: dict

@@ -3,41 +3,41 @@
 ---
 DOCUMENTATION:
   name: free_uplinks
-  short_description: see which uplinks can go with some networks
+  short_description: List the uplinks that become unused when networks are deleted (internal)
   version_added: 0.1.0
   description:
-    - The uplinks on which the database has no other networks than these.
-    - The roles of this collection use it.
+    - Selects the uplinks that no network uses, apart from the networks being deleted.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: document, networks
   options:
     _input:
       description:
-        - The uplinks.
+        - Uplinks, in the format of C(ovn_uplinks).
       type: list
       elements: dict
       required: true
     document:
       description:
-        - The RV(overlay.ovn.networks_info#module:document) that the database remembers.
+        - The stored network configuration, from RV(overlay.ovn.networks_info#module:document).
       type: dict
       required: true
     networks:
       description:
-        - The networks that go.
+        - The networks that are being deleted.
       type: list
       elements: dict
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: List the uplinks that become unused when networks are deleted
     ansible.builtin.debug:
       msg: "{{ ovn_uplinks | overlay.ovn.free_uplinks(info.document, ovn_networks) }}"
 
 RETURN:
   _value:
     description:
-      - The uplinks.
+      - The uplinks that can be deleted together with the networks.
     type: list
     elements: dict

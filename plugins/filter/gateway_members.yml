@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: gateway_members
-  short_description: see which chassis are gateways of networks
+  short_description: List the gateway chassis of all managed networks (internal)
   version_added: 0.1.0
   description:
-    - The members of the gateway groups of networks, each once. Groups of others do not count.
-    - The roles of this collection use it.
+    - Returns the members of the networks' HA chassis groups without duplicates. Unmanaged groups are ignored.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   options:
@@ -18,13 +18,13 @@ DOCUMENTATION:
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: List the gateway chassis of all managed networks
     ansible.builtin.debug:
       msg: "{{ membership | overlay.ovn.gateway_members }}"
 
 RETURN:
   _value:
     description:
-      - Their system-ids.
+      - The system IDs of the gateway chassis.
     type: list
     elements: str

@@ -3,60 +3,60 @@
 ---
 DOCUMENTATION:
   name: host_nics
-  short_description: see which NICs belong to which host
+  short_description: Group instance NICs by host (internal)
   version_added: 0.1.0
   description:
-    - Of the instances of an inventory, for all hosts at once.
-    - The roles of this collection use it, see P(overlay.ovn.instance_nic#role).
+    - Flattens the instances of the inventory into a list of NICs and assigns each NIC to its host.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: networks, system_ids, state, only, remembered, leave
   options:
     _input:
       description:
-        - The instances, as C(ovn_instances) of the roles.
+        - Instances, in the format of C(ovn_instances).
       type: list
       elements: dict
       required: true
     networks:
       description:
-        - The networks, as C(ovn_networks) of the roles.
+        - Networks, in the format of C(ovn_networks).
       type: list
       elements: dict
       required: true
     system_ids:
       description:
-        - What the chassis of the inventory are called, by host.
+        - The system IDs of the chassis, by host name.
       type: dict
       required: true
     state:
       description:
-        - What all NICs shall be, V(present) or V(absent), whatever they say themselves.
+        - State, V(present) or V(absent), that overrides the state of every NIC.
       type: str
     only:
       description:
-        - The names of the instances that are meant. By default all are.
+        - Names of the instances to include. By default, all instances are included.
       type: list
       elements: str
     remembered:
       description:
-        - A result of M(overlay.ovn.networks_info). With it NICs that go do so where they are, and those that were in other networks before
-          are among them.
+        - A result of M(overlay.ovn.networks_info), used to find the current host of NICs being deleted and the previous network of NICs
+          that changed network.
       type: dict
     leave:
       description:
-        - Whether NICs leave the networks that they were in before.
+        - Whether a NIC that changed network is deleted from its previous network.
       type: bool
       default: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Group instance NICs by host
     ansible.builtin.debug:
       msg: "{{ ovn_instances | overlay.ovn.host_nics(ovn_networks, {}) }}"
 
 RETURN:
   _value:
     description:
-      - C(nics) has an entry for each NIC, C(hosts) has for each host what M(overlay.ovn.nics) takes to detach all NICs (C(own))
-        or those that go (C(absent)). C(present) is whether any is to be there.
+      - C(nics) lists all NICs, and C(present) is true if any of them should exist.
+      - C(hosts) contains, per host, the input for M(overlay.ovn.nics) to detach all NICs (C(own)) or only those being deleted (C(absent)).
     type: dict

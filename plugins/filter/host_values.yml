@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: host_values
-  short_description: collect what hosts have registered
+  short_description: Collect one key of a registered result from several hosts (internal)
   version_added: 0.1.0
   description:
-    - One key of a registered result, of each host on which it holds something.
-    - The roles of this collection use it.
+    - Reads one key of a dictionary variable on each host, skipping the hosts on which the value is missing or empty.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, variable, key
@@ -19,28 +19,28 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The hosts.
+        - Inventory names of the hosts to read.
       type: list
       elements: str
       required: true
     variable:
       description:
-        - What the result is registered as.
+        - Name of the variable that holds the registered result.
       type: str
       required: true
     key:
       description:
-        - The key of the result.
+        - Key to read from the registered result.
       type: str
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Collect one key of a registered result from several hosts
     ansible.builtin.debug:
       msg: "{{ hostvars | overlay.ovn.host_values(groups.ovn_chassis, 'result', 'stdout') }}"
 
 RETURN:
   _value:
     description:
-      - The values, by host.
+      - The non-empty values, by host name.
     type: dict

@@ -3,41 +3,41 @@
 ---
 DOCUMENTATION:
   name: hosts_of_nics
-  short_description: see which hosts have NICs
+  short_description: List the current and desired hosts of NICs (internal)
   version_added: 0.1.0
   description:
-    - The hosts that have some NICs, or are to have them.
-    - The roles of this collection use it, see P(overlay.ovn.instance_nic#role).
+    - Returns the hosts on which the given NICs are currently bound or should be attached.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: places, identities
   options:
     _input:
       description:
-        - The NICs, C(nics) of the filter P(overlay.ovn.host_nics#filter).
+        - The C(nics) list returned by P(overlay.ovn.host_nics#filter).
       type: list
       elements: dict
       required: true
     places:
       description:
-        - The chassis that ports ask for by now, by port, as P(overlay.ovn.nic_places#filter) tells.
+        - The current requested chassis of each logical port, as returned by P(overlay.ovn.nic_places#filter).
       type: dict
       required: true
     identities:
       description:
-        - For each chassis its C(host) and C(system_id).
+        - The host name, system ID and tunnel addresses of each chassis, as returned by P(overlay.ovn.chassis_identities#filter).
       type: list
       elements: dict
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: List the current and desired hosts of NICs
     ansible.builtin.debug:
       msg: "{{ assigned.nics | overlay.ovn.hosts_of_nics(places, identities) }}"
 
 RETURN:
   _value:
     description:
-      - The names of the hosts in the inventory.
+      - The inventory names of the hosts.
     type: list
     elements: str

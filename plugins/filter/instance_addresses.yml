@@ -3,10 +3,10 @@
 ---
 DOCUMENTATION:
   name: instance_addresses
-  short_description: the addresses of an instance
+  short_description: Get the IP addresses of an instance
   version_added: 0.1.0
   description:
-    - Those that it was given, or that OVN has assigned. Fails where the instance has no NIC.
+    - Returns the static and automatically allocated IP addresses of an instance. The filter fails if the instance has no NIC.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: instance, name
@@ -23,17 +23,17 @@ DOCUMENTATION:
       required: true
     name:
       description:
-        - The name of one of its NICs. Default is all of them.
+        - Name of the NIC whose addresses are returned. By default, all NICs of the instance are included.
       type: str
 
 EXAMPLES: |
-  - name: Say where www is
+  - name: Get the IP addresses of an instance
     ansible.builtin.debug:
       msg: "{{ info | overlay.ovn.instance_addresses('www') | first }}"
 
 RETURN:
   _value:
     description:
-      - The addresses, those of IPv4 first.
+      - The IP addresses of the instance, IPv4 first.
     type: list
     elements: str

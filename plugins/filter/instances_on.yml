@@ -3,35 +3,35 @@
 ---
 DOCUMENTATION:
   name: instances_on
-  short_description: see which instances are on some chassis
+  short_description: List the instances on the given chassis (internal)
   version_added: 0.1.0
   description:
-    - The instances of which a port asks for one of these chassis.
-    - The roles of this collection use it.
+    - Finds the instances that have a NIC whose requested chassis is one of the given chassis.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: chassis
   options:
     _input:
       description:
-        - The RV(overlay.ovn.networks_info#module:document) that the database remembers.
+        - The stored network configuration, from RV(overlay.ovn.networks_info#module:document).
       type: dict
       required: true
     chassis:
       description:
-        - The system-ids.
+        - System IDs of the chassis to search.
       type: list
       elements: str
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: List the instances on the given chassis
     ansible.builtin.debug:
       msg: "{{ info.document | overlay.ovn.instances_on(['host2']) }}"
 
 RETURN:
   _value:
     description:
-      - Their names.
+      - The names of the matching instances.
     type: list
     elements: str

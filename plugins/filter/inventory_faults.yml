@@ -3,51 +3,51 @@
 ---
 DOCUMENTATION:
   name: inventory_faults
-  short_description: see what is wrong with an inventory
+  short_description: Validate the references in an OVN inventory (internal)
   version_added: 0.1.0
   description:
-    - Whether the lists and the hosts of an inventory fit together.
-    - The roles of this collection use it, see P(overlay.ovn.instance_nic#role).
+    - Checks that the hosts, uplinks, networks and instances in the inventory are consistent with each other.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: chassis, gateways, identities, southbound
   options:
     _input:
       description:
-        - The variables C(ovn_uplinks), C(ovn_networks), C(ovn_instances) and C(ovn_state) of the roles, those that there are.
+        - A dictionary with any of the role variables C(ovn_uplinks), C(ovn_networks), C(ovn_instances) and C(ovn_state).
       type: dict
       required: true
     chassis:
       description:
-        - The hosts in the group of chassis.
+        - Inventory names of the chassis hosts.
       type: list
       elements: str
       required: true
     gateways:
       description:
-        - The hosts in the group of gateways.
+        - Inventory names of the gateway hosts.
       type: list
       elements: str
       required: true
     identities:
       description:
-        - As for P(overlay.ovn.chassis_faults#filter).
+        - The host name, system ID and tunnel addresses of each chassis, as returned by P(overlay.ovn.chassis_identities#filter).
       type: list
       elements: dict
       required: true
     southbound:
       description:
-        - Whether an endpoint of the southbound database is known.
+        - Whether a southbound database endpoint is known.
       type: bool
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Validate the references in an OVN inventory
     ansible.builtin.debug:
       msg: "{{ lists | overlay.ovn.inventory_faults(groups.ovn_chassis, groups.ovn_gateways, identities, true) }}"
 
 RETURN:
   _value:
     description:
-      - All faults in one text, which is empty where there is none.
+      - A message that lists all validation errors, or an empty string if there are none.
     type: str

@@ -3,47 +3,49 @@
 ---
 DOCUMENTATION:
   name: inventory_graph
-  short_description: draw the networks and hosts of an inventory
+  short_description: Draw the networks and hosts of an inventory (internal)
   version_added: 0.1.0
   description:
-    - Draws what M(overlay.ovn.topology_graph) draws of a database, before there is one. Addresses that are yet to be chosen are left out.
+    - Draws the same diagram as M(overlay.ovn.topology_graph), but from inventory variables instead of a database. Automatically allocated
+      addresses are omitted.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: chassis, gateways
   options:
     _input:
       description:
-        - Variables with C(ovn_uplinks), C(ovn_networks), C(ovn_network_peers), C(ovn_network_forwards), C(ovn_network_load_balancers) and
-          C(ovn_instances), where there are any.
+        - A dictionary with any of the variables C(ovn_uplinks), C(ovn_networks), C(ovn_network_peers), C(ovn_network_forwards),
+          C(ovn_network_load_balancers) and C(ovn_instances).
       type: dict
       required: true
     chassis:
       description:
-        - The hosts to draw beside those that have instances.
+        - Chassis hosts to draw in addition to the hosts that have instances.
       type: list
       elements: str
       default: []
     gateways:
       description:
-        - Those of them that are wired to the uplinks.
+        - Inventory names of the gateway hosts.
       type: list
       elements: str
       default: []
     form:
       description:
-        - As O(overlay.ovn.topology_graph#module:format).
+        - Output format of the diagram. See O(overlay.ovn.topology_graph#module:format).
       type: str
       choices: [html, svg, mermaid]
       default: html
     view:
       description:
-        - As O(overlay.ovn.topology_graph#module:view).
+        - Whether the diagram shows networks (V(logical)) or hosts (V(physical)). See O(overlay.ovn.topology_graph#module:view).
       type: str
       choices: [logical, physical]
       default: logical
 
 EXAMPLES: |
-  - name: Keep a flowchart for the README
+  - name: Save the networks as a Mermaid flowchart
     ansible.builtin.copy:
       content: "{{ hostvars[inventory_hostname] | overlay.ovn.inventory_graph(form='mermaid') }}"
       dest: networks.mmd
@@ -52,5 +54,5 @@ EXAMPLES: |
 RETURN:
   _value:
     description:
-      - The picture, as text.
+      - The HTML, SVG or Mermaid source of the diagram.
     type: str

@@ -3,27 +3,28 @@
 ---
 DOCUMENTATION:
   name: is_imported
-  short_description: tell whether a playbook runs as a part of another one
+  short_description: Check whether a playbook was imported by another playbook (internal)
   version_added: 0.1.0
   description:
-    - C(--tags) and C(--limit) are for all that a run consists of. A playbook that C(import_playbook) brought in leaves it to others what
-      these mean.
+    - Detects C(import_playbook), so that an imported playbook does not reject C(--tags) or C(--limit) values that are meant for other
+      plays.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   options:
     _input:
       description:
-        - The folder of the playbook, C(playbook_dir).
+        - Directory of the playbook, usually C(playbook_dir).
       type: path
       required: true
 
 EXAMPLES: |
-  - name: Refuse hosts that this playbook is not for
+  - name: Reject --limit unless the playbook was imported
     ansible.builtin.assert:
       that: ansible_limit is not defined or playbook_dir | overlay.ovn.is_imported
 
 RETURN:
   _value:
     description:
-      - Whether the command line of C(ansible-playbook) names none of the playbooks in this folder.
+      - True if the C(ansible-playbook) command line names no playbook in the given directory.
     type: bool

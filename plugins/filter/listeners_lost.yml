@@ -3,41 +3,43 @@
 ---
 DOCUMENTATION:
   name: listeners_lost
-  short_description: see where a database listens no longer
+  short_description: List the southbound listeners that a change would close (internal)
   version_added: 0.1.0
   description:
-    - Of the ports that a server listens on, those that go. One that goes while the same port stays open on all addresses is not lost.
-    - The roles of this collection use it, see P(overlay.ovn.central#role).
+    - Compares the current and desired listeners of the southbound database. A listener is not reported if its port stays open on all
+      addresses.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: wanted, addresses
   options:
     _input:
       description:
-        - The southbound database, as M(overlay.ovn.cluster_info) tells of it.
+        - State of the southbound database, as returned by M(overlay.ovn.cluster_info).
       type: dict
       required: true
     wanted:
       description:
-        - Where the role has it listen. Rows of others stay.
+        - Listeners that the central role will configure. Unmanaged C(Connection) rows are assumed to remain.
       type: list
       elements: str
       required: true
     addresses:
       description:
-        - The addresses of its host. Nobody can connect to others, so that these are not lost. Without any, all count.
+        - IP addresses of the database host. Listeners on other addresses are ignored, because no client can be using them. With an empty
+          list, all listeners are considered.
       type: list
       elements: str
       default: []
 
 EXAMPLES: |
-  - name: Show it
+  - name: List the southbound listeners that a change would close
     ansible.builtin.debug:
       msg: "{{ here.databases[1] | overlay.ovn.listeners_lost(['pssl:6642:198.18.0.11']) }}"
 
 RETURN:
   _value:
     description:
-      - Those that are lost, as they were given.
+      - The listeners that would be closed, in their original notation.
     type: list
     elements: str

@@ -3,28 +3,28 @@
 ---
 DOCUMENTATION:
   name: names
-  short_description: read a list of names
+  short_description: Convert a string or list to a list of names (internal)
   version_added: 0.1.0
   description:
-    - Names as a survey or the command line gives them, without blanks and empty ones.
-    - The roles of this collection use it.
+    - Splits a value from the command line or an AWX survey into names, trimming whitespace and dropping empty items.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   options:
     _input:
       description:
-        - A list, or a text with commas or lines.
+        - Names as a list, or as a string separated by commas or newlines.
       type: raw
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Convert a string or list to a list of names
     ansible.builtin.debug:
       msg: "{{ 'host1, host2' | overlay.ovn.names }}"
 
 RETURN:
   _value:
     description:
-      - The names.
+      - The trimmed, non-empty names.
     type: list
     elements: str

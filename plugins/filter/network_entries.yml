@@ -3,40 +3,40 @@
 ---
 DOCUMENTATION:
   name: network_entries
-  short_description: see networks as the module networks takes them
+  short_description: Convert inventory networks to input for the networks module (internal)
   version_added: 0.1.0
   description:
-    - Adds to the networks of an inventory what its hosts know of them.
-    - The roles of this collection use it, see P(overlay.ovn.network#role).
+    - Adds the gateway chassis and tunnel settings of the hosts to each network in the inventory.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: wired, underlay
   options:
     _input:
       description:
-        - The networks, as C(ovn_networks) of the role.
+        - Networks, in the format of C(ovn_networks).
       type: list
       elements: dict
       required: true
     wired:
       description:
-        - The gateways of each uplink, as P(overlay.ovn.wired_gateways#filter) tells.
+        - Gateway chassis by uplink name, as returned by P(overlay.ovn.wired_gateways#filter).
       type: dict
       required: true
     underlay:
       description:
-        - Options for all of them, as P(overlay.ovn.tunnel_underlay#filter) tells.
+        - Tunnel options to add to every network, as returned by P(overlay.ovn.tunnel_underlay#filter).
       type: dict
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Convert inventory networks to input for the networks module
     ansible.builtin.debug:
-      msg: "{{ ovn_networks | overlay.ovn.network_entries(wired, underlay) }}"
+      msg: "{{ ovn_networks | overlay.ovn.network_entries(gateways, underlay) }}"
 
 RETURN:
   _value:
     description:
-      - Entries of O(overlay.ovn.networks#module:networks).
+      - Items for the O(overlay.ovn.networks#module:networks) option.
     type: list
     elements: dict

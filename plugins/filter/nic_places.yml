@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: nic_places
-  short_description: see which chassis ports ask for
+  short_description: Map NIC ports to their requested chassis (internal)
   version_added: 0.1.0
   description:
-    - The chassis that the ports of NICs ask for, as a northbound database remembers it.
-    - The roles of this collection use it, see P(overlay.ovn.instance_nic#role).
+    - Reads the requested chassis of each NIC from the configuration stored in the northbound database.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: networks
@@ -19,18 +19,18 @@ DOCUMENTATION:
       required: true
     networks:
       description:
-        - The networks, as C(ovn_networks) of the roles.
+        - Networks, in the format of C(ovn_networks).
       type: list
       elements: dict
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Map NIC ports to their requested chassis
     ansible.builtin.debug:
-      msg: "{{ remembered | overlay.ovn.nic_places(ovn_networks) }}"
+      msg: "{{ info | overlay.ovn.nic_places(ovn_networks) }}"
 
 RETURN:
   _value:
     description:
-      - The names of chassis, by the names of ports; empty for a port that asks for none.
+      - The requested chassis by logical port name. The value is empty for a port that has no requested chassis.
     type: dict

@@ -3,53 +3,54 @@
 ---
 DOCUMENTATION:
   name: nic_ports
-  short_description: NICs as M(overlay.ovn.networks) takes them
+  short_description: Convert inventory NICs to input for the networks module (internal)
   version_added: 0.1.0
   description:
-    - The NICs of an inventory as M(overlay.ovn.networks) takes them. A port asks for the chassis that it has until the instance's
-      host has done its part.
-    - The roles of this collection use it, see P(overlay.ovn.instance_nic#role).
+    - Builds the NIC list for M(overlay.ovn.networks). A NIC that is moving keeps its current requested chassis until the new host has
+      attached it.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: places, hosts, running, all_go
   options:
     _input:
       description:
-        - The NICs, C(nics) of the filter P(overlay.ovn.host_nics#filter).
+        - The C(nics) list returned by P(overlay.ovn.host_nics#filter).
       type: list
       elements: dict
       required: true
     places:
       description:
-        - The chassis that ports ask for by now, by port, as P(overlay.ovn.nic_places#filter) tells.
+        - The current requested chassis of each logical port, as returned by P(overlay.ovn.nic_places#filter).
       type: dict
       required: true
     hosts:
       description:
-        - The hosts whose NICs get ports.
+        - Inventory names of the hosts for whose NICs logical ports are created.
       type: list
       elements: str
       required: true
     running:
       description:
-        - The hosts of this run, and those that are gone. The NICs that go lose their ports when their host is one of them.
+        - Hosts in the current run and hosts that were removed from the inventory. The port of an absent NIC is deleted only if its host is
+          in this list.
       type: list
       elements: str
       required: true
     all_go:
       description:
-        - Whether all NICs go. Then a port goes even if it asks for another chassis than the inventory says.
+        - Whether all NICs are being deleted. If true, a port is deleted even if its requested chassis differs from the inventory.
       type: bool
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Convert inventory NICs to input for the networks module
     ansible.builtin.debug:
       msg: "{{ assigned.nics | overlay.ovn.nic_ports(places, ansible_play_hosts, ansible_play_hosts, false) }}"
 
 RETURN:
   _value:
     description:
-      - Entries of C(network_nics).
+      - Items for the C(network_nics) option of M(overlay.ovn.networks).
     type: list
     elements: dict

@@ -3,47 +3,47 @@
 ---
 DOCUMENTATION:
   name: nics_that_moved
-  short_description: see what moved from host to host
+  short_description: Plan the remaining steps for NICs that changed host or network (internal)
   version_added: 0.1.0
   description:
-    - What is left to do when the hosts have attached their NICs.
-    - The roles of this collection use it, see P(overlay.ovn.instance_nic#role).
+    - Determines which ports to rebind and which old interfaces to detach after the hosts have attached their NICs.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hostvars, running, places
   options:
     _input:
       description:
-        - The NICs, C(nics) of the filter P(overlay.ovn.host_nics#filter).
+        - The C(nics) list returned by P(overlay.ovn.host_nics#filter).
       type: list
       elements: dict
       required: true
     hostvars:
       description:
-        - The variables of all hosts, C(hostvars). They have what M(overlay.ovn.nics) has said.
+        - The C(hostvars) variable, including the registered results of M(overlay.ovn.nics).
       type: dict
       required: true
     running:
       description:
-        - The hosts of this run.
+        - Inventory names of the hosts in the current run.
       type: list
       elements: str
       required: true
     places:
       description:
-        - The chassis that ports ask for by now, by port, as P(overlay.ovn.nic_places#filter) tells.
+        - The current requested chassis of each logical port, as returned by P(overlay.ovn.nic_places#filter).
       type: dict
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Plan the remaining steps for NICs that changed host or network
     ansible.builtin.debug:
       msg: "{{ assigned.nics | overlay.ovn.nics_that_moved(hostvars, ansible_play_hosts, places) }}"
 
 RETURN:
   _value:
     description:
-      - C(moving) are entries of C(network_nics), the ports that go over to another chassis. C(hosts) has for each host what is to
-        be detached there, as it is elsewhere now, C(left) are the ports of what was in another network there, and C(busy) is what stays
-        there as long as a virtual machine has it open.
+      - C(moving) lists the C(network_nics) items whose ports must be bound to another chassis.
+      - C(hosts) lists, per host, the NICs to detach because they moved away. C(left) lists the old ports of NICs that changed network, and
+        C(busy) the interfaces that are kept while a virtual machine has them open.
     type: dict

@@ -3,40 +3,40 @@
 ---
 DOCUMENTATION:
   name: nics_to_attach
-  short_description: see what each host is to have
+  short_description: List the NICs to attach on each host (internal)
   version_added: 0.1.0
   description:
-    - What each host is to have, as M(overlay.ovn.nics) takes it.
-    - The roles of this collection use it, see P(overlay.ovn.instance_nic#role).
+    - Combines the NICs of the inventory with their logical ports to build the input for M(overlay.ovn.nics).
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: ports, foreseen
   options:
     _input:
       description:
-        - The NICs, C(nics) of the filter P(overlay.ovn.host_nics#filter).
+        - The C(nics) list returned by P(overlay.ovn.host_nics#filter).
       type: list
       elements: dict
       required: true
     ports:
       description:
-        - The ports as they were made, C(network_nics) of a result of M(overlay.ovn.networks).
+        - The logical ports, from the C(network_nics) return value of M(overlay.ovn.networks).
       type: list
       elements: dict
       required: true
     foreseen:
       description:
-        - Whether this is a check run.
+        - Whether the play runs in check mode.
       type: bool
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: List the NICs to attach on each host
     ansible.builtin.debug:
-      msg: "{{ assigned.nics | overlay.ovn.nics_to_attach(made.network_nics, ansible_check_mode) }}"
+      msg: "{{ assigned.nics | overlay.ovn.nics_to_attach(networks_result.network_nics, ansible_check_mode) }}"
 
 RETURN:
   _value:
     description:
-      - For each host C(here), its NICs, and C(going), what a check run has only foreseen to go and is in the way of another NIC.
+      - For each host, the NICs to attach (C(here)), and the conflicting NICs that check mode assumes were already detached (C(going)).
     type: dict

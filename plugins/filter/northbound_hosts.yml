@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: northbound_hosts
-  short_description: see which central hosts northbound tasks can run on
+  short_description: Rank the central hosts that can run northbound tasks (internal)
   version_added: 0.1.0
   description:
-    - Of several central hosts one may be down, or new and without databases. This tells by what a run has seen of them.
-    - The roles of this collection use it, see P(overlay.ovn.network#role).
+    - Uses the facts gathered so far to avoid central hosts that are down or have no databases yet.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, lost
@@ -19,26 +19,26 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The central hosts.
+        - Inventory names of the central hosts.
       type: list
       elements: str
       required: true
     lost:
       description:
-        - Hosts that did not answer in this run. Facts of them may be left in a cache.
+        - Inventory names of the hosts that are unreachable in this run, even if cached facts exist for them.
       type: list
       elements: str
       default: []
 
 EXAMPLES: |
-  - name: Show it
+  - name: Rank the central hosts that can run northbound tasks
     ansible.builtin.debug:
       msg: "{{ (hostvars | overlay.ovn.northbound_hosts(groups.ovn_central)).hosts | first }}"
 
 RETURN:
   _value:
     description:
-      - C(hosts) are all of them, those first that answer and have the databases. C(found) is whether the first is known to
-        have OVN's packages. C(missing) is whether some answer, and none of these has
-        the databases yet.
+      - C(hosts) lists all central hosts, starting with those that are reachable and have the databases.
+      - C(found) is true if the first host is known to have the OVN packages. C(missing) is true if some hosts are reachable but none of
+        them has the databases.
     type: dict

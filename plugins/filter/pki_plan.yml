@@ -3,54 +3,56 @@
 ---
 DOCUMENTATION:
   name: pki_plan
-  short_description: see who signs certificates, and whom hosts trust
+  short_description: Select the CA host and the CAs to trust (internal)
   version_added: 0.1.0
   description:
-    - It follows from what the central hosts have. A new authority is trusted beside those before it.
-    - The role P(overlay.ovn.pki#role) uses it.
+    - Determines the signing and trusted certificate authorities (CAs) from the state of the central hosts. A new CA is trusted in addition
+      to the previous ones.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: central, keeper, missed, force
   options:
     _input:
       description:
-        - The results of a loop of M(overlay.ovn.pki_info) over the hosts that may keep the authorities.
+        - The results of a loop of M(overlay.ovn.pki_info) over the hosts that may store the CAs.
       type: list
       elements: dict
       required: true
     central:
       description:
-        - The central hosts.
+        - Inventory names of the central hosts.
       type: list
       elements: str
       required: true
     keeper:
       description:
-        - The host that is to keep the authorities, or an empty text.
+        - Inventory name of the desired CA host, or an empty string to select one automatically.
       type: str
       required: true
     missed:
       description:
-        - The hosts with certificates that the run does not reach.
+        - Inventory names of the hosts that have certificates but are unreachable or excluded from the run.
       type: list
       elements: str
       required: true
     force:
       description:
-        - Whether chassis may miss a new authority.
+        - Whether to allow a new CA even if some chassis will not receive its certificate.
       type: bool
       default: false
 
 EXAMPLES: |
-  - name: Show it
+  - name: Select the CA host and the CAs to trust
     ansible.builtin.debug:
-      msg: "{{ seen.results | overlay.ovn.pki_plan(groups.ovn_central, '', []) }}"
+      msg: "{{ pki_info.results | overlay.ovn.pki_plan(groups.ovn_central, '', []) }}"
 
 RETURN:
   _value:
     description:
-      - What is against it in C(faults), a text that is empty where nothing is.
-      - The C(keeper), which is empty where it is among the C(dead), whether authorities are C(missing) there, and C(former_keepers).
-      - C(given) are the names of those that are the user's own.
-      - C(signing) and C(trusted) have the certificates of authorities, for C(central) and for C(chassis).
+      - C(faults) is an error message, or an empty string if there are no errors.
+      - C(keeper) is the CA host, or is empty if that host is among the unreachable hosts (C(dead)). C(missing) is true if the CA host lacks
+        a CA. C(former_keepers) lists previous CA hosts.
+      - C(given) lists the names of user-supplied CAs.
+      - C(signing) and C(trusted) contain the CA certificates for C(central) and C(chassis).
     type: dict

@@ -3,27 +3,29 @@
 ---
 DOCUMENTATION:
   name: pki_requests
-  short_description: see what the authorities are to sign
+  short_description: Group certificate signing requests by CA (internal)
   version_added: 0.1.0
   description:
-    - Keys are taken from what hosts have answered, names from what they were asked. So no host gets the certificate of another.
-    - The role P(overlay.ovn.pki#role) uses it.
+    - Builds signing requests with the public keys that the hosts returned and the names from the inventory, so a host cannot obtain a
+      certificate for another host.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   options:
     _input:
       description:
-        - By host, the results of a loop of M(overlay.ovn.pki_certificate), whose items have C(name), C(common_name) and C(names).
+        - The results of a loop of M(overlay.ovn.pki_certificate), by host name. Each loop item must have C(name), C(common_name) and
+          C(names).
       type: dict
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Group certificate signing requests by CA
     ansible.builtin.debug:
-      msg: "{{ {inventory_hostname: asked.results} | overlay.ovn.pki_requests }}"
+      msg: "{{ {inventory_hostname: certificates.results} | overlay.ovn.pki_requests }}"
 
 RETURN:
   _value:
     description:
-      - By the name of the authority, O(overlay.ovn.pki_authority#module:requests).
+      - The value for O(overlay.ovn.pki_authority#module:requests), by CA name.
     type: dict

@@ -3,11 +3,12 @@
 ---
 DOCUMENTATION:
   name: run_plan
-  short_description: see what a run of the roles changed
+  short_description: Summarize the changes of a playbook run (internal)
   version_added: 0.1.0
   description:
-    - The summaries of the tasks of this collection's roles, put together for the networks and for each host.
-    - The playbook C(site) shows it at its end, and hands it to workflows as C(ovn_plan).
+    - Combines the task results of the roles into a summary for the networks and each host. The C(site) playbook prints the summary and
+      publishes it as the workflow artifact C(ovn_plan).
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, networks_unchanged
@@ -19,7 +20,7 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The hosts that the run was for.
+        - Inventory names of the hosts in the current run.
       type: list
       elements: str
       required: true
@@ -30,7 +31,7 @@ DOCUMENTATION:
       default: false
 
 EXAMPLES: |
-  - name: Say what this run changed
+  - name: Summarize the changes of a playbook run
     ansible.builtin.debug:
       msg: "{{ (hostvars | overlay.ovn.run_plan(ansible_play_hosts_all)).lines }}"
     run_once: true
@@ -38,8 +39,8 @@ EXAMPLES: |
 RETURN:
   _value:
     description:
-      - Whether anything C(changed); how many things were there to C(add), to C(change) and to C(destroy), entries of the networks and
-        what is on hosts; and the C(lines) that say so.
-      - There is a line for the networks, one for each host on which something changed, 20 at most, and one that counts the others.
+      - C(changed) is true if anything changed. C(add), C(change) and C(destroy) count the affected network and host resources.
+      - C(lines) is the printable summary, with one line for the networks, one for each of up to 20 changed hosts, and a count of the other
+        hosts.
       - If resources remain that the inventory does not list, C(orphans) contains them in the format of M(overlay.ovn.networks).
     type: dict

@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: status
-  short_description: tell how the networks of a cluster are
+  short_description: Build the status report of an OVN deployment (internal)
   version_added: 0.1.0
   description:
-    - Makes tables and a list of faults of what M(overlay.ovn.networks_info) returns.
-    - The playbook C(status) shows them.
+    - Converts a result of M(overlay.ovn.networks_info) to the tables and the list of problems that the C(status) playbook prints.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hostvars, central, chassis, clients
@@ -19,13 +19,13 @@ DOCUMENTATION:
       required: true
     hostvars:
       description:
-        - The variables of all hosts, C(hostvars). They have what came of the pings that P(overlay.ovn.status_pings#filter) gives, and what
-          M(overlay.ovn.cluster_info) said of the central hosts.
+        - The C(hostvars) variable, including the registered results of M(overlay.ovn.cluster_info) and of the pings from
+          P(overlay.ovn.status_pings#filter).
       type: dict
       required: true
     central:
       description:
-        - The central hosts.
+        - Inventory names of the central hosts.
       type: list
       elements: str
       required: true
@@ -37,21 +37,21 @@ DOCUMENTATION:
       required: true
     clients:
       description:
-        - Other hosts that have certificates.
+        - Inventory names of the hosts that have certificates but are neither central nor chassis hosts.
       type: list
       elements: str
       default: []
 
 EXAMPLES: |
-  - name: Show the cluster, and fail where something is wrong
+  - name: Fail if the deployment has problems
     ansible.builtin.assert:
-      that: __told.faults | length == 0
-      fail_msg: "{{ __told.lines + __told.faults }}"
+      that: report.faults | length == 0
+      fail_msg: "{{ report.lines + report.faults }}"
     vars:
-      __told: "{{ info | overlay.ovn.status(hostvars, groups.ovn_central, groups.ovn_chassis) }}"
+      report: "{{ info | overlay.ovn.status(hostvars, groups.ovn_central, groups.ovn_chassis) }}"
 
 RETURN:
   _value:
     description:
-      - C(lines) are tables of the chassis, networks, NICs and pings, C(faults) what is wrong. Both are lists of texts.
+      - Two lists of strings. C(lines) contains the tables of chassis, networks, NICs and pings, and C(faults) the problems found.
     type: dict

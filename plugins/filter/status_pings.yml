@@ -3,10 +3,11 @@
 ---
 DOCUMENTATION:
   name: status_pings
-  short_description: see which pings show that instances reach each other
+  short_description: Select the test pings between instances (internal)
   version_added: 0.1.0
   description:
-    - From each NIC in a network namespace one to the next NIC in its network, in each family. A host has 20 at most.
+    - Plans one ping per IP version from each NIC in a network namespace to the next NIC in the same network, up to 20 pings per host.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: instances, outside
@@ -18,19 +19,19 @@ DOCUMENTATION:
       required: true
     instances:
       description:
-        - The instances of the inventory, C(ovn_instances).
+        - Instances, in the format of C(ovn_instances).
       type: list
       elements: dict
       required: true
     outside:
       description:
-        - Addresses behind the uplink that each NIC should reach, too.
+        - External IP addresses that each NIC should also ping.
       type: list
       elements: str
       default: []
 
 EXAMPLES: |
-  - name: Ping from the instances of this host
+  - name: Send test pings from the instances on this host
     ansible.builtin.command: "ip netns exec {{ item.netns }} ping -n -q -c 1 -W 3 {{ item.address }}"
     loop: "{{ (info | overlay.ovn.status_pings(ovn_instances))[inventory_hostname] | default([]) }}"
     changed_when: false
@@ -38,5 +39,5 @@ EXAMPLES: |
 RETURN:
   _value:
     description:
-      - By host, as C(ovn_instances) names it, a list of pings, each with C(from), C(netns), C(to) and C(address).
+      - The pings to send, by inventory host name. Each ping has C(from), C(netns), C(to) and C(address).
     type: dict

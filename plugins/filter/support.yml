@@ -3,10 +3,12 @@
 ---
 DOCUMENTATION:
   name: support
-  short_description: make an archive for who is to help
+  short_description: Build a redacted support bundle (internal)
   version_added: 0.1.0
   description:
-    - Packs what the hosts told the playbook C(support), without what is a secret by its name, and with an index.
+    - Packs the host output that the C(support) playbook collected into an archive with an index. Values whose names indicate a secret are
+      redacted.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, info, chassis
@@ -18,24 +20,24 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The hosts that were asked.
+        - Inventory names of the hosts to include in the bundle.
       type: list
       elements: str
       required: true
     info:
       description:
-        - The result of M(overlay.ovn.networks_info) with O(overlay.ovn.networks_info#module:sb_connection), or of its failure.
+        - The result of M(overlay.ovn.networks_info) with O(overlay.ovn.networks_info#module:sb_connection). A failed result is accepted.
       type: dict
       required: true
     chassis:
       description:
-        - The chassis that should be registered, by their system-ids.
+        - System IDs of the chassis that should be registered.
       type: list
       elements: str
       required: true
 
 EXAMPLES: |
-  - name: Keep the archive on the controller
+  - name: Save the support bundle on the controller
     ansible.builtin.shell:
       cmd: base64 --decode > ovn-support.tar.gz
       stdin: "{{ hostvars | overlay.ovn.support(ansible_play_hosts_all, info, ['host1', 'host2']) }}"
@@ -45,5 +47,5 @@ EXAMPLES: |
 RETURN:
   _value:
     description:
-      - The archive (tar.gz) in base64.
+      - The base64-encoded C(tar.gz) archive.
     type: str

@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: system_ids
-  short_description: see what chassis are called
+  short_description: Map hosts to their chassis system IDs (internal)
   version_added: 0.1.0
   description:
-    - The system-ids of hosts, C(ovn_system_id) or what the inventory calls them.
-    - The roles of this collection use it, see P(overlay.ovn.chassis#role).
+    - Returns the C(ovn_system_id) of each host, falling back to its inventory name.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts
@@ -19,18 +19,18 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The hosts. One that is not in the inventory is called what it is called here.
+        - Names of the hosts to look up. A name that is not in the inventory is used as the system ID.
       type: list
       elements: str
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Map hosts to their chassis system IDs
     ansible.builtin.debug:
       msg: "{{ hostvars | overlay.ovn.system_ids(groups.ovn_chassis) }}"
 
 RETURN:
   _value:
     description:
-      - The system-ids, by host.
+      - The system IDs of the chassis, by host name.
     type: dict

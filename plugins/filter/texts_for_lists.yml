@@ -3,33 +3,35 @@
 ---
 DOCUMENTATION:
   name: texts_for_lists
-  short_description: name the lists of an inventory that were given as texts
+  short_description: Find resource lists that were passed as strings (internal)
   version_added: 0.1.0
   description:
-    - That is what becomes of C(-e ovn_networks=...), and of the answer to a survey. The playbooks refuse it.
+    - Detects list variables that hold a string, as happens with C(-e ovn_networks=...) or an AWX survey answer. The playbooks reject such
+      values.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: host
   options:
     _input:
       description:
-        - The variables of all hosts.
+        - The variables of all hosts, C(hostvars).
       type: dict
       required: true
     host:
       description:
-        - Whose variables are looked at.
+        - Inventory name of the host whose variables are checked.
       type: str
       required: true
 
 EXAMPLES: |
-  - name: All lists are lists
+  - name: Verify that no resource list is a string
     ansible.builtin.assert:
       that: hostvars | overlay.ovn.texts_for_lists(inventory_hostname) | length == 0
 
 RETURN:
   _value:
     description:
-      - The names of these variables.
+      - The names of the list variables that hold a string.
     type: list
     elements: str

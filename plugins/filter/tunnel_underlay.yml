@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: tunnel_underlay
-  short_description: see what tunnels leave to networks
+  short_description: Determine the MTU of the tunnel underlay (internal)
   version_added: 0.1.0
   description:
-    - The smallest MTU of all interfaces that carry a tunnel's address, by the facts of the hosts.
-    - The roles of this collection use it, see P(overlay.ovn.network#role).
+    - Uses host facts to find the smallest MTU among the interfaces that have a tunnel address.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts
@@ -19,19 +19,19 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The chassis.
+        - Inventory names of the chassis hosts.
       type: list
       elements: str
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Determine the MTU of the tunnel underlay
     ansible.builtin.debug:
       msg: "{{ hostvars | overlay.ovn.tunnel_underlay(groups.ovn_chassis) }}"
 
 RETURN:
   _value:
     description:
-      - The options C(encap_mtu) and, where there are tunnels over IPv6, C(encap_ip) of M(overlay.ovn.network). Empty where the facts of
-        some host are not known.
+      - The C(encap_mtu) option for M(overlay.ovn.network), and C(encap_ip) if any tunnel uses IPv6. The dictionary is empty if the facts of
+        any host are missing.
     type: dict

@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: unwired_gateways
-  short_description: see which gateways are to leave the networks of an uplink
+  short_description: Find gateways that are being detached from an uplink (internal)
   version_added: 0.1.0
   description:
-    - The chassis that are gateways of networks although their host is not to have the uplink, as C(ovn_uplink_parents) says V(none).
-    - The roles of this collection use it, see P(overlay.ovn.network#role).
+    - Finds the chassis that are still gateways of a network although C(ovn_uplink_parents) sets its uplink to V(none) on their host.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, uplinks, networks, gateways
@@ -19,40 +19,40 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The gateways.
+        - Inventory names of the gateway hosts.
       type: list
       elements: str
       required: true
     uplinks:
       description:
-        - The uplinks, as C(ovn_uplinks) of the role.
+        - Uplinks, in the format of C(ovn_uplinks).
       type: list
       elements: dict
       required: true
     networks:
       description:
-        - The networks, as C(ovn_networks) of the role. Of several with one name the last one counts.
+        - Networks, in the format of C(ovn_networks). If a name occurs more than once, the last item is used.
       type: list
       elements: dict
       required: true
     gateways:
       description:
-        - Who is a gateway by now, as M(overlay.ovn.chassis_membership_info) returns it.
+        - The current gateway memberships, as returned by M(overlay.ovn.chassis_membership_info).
       type: list
       elements: dict
       required: true
 
 EXAMPLES: |
-  - name: Look who is a gateway
+  - name: Read the gateway memberships
     overlay.ovn.chassis_membership_info:
     register: known
 
-  - name: Show who is to leave
+  - name: Find gateways that are being detached from an uplink
     ansible.builtin.debug:
       msg: "{{ hostvars | overlay.ovn.unwired_gateways(groups.ovn_gateways, ovn_uplinks, ovn_networks, known.gateways) }}"
 
 RETURN:
   _value:
     description:
-      - For each chassis, by its system-id, the networks that are on such uplinks.
+      - The networks from which each gateway chassis must be removed, by system ID.
     type: dict

@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: uplink_lessons
-  short_description: see what to ping so that routers learn the way outside
+  short_description: Select the neighbor cache warm-up pings for a gateway (internal)
   version_added: 0.1.0
   description:
-    - The addresses of routers behind the uplinks of a host, where something has just changed.
-    - The roles of this collection use it, see P(overlay.ovn.uplink#role).
+    - Lists the router addresses to ping on the uplinks of a host after an uplink or network has changed.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: made
@@ -24,13 +24,13 @@ DOCUMENTATION:
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Select the neighbor cache warm-up pings for a gateway
     ansible.builtin.debug:
-      msg: "{{ wired | overlay.ovn.uplink_lessons(made) }}"
+      msg: "{{ uplink_results | overlay.ovn.uplink_lessons(networks_result) }}"
 
 RETURN:
   _value:
     description:
-      - Each C(address), and the options of ping that lead C(through) the right bridge.
+      - The C(address) of each router, and the C(ping) options that select its uplink bridge (C(through)).
     type: list
     elements: dict

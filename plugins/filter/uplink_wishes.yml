@@ -3,40 +3,40 @@
 ---
 DOCUMENTATION:
   name: uplink_wishes
-  short_description: see the uplinks as a host has them
+  short_description: Compute the desired uplink configuration of a host (internal)
   version_added: 0.1.0
   description:
-    - What all hosts share of an uplink, and over it what is said of a host alone.
-    - The roles of this collection use it, see P(overlay.ovn.uplink#role).
+    - Applies the per-host overrides in C(ovn_uplink_parents) to the uplinks in C(ovn_uplinks).
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: parents, all_go
   options:
     _input:
       description:
-        - The uplinks, as C(ovn_uplinks) of the role.
+        - Uplinks, in the format of C(ovn_uplinks).
       type: list
       elements: dict
       required: true
     parents:
       description:
-        - What is said of this host, as C(ovn_uplink_parents) of the role.
+        - The uplink overrides of the host, in the format of C(ovn_uplink_parents).
       type: dict
       required: true
     all_go:
       description:
-        - Whether all uplinks are taken away. Else those that are marked absent are left out.
+        - Whether all uplinks are being deleted. If false, uplinks with C(state=absent) are omitted.
       type: bool
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Compute the desired uplink configuration of a host
     ansible.builtin.debug:
       msg: "{{ ovn_uplinks | overlay.ovn.uplink_wishes({'UPLINK': 'eth2'}, false) }}"
 
 RETURN:
   _value:
     description:
-      - Options of M(overlay.ovn.uplink) for each uplink that the host has.
+      - The options for M(overlay.ovn.uplink), one item per uplink of the host.
     type: list
     elements: dict

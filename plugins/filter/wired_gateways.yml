@@ -3,11 +3,11 @@
 ---
 DOCUMENTATION:
   name: wired_gateways
-  short_description: see which hosts can be gateways of an uplink's networks
+  short_description: List the gateways that are attached to each uplink (internal)
   version_added: 0.1.0
   description:
-    - The hosts that wired all of their uplinks in this run.
-    - The roles of this collection use it, see P(overlay.ovn.network#role).
+    - Selects the gateway hosts that successfully attached all of their uplinks in this run.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts
@@ -19,18 +19,18 @@ DOCUMENTATION:
       required: true
     hosts:
       description:
-        - The gateways.
+        - Inventory names of the gateway hosts.
       type: list
       elements: str
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: List the gateways that are attached to each uplink
     ansible.builtin.debug:
       msg: "{{ hostvars | overlay.ovn.wired_gateways(groups.ovn_gateways) }}"
 
 RETURN:
   _value:
     description:
-      - For each uplink a list of system-ids.
+      - The system IDs of the attached gateways, by uplink name.
     type: dict

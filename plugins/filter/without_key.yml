@@ -3,35 +3,35 @@
 ---
 DOCUMENTATION:
   name: without_key
-  short_description: leave a key out of each entry
+  short_description: Remove a key from each dictionary in a list (internal)
   version_added: 0.1.0
   description:
-    - The same entries without one of their keys.
-    - The roles of this collection use it.
+    - Returns copies of the dictionaries without the given key.
+    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: key
   options:
     _input:
       description:
-        - The entries.
+        - The dictionaries from which to remove the key.
       type: list
       elements: dict
       required: true
     key:
       description:
-        - What to leave out.
+        - Name of the key to remove from each dictionary.
       type: str
       required: true
 
 EXAMPLES: |
-  - name: Show it
+  - name: Remove a key from each dictionary in a list
     ansible.builtin.debug:
       msg: "{{ ovn_uplinks | overlay.ovn.without_key('state') }}"
 
 RETURN:
   _value:
     description:
-      - The entries.
+      - The dictionaries without the key.
     type: list
     elements: dict

@@ -23,7 +23,7 @@ LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2}]}"
 # What is said to commands that the tutorial's site has nothing for.
 REFUSED = {
     "central_recover": "there is nothing to recover", "central_remove -e ovn_hosts=host3": "host3 is neither",
-    "central_restore -e ovn_restore=last": "-e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "no change is selected",
+    "central_restore -e ovn_restore_backup=last": "-e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "no change is selected",
     "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is not a known", "instances -e ovn_only=web": "ovn_instances: web",
 }
 # What check runs say where there is no OVN yet; the others succeed.

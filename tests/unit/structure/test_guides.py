@@ -45,6 +45,7 @@ def test_each_documented_entry_of_a_role_is_there():
 
 def test_each_variable_that_a_role_reads_is_documented():
     documented = guide("playbooks") + "".join(specs.read_text() for specs in ROOT.glob("roles/*/meta/argument_specs.yml"))
-    read = {name for file in ROOT.glob("roles/*/*/**/*.*") for name in re.findall(r"\bovn_\w+(?= \| default)", file.read_text())}
+    read = {name for file in ROOT.glob("roles/*/*/**/*.*") for name in re.findall(r"(?<!facts\.)\bovn_\w+(?= \| default)", file.read_text())}
+    read |= {name for file in ROOT.glob("roles/*/defaults/*.yml") for name in re.findall(r"^ovn_\w+", file.read_text(), re.MULTILINE)}
     left = sorted(read - set(re.findall(r"\w+", documented)))
     assert not left, f"Say what {left} are in meta/argument_specs.yml of their roles; those of one playbook alone in guide_playbooks.rst."
