@@ -17,13 +17,14 @@ import sys
 from collections.abc import Callable, Iterator
 from functools import partial
 from importlib import import_module
+from typing import Any
 
 from ansible import constants as C
 from ansible.plugins.action import normal
 
 try:
     from ansible.module_utils.common.json import Direction, get_module_decoder, get_module_encoder
-    ENCODER = None
+    ENCODER: Any = None
 except ImportError:
     from ansible.module_utils.common.json import AnsibleJSONEncoder
     # Before ansible-core 2.19, values go to modules as plain JSON.

@@ -30,9 +30,10 @@ ARGUMENTS = {
 
 def run_survey(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Return one report per check. Checks after the first difference are skipped, because they may depend on what differs."""
-    reports, warnings, converged = [], [], True
+    reports, converged = [], True
+    warnings: list[str] = []
     for check in params["checks"]:
-        result = _run_check(check["type"], check["args"] or {}, params["timeout"]) if converged else {"skipped": True}
+        result: dict[str, Any] = _run_check(check["type"], check["args"] or {}, params["timeout"]) if converged else {"skipped": True}
         converged = converged and not (result.get("changed") or result.get("failed"))
         # The task that repairs a difference reports its own warnings.
         own_warnings = result.pop("warnings", [])
