@@ -228,7 +228,7 @@ argument_specs:
       ovn_central_backup_dir: *backup_dir
       ovn_restore_backup:
         description:
-          - The name of the backup to restore, or V(last) for the newest timestamped one. If it is not set, the available backups are listed.
+          - Name of the backup to restore, or V(last) for the newest timestamped one. If it is not set, the available backups are listed.
         type: raw
       ovn_restore:
         description:

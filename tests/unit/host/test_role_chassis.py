@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -51,9 +52,10 @@ def plain(options: dict, *but: set[str]) -> dict:
 def test_settings_are_those_of_the_module():
     settings = plain(variables()["ovn_chassis_settings"]["options"], {"replace"})
     assert settings == plain(chassis.WISHES, OWN, RUN), "KEYS of host/chassis/keys.py has them"
-    given = passed("chassis")
-    assert OWN - {"hostname"} <= given.keys()
-    assert not settings.keys() & given.keys(), "who uses the role could not set these"
+    arguments = yaml.safe_load((ROLE / "vars" / "main.yml").read_text())["__chassis_arguments"]
+    given = {*passed("chassis"), *re.findall(r"'(\w+)':", arguments)}
+    assert OWN - {"hostname"} <= given
+    assert not settings.keys() & given, "who uses the role could not set these"
 
 
 @pytest.mark.parametrize("variable", LISTS)
