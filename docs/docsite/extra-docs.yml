@@ -2,23 +2,59 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 sections:
-  - title: Begin
+  - title: Getting started
     toctree:
-      - guide_security
+      - guide_requirements
+      - guide_installation
       - guide_tutorial
-      - guide_hosts
+      - guide_concepts
+  - title: Configuration
+    toctree:
+      - guide_networks
+      - guide_uplinks
       - guide_instances
+      - guide_acls
+      - guide_forwards
+      - guide_peering
+      - guide_dns
+      - guide_topology
+  - title: Operations
+    toctree:
+      - guide_check_mode
+      - guide_changes
+      - guide_pruning
+      - guide_failover
+      - guide_maintenance
+      - guide_cluster
+      - guide_backup
+      - guide_upgrades
+      - guide_security
+      - guide_reachability
+      - guide_drift
+      - guide_troubleshooting
+      - guide_uninstall
+  - title: Integration
+    toctree:
+      - guide_existing_ovn
       - guide_lxd
       - guide_openvswitch
-      - guide_neighbours
-  - title: Run it
-    toctree:
-      - guide_playbooks
-      - guide_changes
-      - guide_questions
       - guide_awx
-      - guide_sizing
-      - guide_troubleshooting
+      - guide_eda
   - title: Reference
     toctree:
+      - guide_variables
+      - guide_playbooks
       - guide_modules
+      - guide_ports
+      - guide_hosts
+      - guide_sizing
+      - guide_lxd_differences
+      - guide_updating
+  - title: Development
+    toctree:
+      - guide_architecture
+      - guide_concurrency
+      - guide_decisions
+      - guide_testing
+      - guide_extending
+      - guide_releasing

@@ -31,10 +31,10 @@ def test_each_module_is_found_by_its_subject():
     assert sorted(listed) == sorted(described), "Give each module one line in docs/docsite/rst/guide_modules.rst, with its short_description."
 
 
-def test_the_readme_names_each_module():
-    table = (ROOT / "README.md").read_text().partition("## Modules")[2].partition("\n\nThe rows")[0]
-    listed, modules = set(re.findall(r"`(\w+)`", table)), {file.stem for file in (ROOT / "plugins/modules").glob("*.py")}
-    assert listed == modules, f"In the table of modules in README.md, add {sorted(modules - listed)} and take out {sorted(listed - modules)}."
+def test_the_readme_and_the_table_of_contents_list_each_guide():
+    pages = {file.stem for file in (ROOT / "docs/docsite/rst").glob("guide_*.rst")}
+    for index in ("README.md", "docs/docsite/extra-docs.yml"):
+        assert set(re.findall(r"guide_\w+", (ROOT / index).read_text())) == pages, index
 
 
 def test_each_documented_entry_of_a_role_is_there():
