@@ -21,7 +21,7 @@ TYPED = {
 }
 # What there is to say of one central host without TLS and without backups.
 REFUSED = {
-    "central_remove": "h1 is no central host", "central_restore": "before-the-upgrade", "central_recover": "there is nothing to recover",
+    "central_remove": "h1 is neither a central host", "central_restore": "before-the-upgrade", "central_recover": "there is nothing to recover",
     "rotate": "there is nothing to rotate",
 }
 

@@ -97,7 +97,7 @@ def test_drift_is_run_when_somebody_changes_a_row(cloud, start):
     running.follows(cloud.northbound)
     time.sleep(FIRST_LOOK)
     write(cloud.northbound, op.update("Logical_Router_Port", [["name", "==", "overlay-net1-lr-lrp-int"]], {"mac": "00:00:00:00:00:99"}))
-    assert "mac is 00:00:00:00:00:99 now" in running.says("PLAY RECAP")
+    assert "found 00:00:00:00:00:99" in running.says("PLAY RECAP")
 
 
 def test_a_host_that_falls_silent_is_evacuated(cloud, start):

@@ -92,7 +92,7 @@ def matrix(instances: list[dict[str, Any]], known: dict[str, dict[str, str]]) ->
                 cells = ["-" if name == member["name"] else answers.get(name, "no answer") for name in [*targets, "outside"]]
                 complete = complete and "no answer" not in cells
                 body.append([member["name"], *cells])
-            show(f"Pings in {network}, {label} (from the left to the top)", ["", *targets, "outside"], body)
+            show(f"Pings in {network}, {label} (rows: source, columns: target)", ["", *targets, "outside"], body)
     return complete
 
 
@@ -124,7 +124,7 @@ def main() -> int:
             ports.get(f"{base}-lr-lrp-ext", "missing"),
             gateways.get(f"cr-{base}-lr-lrp-ext", "none"),
         ])  # fmt: skip
-    show("Networks", ["name", "inside", "on the uplink", "gateway is on"], body)
+    show("Networks", ["name", "subnets", "uplink addresses", "active gateway"], body)
 
     known = wait_for_addresses(instances)
     show(
@@ -139,14 +139,14 @@ def main() -> int:
 
     first = instances[0]
     print(
-        f"\nLook around:\n"
+        f"\nExplore the demo:\n"
         f"  podman exec {LAB}-{central} ovn-nbctl --no-leader-only show\n"
         f"  podman exec {LAB}-{first['host']} ip netns exec {first['nics'][0]['netns']} ping -c 3 {instances[1]['name']}.ovn\n"
         f"  podman exec -it {LAB}-{first['host']} bash\n"
         f"  {os.environ['LAB_STATE']}/ovn.html shows networks and hosts in a browser"
     )
     if not complete:
-        print("\nNot everything answers: see 'none', 'missing' and 'no answer' above.", file=sys.stderr)
+        print("\nThe connectivity check failed: see 'none', 'missing' and 'no answer' above.", file=sys.stderr)
     return 0 if complete else 1
 
 

@@ -273,7 +273,7 @@
   id: reject-system-id-change
   stage: identity
   edit: {id2: node2}
-  refused: [this host is the chassis host2 already]
+  refused: [this host already has a certificate for the chassis host2]
   changes: []
   long: true
 

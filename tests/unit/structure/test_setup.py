@@ -29,5 +29,5 @@ def test_packages_that_are_there_first_wait_for_the_virtual_environment(tmp_path
     (tmp_path / "requirements-dev.txt").touch()
     bare = {"PATH": f"{tools}:{os.environ['PATH']}"}
     done = subprocess.run([tools / "setup"], env=bare, capture_output=True, text=True, check=True)
-    assert "begun meanwhile" in done.stdout and "making the virtual environment" not in done.stdout
+    assert "waiting for the virtual environment" in done.stdout and "creating the virtual environment" not in done.stdout
     assert (tmp_path / ".venv/bin/pip").exists()

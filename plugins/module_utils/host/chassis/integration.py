@@ -71,7 +71,7 @@ def moving_faults(database: Session, now: dict, bridge: str) -> list[Fault]:
         f"this host's integration bridge is {before}, with {len(here)} NICs attached ({listed}). "
         f"Changing it to {bridge} would disconnect them. "
         "Detach them first, one host at a time: run evacuate.yml -e ovn_hosts=HOST -e ovn_evacuate_nics=stop -e "
-        f"ovn_evacuate_services=stop, then restore.yml. Alternatively, keep {before} (ovn_integration_bridge)."
+        f"ovn_evacuate_services=stop, then return_to_service.yml. Alternatively, keep {before} (ovn_integration_bridge)."
     ))]
 
 
