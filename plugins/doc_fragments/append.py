@@ -11,9 +11,9 @@ class ModuleDocFragment:
 options:
   append:
     description:
-      - Whether the members given are added to those that are there.
-      - By default the row holds exactly the members given, and others are taken out.
-      - Tasks that add do not disturb each other, even at the same moment.
+      - Whether to add the items of list options, such as ports or addresses, to the existing items instead of replacing them.
+      - By default, existing items that the task does not list are removed.
+      - Concurrent tasks can safely append to the same list.
     type: bool
     default: false
 """

@@ -11,22 +11,22 @@ class ModuleDocFragment:
 options: {}
 attributes:
   check_mode:
-    description: Can predict what a run would change, without changing it.
+    description: Can run in check mode (dry run) and predict changes without applying them.
     support: full
     details:
-      - Check mode runs the same code up to the write, so its result and its diff are those of the real run.
-      - A task for one row or one entry of the northbound database takes others that it names, and that are not there yet, for made by
-        earlier tasks. A warning names each.
+      - Check mode runs the same code as a real run but skips the write, so it returns the same result and diff.
+      - If a task for a single northbound row or resource references an object that does not exist yet, check mode assumes that an earlier
+        task creates the object, and prints a warning.
   diff_mode:
-    description: Returns what changes, row by row, when diff mode is on.
+    description: Shows the before and after values of each change in diff mode.
     support: full
     details:
-      - Whether it is on or not, the result has a summary, C(plan).
+      - The C(plan) summary is returned with or without diff mode.
   idempotent:
-    description: Run again with the same options, it changes nothing.
+    description: Running the module again with the same options makes no further changes.
     support: full
   platform:
-    description: The systems that the module can run on.
+    description: The operating systems that the module supports.
     platforms: posix
     support: full
 """
@@ -36,13 +36,13 @@ attributes:
 options: {}
 attributes:
   action:
-    description: Has an action plugin, which runs the task in Ansible's own process on the controller where it can.
+    description: Has an action plugin that runs the task inside the Ansible process on the controller when possible.
     support: full
     details:
-      - That is so when the task's connection is local, and saves the start of a module. The items of a loop then share
-        one connection to the database.
-      - With another connection, another user through C(become), C(async), or a library that the controller lacks, the task
-        runs as a module. The result is the same.
+      - A task with a local connection runs without starting a separate module process. All items of a loop then share one database
+        connection.
+      - The task runs as an ordinary module, with the same result, if it uses a remote connection, C(async) or C(become) with a different
+        user, or if the controller lacks a required library.
   async:
     description: Supports the C(async) keyword.
     support: full
@@ -69,7 +69,7 @@ attributes:
 options: {}
 attributes:
   action_group:
-    description: Use C(group/overlay.ovn.central) in C(module_defaults) to say once where the daemons keep their files.
+    description: Use C(group/overlay.ovn.central) in C(module_defaults) to set the database, socket and schema directories once.
     support: full
     membership:
       - overlay.ovn.central
@@ -91,7 +91,7 @@ attributes:
 options: {}
 attributes:
   action_group:
-    description: Use C(group/overlay.ovn.pki) in C(module_defaults) for what these modules all take.
+    description: Use C(group/overlay.ovn.pki) in C(module_defaults) to set the options that all PKI modules share.
     support: full
     membership:
       - overlay.ovn.pki
@@ -103,20 +103,20 @@ attributes:
 options: {}
 attributes:
   check_mode:
-    description: Can predict what a run would change, without changing it.
+    description: Can run in check mode (dry run) and predict changes without applying them.
     support: full
     details:
-      - The module reads only.
+      - The module is read-only, so it behaves the same in check mode.
   diff_mode:
-    description: Returns what changes, row by row, when diff mode is on.
+    description: Shows the before and after values of each change in diff mode.
     support: N/A
     details:
-      - The module changes nothing.
+      - The module is read-only, so it returns no diff.
   idempotent:
-    description: Run again with the same options, it changes nothing.
+    description: Running the module again with the same options makes no further changes.
     support: full
   platform:
-    description: The systems that the module can run on.
+    description: The operating systems that the module supports.
     platforms: posix
     support: full
 """

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Where a central host keeps its files, and how long its daemons may take."""
+"""Directory and timeout options of the modules that run on a central host."""
 
 from __future__ import annotations
 
@@ -11,22 +11,22 @@ class ModuleDocFragment:
 options:
   database_folder:
     description:
-      - Where the files of the databases are.
+      - The directory that contains the OVN database files.
     type: path
     default: /var/lib/ovn
   run_folder:
     description:
-      - Where the control sockets of the daemons are.
+      - The directory that contains the control sockets of the OVN daemons.
     type: path
     default: /var/run/ovn
   schema_folder:
     description:
-      - Where the schemas of OVN's databases are.
+      - The directory that contains the OVN database schema files.
     type: path
     default: /usr/share/ovn
   timeout:
     description:
-      - Seconds that a daemon of this host has to answer each request.
+      - The timeout, in seconds, for each request to an OVN daemon on the host.
     type: int
     default: 10
 """

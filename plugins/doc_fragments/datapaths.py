@@ -10,8 +10,9 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 options: {}
 notes:
-  - ovn-northd of OVN 26.03.0 and 26.03.1 dies when it finds a switch removed and another one made at once, or two routers, whoever did
-    it. So with these two releases a transaction that makes or removes one also has northd compute everything anew, by another value of
-    C(max_tunid) in the options of NB_Global, which northd at once puts right. It is no part of C(diff) and C(commands), so run these
-    C(commands) one by one there. OVN 26.03.2 needs none of this.
+  - In OVN 26.03.0 and 26.03.1, ovn-northd crashes if it processes the deletion of one logical switch together with the creation of another,
+    whichever client made the changes. The same applies to logical routers. OVN 26.03.2 fixes the bug.
+  - To prevent that crash on OVN 26.03.0 and 26.03.1, every transaction that creates or deletes a switch or router forces a full recompute
+    by changing C(options:max_tunid) in C(NB_Global). ovn-northd restores the value immediately. The C(diff) and C(commands) return values
+    omit the workaround, so if you replay C(commands) on these releases, run the operations one at a time.
 """

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Twin of ID in module_utils/arguments.py."""
+"""Documentation for the ID argument spec in module_utils/arguments.py."""
 
 from __future__ import annotations
 
@@ -11,11 +11,12 @@ class ModuleDocFragment:
 options:
   id:
     description:
-      - What you call the row. OVN has no names for such rows, so it is kept in C(external_ids).
-      - A row with an id is found by it, so one whose other options are edited is changed. A row that was made without an id gets the
-        one of a task that describes it as it is.
-      - Without an id, an edited option by which the row is found makes a second row, and the first one stays in force. There is a
-        warning where one that stays looks like that.
-      - Every row of a switch, router or port group needs an id of its own.
+      - A stable identifier that you choose for the rule, route or policy. OVN does not identify these rows by name, so the ID is stored in
+        C(external_ids).
+      - If O(id) is set, the module looks up the row by its ID, so you can edit any other option and the row is updated in place. An
+        existing row without an ID receives the ID of a task that matches the row.
+      - Without O(id), editing an identifying option, such as a match or a next hop, creates a second row and leaves the old row active. The
+        module warns if a new row looks like an edited copy of an existing row.
+      - The ID must be unique within the logical switch, logical router or port group.
     type: str
 """

@@ -11,41 +11,44 @@ class ModuleDocFragment:
 options:
   nb_connection:
     description:
-      - Where the northbound database listens, as V(unix:PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT).
-      - Name all servers of a cluster, or of an active and a standby server. The one that writes is found, whichever that is.
-      - Modules that only read take one that follows, with a warning, where none leads.
-      - If not given, the environment variable E(OVN_NB_DB) is used; there, separate endpoints by commas.
+      - The endpoints of the OVN northbound database, each in the form V(unix:PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT).
+      - List all members of a RAFT cluster, or both servers of an active-standby pair. The module selects the leader or the active server,
+        and falls back to a listed OVSDB relay that can reach its source.
+      - If no leader is available, read-only modules use a follower and print a warning.
+      - To accept only the servers of one RAFT cluster, add the item V(cid:UUID) with the full cluster ID.
+      - If not set, the value of the E(OVN_NB_DB) environment variable is used, with endpoints separated by commas.
     type: list
     elements: str
     default:
       - unix:/var/run/ovn/ovnnb_db.sock
   ca_cert:
     description:
-      - File with the certificate of the authority to trust, in PEM form. Needed for V(ssl:) endpoints.
-      - If not given, the environment variable E(OVN_CA_CERT) is used.
+      - The path to the PEM certificate of the certificate authority (CA) that is used to verify the database server. Required for V(ssl:)
+        endpoints.
+      - If not set, the value of the E(OVN_CA_CERT) environment variable is used.
     type: path
   certificate:
     description:
-      - File with this client's certificate, in PEM form, for servers that ask for one.
-      - If not given, the environment variable E(OVN_CERTIFICATE) is used.
+      - The path to the PEM client certificate to present to the database server on V(ssl:) endpoints.
+      - If not set, the value of the E(OVN_CERTIFICATE) environment variable is used.
     type: path
   private_key:
     description:
-      - File with the private key of O(certificate), in PEM form.
-      - If not given, the environment variable E(OVN_PRIVATE_KEY) is used.
+      - The path to the PEM private key of the client certificate in O(certificate).
+      - If not set, the value of the E(OVN_PRIVATE_KEY) environment variable is used.
     type: path
   verify_host:
     description:
-      - Whether the server's certificate must name the host of the endpoint, in its subjectAltName.
-      - With V(false) any certificate of the authority in O(ca_cert) will do, as it does for OVN's own tools. Certificates that
-        C(ovs-pki) or MicroOVN make name no host.
-      - If not given, the environment variable E(OVN_VERIFY_HOST) is used.
+      - Whether to verify that the C(subjectAltName) of the database server's certificate matches the host in the endpoint.
+      - With V(false), the module accepts any certificate signed by the CA in O(ca_cert), as the OVN tools do. Use V(false) for certificates
+        created by C(ovs-pki) or MicroOVN, which do not identify the host.
+      - If not set, the value of the E(OVN_VERIFY_HOST) environment variable is used.
     type: bool
     default: true
   timeout:
     description:
-      - Seconds that the database has to answer each request, connecting and finding the leader included.
-      - If not given, the environment variable E(OVN_TIMEOUT) is used.
+      - The timeout, in seconds, for each database request, including the time to connect and to find the RAFT leader.
+      - If not set, the value of the E(OVN_TIMEOUT) environment variable is used.
     type: int
     default: 30
 """
@@ -54,8 +57,8 @@ options:
 options:
   owner:
     description:
-      - Who makes the row; written to C(external_ids:overlay_owner) of rows that the task makes.
-      - Rows that are there already keep the owner they have.
+      - The owner name to store in C(external_ids:overlay_owner) of the database rows that the task creates.
+      - Existing rows keep their current owner.
     type: str
     default: ansible
   report_rows:
@@ -77,10 +80,13 @@ options:
     type: bool
     default: false
 notes:
-  - The module runs where the task runs. Run it on a host that reaches the database, such as a central node or the controller.
-  - "On the controller (C(connection: local), or C(delegate_to: localhost)) it runs in Ansible's own process, which is much quicker."
-  - Where an option names another row, that row's UUID will do as well. That is how rows of others are named that have no name.
-  - Rows that another system marked as its own (OpenStack, OVN-Kubernetes, Kube-OVN, LXD, Incus), or that bear one of its names,
-    are neither changed nor removed, nor is what hangs at them, and nothing is made there.
-  - A row that others name by a text, inside of a match as well, is not removed as long as they do.
+  - Run the task on a host that can connect to the northbound database, such as an OVN central host or the Ansible controller.
+  - "On the controller (C(connection: local) or C(delegate_to: localhost)), the module runs inside the Ansible process, which is much
+    faster."
+  - An option that references another database row by name also accepts the UUID of that row. Use the UUID for unnamed rows that other tools
+    created.
+  - The module does not modify, delete or add children to rows that belong to OpenStack, OVN-Kubernetes, Kube-OVN, LXD or Incus. Such rows
+    are recognized by their C(external_ids) or names, and their child rows are protected too.
+  - Deleting a port, port group, address set or meter that another row still references by name, for example in a match expression, causes a
+    warning, or an error with O(strict=true). OVN ignores an ACL that references a missing port group or address set, even a drop rule.
 """

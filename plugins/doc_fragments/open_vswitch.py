@@ -12,16 +12,16 @@ class ModuleDocFragment:
 options:
   ovs_connection:
     description:
-      - Where the host's Open_vSwitch database listens, as V(unix:PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT).
-      - If not given, the environment variable E(OVS_DB) is used; there, separate endpoints by commas.
+      - The endpoints of the host's Open vSwitch database, each in the form V(unix:PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT).
+      - If not set, the value of the E(OVS_DB) environment variable is used, with endpoints separated by commas.
     type: list
     elements: str
     default:
       - unix:/var/run/openvswitch/db.sock
   timeout:
     description:
-      - Seconds that the database has to answer each request, and that ovs-vswitchd has to do what was written.
-      - If not given, the environment variable E(OVN_TIMEOUT) is used.
+      - The timeout, in seconds, for each Open vSwitch database request, and for ovs-vswitchd to apply a change.
+      - If not set, the value of the E(OVN_TIMEOUT) environment variable is used.
     type: int
     default: 30
 """
@@ -30,8 +30,8 @@ options:
 options:
   owner:
     description:
-      - Who makes the row; written to C(external_ids:overlay_owner) of rows that the task makes.
-      - Rows that are there already keep the owner they have.
+      - The owner name to store in C(external_ids:overlay_owner) of the database rows that the task creates.
+      - Existing rows keep their current owner.
     type: str
     default: ansible
   report_rows:
@@ -45,5 +45,5 @@ options:
       - If not set, the value of the E(OVN_REPORT_ROWS) environment variable is used.
     type: int
 notes:
-  - The module runs on the host whose Open vSwitch it manages.
+  - Run the task on the host whose Open vSwitch configuration you want to manage.
 """

@@ -11,16 +11,16 @@ class ModuleDocFragment:
 options:
   tag:
     description:
-      - The VLAN of an access port.
+      - The VLAN ID of an access port.
     type: int
   trunks:
     description:
-      - The VLANs of a trunk port. All, when it has none.
+      - The VLAN IDs that a trunk port carries. If the list is empty, the port carries all VLANs.
     type: list
     elements: int
   vlan_mode:
     description:
-      - How the port treats VLAN tags. It follows from O(tag) and O(trunks) when it is not given.
+      - The VLAN mode of the port. If no mode is set, Open vSwitch derives the mode from O(tag) and O(trunks).
     type: str
     choices:
       - access

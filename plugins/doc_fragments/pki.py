@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What all modules for keys and certificates take."""
+"""Options that all PKI modules share."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ class ModuleDocFragment:
 options:
   timeout:
     description:
-      - Seconds that each run of C(openssl) may take.
+      - The timeout, in seconds, for each C(openssl) command.
     type: int
     default: 30
 """

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Twin of PREVIOUS in module_utils/arguments.py."""
+"""Documentation for the PREVIOUS argument spec in module_utils/arguments.py."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ class ModuleDocFragment:
 options:
   return_previous:
     description:
-      - Whether the result has the way back, in C(previous).
+      - Whether to return rollback data in C(previous), which a later task can use to undo the change.
     type: bool
     default: false
 """

@@ -11,10 +11,10 @@ class ModuleDocFragment:
 options:
   replace:
     description:
-      - Whether options that are maps replace what the row holds.
-      - By default they are merged. Keys that are given are set, keys whose value is null are removed, all others stay.
-      - With V(true) all keys that are not given are removed, but for this collection's own (C(overlay_*)).
-      - A map option that is not given at all is left alone in either case.
+      - Whether dictionary options, such as C(external_ids), replace the stored dictionary instead of being merged into it.
+      - With V(false), the listed keys are set, keys with a null value are removed, and all other keys are kept.
+      - With V(true), all unlisted keys are removed, except for the C(overlay_*) keys that this collection maintains.
+      - If the task omits a dictionary option, the stored dictionary is never changed.
     type: bool
     default: false
 """

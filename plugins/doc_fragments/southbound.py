@@ -12,8 +12,8 @@ class ModuleDocFragment:
 options:
   sb_connection:
     description:
-      - Where the southbound database listens.
-      - If not given, the environment variable E(OVN_SB_DB) is used; there, separate endpoints by commas.
+      - The endpoints of the OVN southbound database, each in the form V(unix:PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT).
+      - If not set, the value of the E(OVN_SB_DB) environment variable is used, with endpoints separated by commas.
     type: list
     elements: str
     default:
@@ -24,25 +24,26 @@ options:
 options:
   ca_cert:
     description:
-      - The file of the authority whose certificates are trusted, for V(ssl:) endpoints of the southbound database.
-      - If not given, the environment variable E(OVN_CA_CERT) is used.
+      - The path to the PEM certificate of the certificate authority (CA) that is used to verify the database server. Required for V(ssl:)
+        endpoints.
+      - If not set, the value of the E(OVN_CA_CERT) environment variable is used.
     type: path
   certificate:
     description:
-      - The file of the certificate to present there.
-      - If not given, the environment variable E(OVN_CERTIFICATE) is used.
+      - The path to the PEM client certificate to present to the database server on V(ssl:) endpoints.
+      - If not set, the value of the E(OVN_CERTIFICATE) environment variable is used.
     type: path
   private_key:
     description:
-      - The file of that certificate's key.
-      - If not given, the environment variable E(OVN_PRIVATE_KEY) is used.
+      - The path to the PEM private key of the client certificate in O(certificate).
+      - If not set, the value of the E(OVN_PRIVATE_KEY) environment variable is used.
     type: path
   verify_host:
     description:
-      - Whether the server's certificate must name the host of the endpoint, in its subjectAltName.
-      - With V(false) any certificate of the authority in O(ca_cert) will do, as it does for OVN's own tools. Certificates that
-        C(ovs-pki) or MicroOVN make name no host.
-      - If not given, the environment variable E(OVN_VERIFY_HOST) is used.
+      - Whether to verify that the C(subjectAltName) of the database server's certificate matches the host in the endpoint.
+      - With V(false), the module accepts any certificate signed by the CA in O(ca_cert), as the OVN tools do. Use V(false) for certificates
+        created by C(ovs-pki) or MicroOVN, which do not identify the host.
+      - If not set, the value of the E(OVN_VERIFY_HOST) environment variable is used.
     type: bool
     default: true
 """
@@ -52,14 +53,14 @@ options:
 options:
   timeout:
     description:
-      - Seconds that the database has to answer each request, connecting and finding the leader included.
-      - If not given, the environment variable E(OVN_TIMEOUT) is used.
+      - The timeout, in seconds, for each database request, including the time to connect and to find the RAFT leader.
+      - If not set, the value of the E(OVN_TIMEOUT) environment variable is used.
     type: int
     default: 30
   owner:
     description:
-      - Who makes the row; written to C(external_ids:overlay_owner) of rows that the task makes.
-      - Rows that are there already keep the owner they have.
+      - The owner name to store in C(external_ids:overlay_owner) of the database rows that the task creates.
+      - Existing rows keep their current owner.
     type: str
     default: ansible
   report_rows:

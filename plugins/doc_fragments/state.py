@@ -11,8 +11,8 @@ class ModuleDocFragment:
 options:
   state:
     description:
-      - With V(present) the row is made if it is missing, and changed where it differs.
-      - With V(absent) the row is removed, together with the rows that live only in it.
+      - V(present) creates the object if it does not exist, and updates it if it differs from the task.
+      - V(absent) deletes the object and its child rows in the database.
     type: str
     choices:
       - present

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: acl
-short_description: Manage an access rule of an OVN switch or port group
+short_description: Manage an ACL rule of an OVN logical switch or port group
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table ACL.
-  - A rule is found in its switch or port group by O(direction), O(priority), O(match) and O(tier), or by its O(id).
+  - Creates, updates or deletes an ACL in the C(ACL) table of the OVN northbound database.
+  - An ACL is identified within its logical switch or port group by O(direction), O(priority), O(match) and O(tier), or by O(id).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,15 +27,16 @@ extends_documentation_fragment:
 options:
   switch:
     description:
-      - The switch that has the rule, by name. Either this or O(port_group) is needed.
+      - The name of the logical switch that the ACL applies to. Either O(switch) or O(port_group) is required.
     type: str
   port_group:
     description:
-      - The port group that has the rule, by name. Either this or O(switch) is needed.
+      - The name of the port group that the ACL applies to. Either O(switch) or O(port_group) is required.
     type: str
   direction:
     description:
-      - V(from-lport) is about packets that come from a port, V(to-lport) about packets that go to a port.
+      - The traffic direction that the ACL applies to. V(from-lport) matches packets sent by a logical port, and V(to-lport) matches packets
+        delivered to a logical port.
     type: str
     required: true
     choices:
@@ -43,28 +44,30 @@ options:
       - to-lport
   priority:
     description:
-      - The rule's rank, V(0) to V(32767). The highest one that matches applies.
+      - The priority of the rule, from V(0) to V(32767). The matching rule with the highest priority applies.
     type: int
     required: true
   match:
     description:
-      - The packets that it is about, in the language of ovn-sb(5), Logical_Flow. What OVN cannot read is refused.
-      - C(inport) is known in both directions, C(outport) with O(direction=to-lport) only.
+      - The match expression that selects the packets for the ACL. For the syntax, see the C(Logical_Flow) table in ovn-sb(5). The module
+        rejects expressions that OVN cannot parse.
+      - The C(inport) field is available in both directions. The C(outport) field requires O(direction=to-lport).
     type: str
     required: true
   tier:
     description:
-      - The stage that the rule is in, V(0) to V(3). Stage V(0) is looked at first; where none of its rules decides, the next
-        one is. V(0) where it was never set. Needs OVN 23.06 or newer.
+      - The tier of the ACL, from V(0) (OVN's default) to V(3). OVN evaluates tier V(0) first, and continues with the next tier if no ACL
+        gives a verdict. Requires OVN 23.06 or later.
     type: int
   action:
     description:
-      - What happens to the packets. Needed to make a rule.
-      - V(allow-related) lets replies back. V(allow) does the same where the switch has rules that do, and else nothing but
-        let the packet pass. V(allow-stateless) goes before all others and past connection tracking, so neither replies nor
-        load balancers work without rules for them.
-      - V(drop) says nothing to the sender, V(reject) answers with a TCP reset or an ICMP error.
-      - V(pass) goes on in the next O(tier). Needs OVN 23.06 or newer.
+      - The action for packets that match the ACL. Required when creating the ACL.
+      - V(allow-related) allows the packet and its replies. V(allow) behaves the same on a switch that has stateful ACLs, and otherwise
+        allows only the packet itself.
+      - V(allow-stateless) takes precedence over the other actions and bypasses connection tracking, so replies and load-balanced traffic
+        need their own ACLs.
+      - V(drop) discards the packet silently. V(reject) also sends a TCP reset or an ICMP error to the sender.
+      - V(pass) continues with the ACLs of the next O(tier) (OVN 23.06 or later).
     type: str
     choices:
       - allow
@@ -75,16 +78,16 @@ options:
       - pass
   name:
     description:
-      - The name that stands in the log, at most 63 characters. It does not say which rule this is.
-      - An empty string unsets it.
+      - The name of the ACL in log messages, up to 63 characters. The module does not use the name to identify the ACL.
+      - Use an empty string to clear the value.
     type: str
   log:
     description:
-      - Whether packets that match are logged on their chassis.
+      - Whether to log packets that match the ACL. The chassis that processes a packet writes the log message.
     type: bool
   severity:
     description:
-      - The severity of the log line. V(info) where it was never set.
+      - The severity of the ACL's log messages. OVN's default is V(info).
     type: str
     choices:
       - alert
@@ -94,69 +97,71 @@ options:
       - debug
   meter:
     description:
-      - The meter that limits how much is logged, by name. Rules that name the same one share it, unless it is fair.
-      - An empty string unsets it.
+      - The name of the meter that rate-limits the ACL's log messages. ACLs that use the same meter share its rate, unless the meter has
+        C(fair) enabled.
+      - Use an empty string to clear the value.
     type: str
   label:
     description:
-      - A number of yours in connection tracking for allowed connections, V(0) to V(4294967295). V(0) is none.
-      - Only with O(action=allow) and O(action=allow-related), or with O(sample_new) or O(sample_est), whose numbers it
-        overrides.
+      - A number, from V(0) to V(4294967295), to store in the connection tracking entries of connections that the ACL allows. V(0) means no
+        label.
+      - A label requires O(action=allow), O(action=allow-related), O(sample_new) or O(sample_est). In packet samples, the label overrides
+        the C(metadata) value.
     type: int
   sample_new:
     description:
-      - How packets of new connections that match are reported. Without it they are not.
-      - Needs OVN 24.09 or newer.
+      - The packet sampling settings for new connections that match the ACL. By default, new connections are not sampled.
+      - Requires OVN 24.09 or later.
     type: dict
     suboptions:
       metadata:
         description:
-          - The sample's number, V(1) to V(4294967295), which collectors see as observation point ID. Rules that give the
-            same number share the sample, and say the same collectors.
+          - The observation point ID that collectors receive with each sample, from V(1) to V(4294967295). ACLs with the same value share
+            one C(Sample) row, so they must list the same collectors.
         type: int
       collectors:
         description:
-          - Where the sample goes, the numbers of collectors, see M(overlay.ovn.sample_collector). Exactly these.
-            Needed to make a sample.
+          - The IDs of the collectors that receive the samples. See M(overlay.ovn.sample_collector). The list replaces the existing list.
+            Required when enabling sampling.
         type: list
         elements: int
   sample_est:
     description:
-      - How packets of connections that the rule let in before are reported. Without it they are not.
-      - Needs OVN 24.09 or newer.
+      - The packet sampling settings for established connections that the ACL allowed. By default, established connections are not sampled.
+      - Requires OVN 24.09 or later.
     type: dict
     suboptions:
       metadata:
         description:
-          - The sample's number, V(1) to V(4294967295), which collectors see as observation point ID. Rules that give the
-            same number share the sample, and say the same collectors.
+          - The observation point ID that collectors receive with each sample, from V(1) to V(4294967295). ACLs with the same value share
+            one C(Sample) row, so they must list the same collectors.
         type: int
       collectors:
         description:
-          - Where the sample goes, the numbers of collectors, see M(overlay.ovn.sample_collector). Exactly these.
-            Needed to make a sample.
+          - The IDs of the collectors that receive the samples. See M(overlay.ovn.sample_collector). The list replaces the existing list.
+            Required when enabling sampling.
         type: list
         elements: int
   network_function_group:
     description:
-      - The group of network functions, by name, that what matches is led through, see
-        M(overlay.ovn.network_function_group). Only with O(action=allow) and O(action=allow-related).
-      - Needs OVN 26.03 or newer. An empty string unsets it.
+      - The name of the network function group to redirect matching traffic through. See M(overlay.ovn.network_function_group). Requires
+        O(action=allow) or O(action=allow-related).
+      - Requires OVN 26.03 or later. Use an empty string to clear the value.
     type: str
   options:
     description:
-      - Settings of the rule, each V(true) or V(false), the default.
-      - V(apply-after-lb) applies the rule after load balancing, to the addresses of backends. Only with
-        O(direction=from-lport). Priorities count apart from those of other rules.
-      - V(log-related) logs replies, too. It needs O(log) and a O(label) that no other rule has.
-      - V(persist-established) lets connections that the rule let in go on when its O(match) changes. Only with
-        O(action=allow-related). Needs OVN 25.03 or newer.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The settings in the C(options) column of the ACL. Each key is a boolean that defaults to V(false).
+      - V(apply-after-lb) evaluates the ACL after load balancing, so that it matches backend addresses. Requires O(direction=from-lport).
+        The priorities of such ACLs are independent of those of other ACLs.
+      - V(log-related) also logs reply packets. Requires O(log=true) and a unique O(label).
+      - V(persist-established) keeps established connections allowed when O(match) changes. Requires O(action=allow-related) and OVN 25.03
+        or later.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the ACL.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch
@@ -167,12 +172,12 @@ seealso:
   - module: overlay.ovn.sample_collector
   - module: overlay.ovn.sampling_app
   - name: ovn-nb(5), ACL
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Web servers may be reached on their ports
+- name: Allow HTTP and HTTPS traffic to the web servers
   overlay.ovn.acl:
     port_group: web
     direction: to-lport
@@ -180,7 +185,7 @@ EXAMPLES = r"""
     match: outport == @web && tcp.dst == {80, 443}
     action: allow-related
 
-- name: The same, with an id. Edit the ports later, and it is still this rule that changes
+- name: Give the ACL an ID so that later edits to its match update it in place
   overlay.ovn.acl:
     port_group: web
     id: web-ports
@@ -189,7 +194,7 @@ EXAMPLES = r"""
     match: outport == @web && tcp.dst == {80, 443}
     action: allow-related
 
-- name: And on no others, with a line in the log
+- name: Drop and log all other IP traffic to the web servers
   overlay.ovn.acl:
     port_group: web
     direction: to-lport
@@ -200,13 +205,13 @@ EXAMPLES = r"""
     name: web-drop
     severity: notice
 
-- name: A collector for samples
+- name: Create a sample collector
   overlay.ovn.sample_collector:
     id: 1
     set_id: 100
     probability: 65535
 
-- name: New connections to the web servers are reported
+- name: Sample new connections to the web servers
   overlay.ovn.acl:
     port_group: web
     direction: to-lport
@@ -216,7 +221,7 @@ EXAMPLES = r"""
       metadata: 1001
       collectors: [1]
 
-- name: Remove a rule of a switch
+- name: Delete an ACL from a logical switch
   overlay.ovn.acl:
     switch: sw0
     direction: from-lport
@@ -227,7 +232,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -235,7 +240,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set ACL 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'action=\"reject\"'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -246,8 +251,9 @@ diff:
       after: {action: reject}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -258,8 +264,9 @@ plan:
     names: {add: ["ACL to-lport 900 outport == @web && ip"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add ACL to-lport 900 outport == @web && ip)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,8 +10,8 @@ module: address_set
 short_description: Manage an OVN address set
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Address_Set.
-  - A set is found by its name. A match can say C($NAME) for its addresses.
+  - Creates, updates or deletes an address set in the C(Address_Set) table of the OVN northbound database.
+  - The address set is identified by its name. Match expressions reference the address set as C($NAME).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,42 +27,42 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The set's name. Letters, digits, V(_) and V(.) only, not beginning with a digit.
+      - The name of the address set. The name can contain only letters, digits, V(_) and V(.), and must not begin with a digit.
     type: str
     required: true
   addresses:
     description:
-      - Addresses, networks in CIDR form, or Ethernet addresses; all of one kind, IPv4, IPv6 or Ethernet. Exactly these,
-        unless O(append=true).
-      - A mask need not be a prefix, V(10.0.0.0/255.0.255.0) and V(00:16:3e:00:00:00/ff:ff:ff:00:00:00). What it does not cover
-        must be zero.
+      - The IP addresses, CIDR subnets or MAC addresses in the address set. All items must be of the same type (IPv4, IPv6 or MAC). The list
+        replaces the existing list unless O(append=true).
+      - An address can have an arbitrary bit mask, such as V(10.0.0.0/255.0.255.0) or V(00:16:3e:00:00:00/ff:ff:ff:00:00:00). Address bits
+        outside the mask must be zero.
     type: list
     elements: str
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the address set.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.acl
   - name: ovn-nb(5), Address_Set
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: The networks of the office
+- name: Create an address set for the office networks
   overlay.ovn.address_set:
     name: office
     addresses: [10.20.0.0/16, 10.30.4.7]
 
-- name: One more
+- name: Add a subnet to the address set
   overlay.ovn.address_set:
     name: office
     addresses: [10.40.0.0/16]
     append: true
 
-- name: Remove the set
+- name: Delete the address set
   overlay.ovn.address_set:
     name: office
     state: absent
@@ -70,7 +70,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -78,7 +78,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Address_Set 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'addresses=[\"10.20.0.0/16\",\"10.30.4.7\"]'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -89,8 +89,9 @@ diff:
       after: {addresses: [10.20.0.0/16, 10.30.4.7]}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -101,8 +102,9 @@ plan:
     names: {add: ["Address_Set office"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Address_Set office)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,13 +10,18 @@ module: bfd
 short_description: Manage a BFD session of an OVN logical router
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table BFD.
-  - A session watches whether a neighbour answers. A route or a routing policy that names it is left out while it does not;
-    see the option C(bfd) of M(overlay.ovn.static_route) and C(bfd_sessions) of M(overlay.ovn.router_policy).
-  - A session runs on the chassis that is the port's gateway. On a port without one it never comes up, which is a warning; so is a
-    neighbour in none of the port's subnets. See O(strict).
-  - A session is found by O(logical_port) and O(dst_ip).
-  - What OVN itself writes (C(status)) is neither compared nor shown.
+  - Creates, updates or deletes a BFD session in the C(BFD) table of the OVN northbound database.
+  - A Bidirectional Forwarding Detection (BFD) session monitors a next hop. Static routes and routing policies that reference the session do
+    not use the next hop while the session is down. See the C(bfd) option of M(overlay.ovn.static_route) and the C(bfd_sessions) option of
+    M(overlay.ovn.router_policy).
+  - The BFD session runs on the gateway chassis of the router port, and never comes up on a port without one. The module warns if the port
+    has no gateway chassis, or if the peer is outside the subnets of the port. O(strict=true) turns the warnings into errors.
+  - In OVN 24.03 and later, role-based access control (RBAC) in the southbound database prevents BFD sessions on distributed gateway ports
+    from being reported as up. The module warns when it creates such a session. To use TLS without RBAC, set C(ovn_rbac=false) in the
+    inventory and run the C(overlay.ovn.site) playbook.
+  - The RBAC check requires O(sb_connection), unless the C(overlay.ovn.central) role manages the deployment.
+  - A BFD session is identified by O(logical_port) and O(dst_ip).
+  - The module ignores the C(status) column, which OVN maintains.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -31,49 +36,49 @@ extends_documentation_fragment:
 options:
   logical_port:
     description:
-      - The router port that the session runs on, by name. It must be there, at a router that is enabled, or come with the same
-        task, and it stays as long as a session names it; ovn-northd crashes otherwise.
+      - The name of the logical router port that the BFD session runs on.
+      - The port must exist on an enabled router, or be created in the same M(overlay.ovn.topology) task, and cannot be deleted while a BFD
+        session references it. These restrictions prevent a crash of ovn-northd.
     type: str
     required: true
   dst_ip:
     description:
-      - The neighbour's address, not the port's own.
+      - The IP address of the BFD peer. Must not be an address of the router port itself.
     type: str
     required: true
   min_tx:
     description:
-      - The shortest time between two packets that this side sends, in milliseconds, V(1) or more. V(1000) where it was
-        never set.
+      - The minimum interval between transmitted BFD control packets, in milliseconds. Must be at least V(1). OVN's default is V(1000).
     type: int
   min_rx:
     description:
-      - The shortest time between two packets that this side can receive, in milliseconds. V(1000) where it was never set.
-        With V(0) the neighbour is asked to send none.
+      - The minimum supported interval between received BFD control packets, in milliseconds. V(0) asks the peer to send no packets. OVN's
+        default is V(1000).
     type: int
   detect_mult:
     description:
-      - How many packets may be missing before the neighbour counts as down, V(1) to V(255). V(5) where it was never set.
+      - The number of missed BFD control packets after which the peer is considered down, from V(1) to V(255). OVN's default is V(5).
     type: int
   options:
     description:
-      - Reserved. OVN reads nothing of it yet.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The C(options) column of the BFD session. OVN reserves the column for future use and currently ignores it.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the BFD session.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.static_route
   - module: overlay.ovn.router_policy
   - name: ovn-nb(5), BFD
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Watch the upstream router, and notice within 900 ms that it is gone
+- name: Monitor the upstream router and detect a failure within 900 ms
   overlay.ovn.bfd:
     logical_port: r0-uplink
     dst_ip: 198.18.1.1
@@ -81,7 +86,7 @@ EXAMPLES = r"""
     min_rx: 300
     detect_mult: 3
 
-- name: The default route holds while it answers
+- name: Use the default route only while the BFD session is up
   overlay.ovn.static_route:
     router: r0
     ip_prefix: 0.0.0.0/0
@@ -91,7 +96,7 @@ EXAMPLES = r"""
       logical_port: r0-uplink
       dst_ip: 198.18.1.1
 
-- name: Do not watch it any more; the route stays
+- name: Delete the BFD session and keep the route
   overlay.ovn.bfd:
     logical_port: r0-uplink
     dst_ip: 198.18.1.1
@@ -100,7 +105,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -108,7 +113,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set BFD 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 min_tx=300"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -119,8 +124,9 @@ diff:
       after: {min_tx: 300}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -131,8 +137,9 @@ plan:
     names: {add: ["BFD r0-uplink 198.18.1.1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add BFD r0-uplink 198.18.1.1)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

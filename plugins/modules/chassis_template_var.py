@@ -10,9 +10,10 @@ module: chassis_template_var
 short_description: Manage the template variables of an OVN chassis
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Chassis_Template_Var.
-  - There is one row at most of each chassis. A load balancer or a match that says C(^NAME) means on each chassis what
-    that chassis' row says; on a chassis that has no such variable it means the text itself.
+  - Creates, updates or deletes the template variables of a chassis in the C(Chassis_Template_Var) table of the OVN northbound database.
+    Each chassis has at most one row.
+  - Each chassis replaces C(^NAME) in load balancers and match expressions with its own value of the variable C(NAME). If the chassis does
+    not define the variable, the reference is not expanded.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,43 +28,43 @@ extends_documentation_fragment:
 options:
   chassis:
     description:
-      - The chassis' name, its C(system-id).
+      - The name of the chassis, which is its Open vSwitch C(system-id).
     type: str
     required: true
   variables:
     description:
-      - The variables and their values. Names stand without C(^).
-      - A variable that is the backends of a load balancer has IPv6 addresses in brackets, one that is a virtual address
-        has none.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - A dictionary that maps template variable names, without the C(^) prefix, to their values on the chassis.
+      - Put IPv6 addresses in brackets in a variable that lists load balancer backends, but not in a variable that holds a virtual IP
+        address.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the template variable row.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.load_balancer
   - name: ovn-nb(5), Chassis_Template_Var
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: What differs from chassis to chassis
+- name: Set the template variables of host1
   overlay.ovn.chassis_template_var:
     chassis: host1
     variables:
       NODE_IP: 198.18.0.21
       WEB_BACKENDS: 10.0.0.2:8080,10.0.0.3:8080
 
-- name: One variable goes
+- name: Delete one template variable
   overlay.ovn.chassis_template_var:
     chassis: host1
     variables:
       WEB_BACKENDS: null
 
-- name: Remove the variables of the chassis
+- name: Delete all template variables of host1
   overlay.ovn.chassis_template_var:
     chassis: host1
     state: absent
@@ -71,7 +72,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -79,7 +80,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Chassis_Template_Var 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'variables:NODE_IP=\"198.18.0.21\"'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -90,8 +91,9 @@ diff:
       after: {variables: {NODE_IP: 198.18.0.21}}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -102,8 +104,9 @@ plan:
     names: {add: ["Chassis_Template_Var host1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Chassis_Template_Var host1)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: copp
-short_description: Manage a control plane protection of OVN
+short_description: Manage an OVN control plane protection (CoPP) policy
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Copp.
-  - A protection is found by its name. It says which meters limit the packets that are sent up to ovn-controller.
-  - Logical switches and routers name it.
+  - Creates, updates or deletes a CoPP policy in the C(Copp) table of the OVN northbound database.
+  - A control plane protection (CoPP) policy assigns meters that rate-limit the packets sent to ovn-controller. The CoPP policy is
+    identified by its name.
+  - To apply a CoPP policy, set the C(copp) option of M(overlay.ovn.logical_switch) or M(overlay.ovn.logical_router).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,40 +28,40 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The protection's name.
+      - The name of the control plane protection (CoPP) policy.
     type: str
     required: true
   meters:
     description:
-      - For each kind of packet the name of the meter that limits it. A kind that has none is not limited.
-      - V(arp) and V(arp-resolve) are ARP packets to learn neighbours from, and packets whose next hop must be resolved
-        by ARP.
-      - V(nd-na), V(nd-ns), V(nd-ns-resolve) and V(nd-ra-opts) are the same for IPv6, neighbour advertisements and
-        solicitations to learn from, packets to resolve for, and solicitations that router advertisements answer.
-      - V(dhcpv4-opts) and V(dhcpv6-opts) are requests that OVN answers as DHCP server, V(dhcpv4-relay) those that it
-        passes on (OVN 25.09 or newer), V(dns) DNS queries that OVN answers.
-      - V(icmp4-error), V(icmp6-error), V(tcp-reset) and V(reject) are packets answered with an error, V(reject) those
-        that match an access rule or a load balancer that rejects.
-      - V(bfd) is BFD, V(igmp) IGMP and MLD, V(event-elb) events of load balancers without backends, V(svc-monitor)
-        replies to health checks (OVN 23.09 or newer).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - A dictionary that maps control plane packet types to the names of the meters that rate-limit them. Packet types without a meter are
+        not limited.
+      - V(arp) limits ARP packets that are used to learn neighbours. V(arp-resolve) limits packets whose next hop must be resolved with ARP.
+      - V(nd-na) and V(nd-ns) limit IPv6 neighbour advertisements and solicitations that are used to learn neighbours. V(nd-ns-resolve)
+        limits packets whose IPv6 next hop must be resolved. V(nd-ra-opts) limits router solicitations.
+      - V(dhcpv4-opts), V(dhcpv6-opts) and V(dns) limit the DHCP and DNS requests that OVN answers. V(dhcpv4-relay) limits relayed DHCP
+        requests (OVN 25.09 or later).
+      - V(icmp4-error), V(icmp6-error) and V(tcp-reset) limit packets that OVN answers with an ICMP error or a TCP reset. V(reject) limits
+        packets that an ACL or load balancer rejects.
+      - V(bfd) limits BFD packets, and V(igmp) limits IGMP and MLD packets. V(event-elb) limits events from load balancers without backends.
+        V(svc-monitor) limits health check replies (OVN 23.09 or later).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the CoPP policy.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router
   - module: overlay.ovn.logical_switch
   - module: overlay.ovn.meter
   - name: ovn-nb(5), Copp
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: A hundred packets a second
+- name: Create a meter for 100 packets per second
   overlay.ovn.meter:
     name: copp-100
     unit: pktps
@@ -69,20 +70,20 @@ EXAMPLES = r"""
       - action: drop
         rate: 100
 
-- name: ARP and DHCP are limited
+- name: Rate-limit ARP and DHCP packets
   overlay.ovn.copp:
     name: edge
     meters:
       arp: copp-100
       dhcpv4-opts: copp-100
 
-- name: DHCP is not limited any more
+- name: Remove the rate limit for DHCP packets
   overlay.ovn.copp:
     name: edge
     meters:
       dhcpv4-opts: null
 
-- name: Remove the protection
+- name: Delete the CoPP policy
   overlay.ovn.copp:
     name: edge
     state: absent
@@ -90,7 +91,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -98,7 +99,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Copp 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 meters:arp=copp-100"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -109,8 +110,9 @@ diff:
       after: {meters: {arp: copp-100}}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -121,8 +123,9 @@ plan:
     names: {add: ["Copp edge"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Copp edge)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

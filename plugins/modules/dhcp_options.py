@@ -10,8 +10,9 @@ module: dhcp_options
 short_description: Manage a set of OVN DHCP options
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table DHCP_Options.
-  - The table has no names. This module gives its rows one, in C(external_ids:overlay_name), and finds them by it.
+  - Creates, updates or deletes a DHCP option set in the C(DHCP_Options) table of the OVN northbound database.
+  - OVN has no name column for a DHCP option set, so the module stores the name in C(external_ids:overlay_name) and uses it to identify the
+    row.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -26,48 +27,50 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The set's name, as M(overlay.ovn.logical_switch_port) refers to it.
+      - The name of the DHCP option set. Use the name in the C(dhcpv4_options) or C(dhcpv6_options) option of
+        M(overlay.ovn.logical_switch_port).
     type: str
     required: true
   cidr:
     description:
-      - The network whose addresses the options are for, IPv4 or IPv6. Needed to make a set.
+      - The IPv4 or IPv6 subnet that the DHCP options apply to, in CIDR notation. Required when creating the DHCP option set.
     type: str
   options:
     description:
-      - The options to answer with.
-      - DHCPv4 needs V(server_id) (an address), V(server_mac) (an Ethernet address) and V(lease_time) (seconds), and most
-        networks V(router). DHCPv6 needs V(server_id), which is an Ethernet address there.
-      - DHCPv4, addresses. V(router), V(netmask), V(dns_server), V(ntp_server), V(log_server), V(lpr_server),
-        V(swap_server), V(policy_filter), V(router_solicitation), V(nis_server), V(netbios_name_server), V(next_server),
-        V(tftp_server_address), V(broadcast_address). Several are a list, or
-        written as V({10.0.0.1, 10.0.0.2}).
-      - DHCPv4, routes. V(classless_static_route) and V(ms_classless_static_route) such as
-        V({10.1.0.0/16,10.0.0.254, 0.0.0.0/0,10.0.0.1}), or a list of such pairs.
-      - DHCPv4, numbers. V(mtu) (bytes, V(68) to V(65535)), V(T1), V(T2), V(arp_cache_timeout) and V(tcp_keepalive_interval)
-        (seconds), V(default_ttl), V(tcp_ttl) and V(netbios_node_type) (V(0) to V(255)). V(ip_forward_enable),
-        V(router_discovery) and V(ethernet_encap) are V(0) or V(1).
-      - DHCPv4, texts. V(domain_name), V(hostname), V(wpad), V(bootfile_name), V(bootfile_name_alt) (for iPXE),
-        V(path_prefix), V(tftp_server), and V(domain_search_list), a list, or domains separated by commas. OVN has a text
-        in double quotes, which are added where they are left out.
-      - DHCPv6. V(dns_server), V(domain_search), V(dhcpv6_stateless) (V(true) gives out no addresses), V(fqdn) (needs OVN
-        23.09 or newer).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The DHCP options that OVN sends to clients.
+      - DHCPv4 requires V(server_id) (an IP address), V(server_mac) (a MAC address) and V(lease_time) (seconds). Most networks also need
+        V(router). DHCPv6 requires V(server_id) (a MAC address).
+      - If a required key is missing, OVN does not answer DHCP requests. The module then warns, or fails with O(strict=true).
+      - The DHCPv4 keys V(router), V(dns_server), V(ntp_server), V(log_server), V(lpr_server), V(swap_server), V(policy_filter),
+        V(router_solicitation), V(nis_server), V(netbios_name_server) and V(tftp_server_address) take one or more IP addresses. Write
+        multiple addresses as a YAML list or as V({10.0.0.1, 10.0.0.2}). V(netmask), V(next_server) and V(broadcast_address) take one
+        address.
+      - The DHCPv4 keys V(classless_static_route) and V(ms_classless_static_route) take pairs of a destination and a next hop, as a YAML
+        list or as V({10.1.0.0/16,10.0.0.254, 0.0.0.0/0,10.0.0.1}).
+      - The DHCPv4 key V(mtu) takes V(68) to V(65535) bytes. V(T1), V(T2), V(arp_cache_timeout) and V(tcp_keepalive_interval) are in
+        seconds. V(default_ttl), V(tcp_ttl) and V(netbios_node_type) take V(0) to V(255). V(ip_forward_enable), V(router_discovery) and
+        V(ethernet_encap) take V(0) or V(1).
+      - The DHCPv4 keys V(domain_name), V(hostname), V(wpad), V(bootfile_name), V(bootfile_name_alt) (for iPXE), V(path_prefix) and
+        V(tftp_server) take a string. V(domain_search_list) takes a YAML list or comma-separated domains. OVN requires double quotes around
+        strings, and the module adds them if they are missing.
+      - DHCPv6 supports the keys V(dns_server), V(domain_search), V(dhcpv6_stateless) and V(fqdn) (OVN 23.09 or later). If
+        V(dhcpv6_stateless) is V(true), DHCPv6 assigns no addresses.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the DHCP option set.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch_port
   - name: ovn-nb(5), DHCP_Options
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: DHCPv4 for 10.0.0.0/24
+- name: Create DHCPv4 options for 10.0.0.0/24
   overlay.ovn.dhcp_options:
     name: sw0-v4
     cidr: 10.0.0.0/24
@@ -80,7 +83,7 @@ EXAMPLES = r"""
       domain_name: '"ovn"'
       mtu: 1442
 
-- name: DHCPv6 for the same instances
+- name: Create DHCPv6 options for fd42::/64
   overlay.ovn.dhcp_options:
     name: sw0-v6
     cidr: fd42::/64
@@ -88,7 +91,7 @@ EXAMPLES = r"""
       server_id: 00:16:3e:00:00:01
       dns_server: fd42::1
 
-- name: Remove a set; ports that referred to it have no DHCP any more
+- name: Delete the DHCPv6 options, which disables DHCPv6 on the ports that use them
   overlay.ovn.dhcp_options:
     name: sw0-v6
     state: absent
@@ -96,7 +99,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -104,7 +107,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set DHCP_Options 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'options={\"lease_time\"=\"600\",\"router\"=\"10.0.0.1\"}'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -115,8 +118,9 @@ diff:
       after: {options: {lease_time: "600", router: 10.0.0.1}}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -127,8 +131,9 @@ plan:
     names: {add: ["DHCP_Options sw0-v4"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add DHCP_Options sw0-v4)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

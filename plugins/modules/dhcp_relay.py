@@ -10,11 +10,12 @@ module: dhcp_relay
 short_description: Manage an OVN DHCP relay
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table DHCP_Relay. Needs OVN 24.09 or newer.
-  - A relay passes DHCPv4 requests of a switch's ports to a server elsewhere. Three things belong together, the relay, the
-    option C(dhcp_relay) of M(overlay.ovn.logical_router_port), and the key V(dhcp_relay_port) in C(other_config) of
-    M(overlay.ovn.logical_switch), which names the switch port that joins the router.
-  - A relay is found by its name. Two relays of one name are an error that lists both.
+  - Creates, updates or deletes a DHCP relay in the C(DHCP_Relay) table of the OVN northbound database. Requires OVN 24.09 or later.
+  - A DHCP relay forwards DHCPv4 requests from the ports of a logical switch to an external DHCP server.
+  - To use the relay, set the C(dhcp_relay) option of M(overlay.ovn.logical_router_port). Then set V(dhcp_relay_port) in the C(other_config)
+    option of M(overlay.ovn.logical_switch) to the switch port that connects to the router.
+  - The DHCP relay is identified by its name. OVN allows duplicate names, so if more than one DHCP relay has the name, the task fails and
+    lists their UUIDs.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,39 +30,40 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The relay's name, as M(overlay.ovn.logical_router_port) refers to it.
+      - The name of the DHCP relay. Use the name in the C(dhcp_relay) option of M(overlay.ovn.logical_router_port).
     type: str
     required: true
   servers:
     description:
-      - The DHCPv4 server's address; one, in spite of the column's name. It is asked at port 67. Needed to make a relay.
+      - The IPv4 address of the DHCP server to relay requests to, on port 67. OVN supports only one server. Required when creating the DHCP
+        relay.
     type: str
   options:
     description:
-      - Reserved. OVN reads nothing of it yet.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The C(options) column of the DHCP relay. OVN reserves the column for future use and currently ignores it.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the DHCP relay.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router_port
   - module: overlay.ovn.logical_switch
   - module: overlay.ovn.dhcp_options
   - name: ovn-nb(5), DHCP_Relay
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: The DHCP server of the office
+- name: Create a relay to the office DHCP server
   overlay.ovn.dhcp_relay:
     name: office
     servers: 198.18.1.67
 
-- name: The router port passes requests on to it
+- name: Enable the DHCP relay on the router port
   overlay.ovn.logical_router_port:
     name: r0-sw0
     router: r0
@@ -69,7 +71,7 @@ EXAMPLES = r"""
     networks: [10.0.0.1/24]
     dhcp_relay: office
 
-- name: Requests of the switch's ports go to that router port
+- name: Send DHCP requests from the switch to the relaying router port
   overlay.ovn.logical_switch:
     name: sw0
     other_config:
@@ -78,7 +80,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -86,7 +88,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set DHCP_Relay 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'servers=\"198.18.1.67\"'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -97,8 +99,9 @@ diff:
       after: {servers: 198.18.1.67}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -109,8 +112,9 @@ plan:
     names: {add: ["DHCP_Relay office"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add DHCP_Relay office)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,9 +10,10 @@ module: dns
 short_description: Manage a set of OVN DNS records
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table DNS.
-  - The table has no names. This module gives its rows one, in C(external_ids:overlay_name), and finds them by it.
-  - A switch answers from the sets that M(overlay.ovn.logical_switch) names in its option C(dns_records).
+  - Creates, updates or deletes a DNS record set in the C(DNS) table of the OVN northbound database.
+  - OVN has no name column for a DNS record set, so the module stores the name in C(external_ids:overlay_name) and uses it to identify the
+    row.
+  - To answer DNS queries on a logical switch, list the record set in the C(dns_records) option of M(overlay.ovn.logical_switch).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,36 +28,37 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The set's name, as M(overlay.ovn.logical_switch) refers to it.
+      - The name of the DNS record set. Use the name in the C(dns_records) option of M(overlay.ovn.logical_switch).
     type: str
     required: true
   records:
     description:
-      - Names and what they stand for, a list of addresses, or these separated by spaces or commas, or for names under V(in-addr.arpa) and
-        V(ip6.arpa) a name.
-      - Names are written in lower case, as OVN looks for them.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - A dictionary that maps DNS names to IP addresses. Write multiple addresses as a YAML list, or separate them with spaces or commas.
+        For reverse (PTR) records under V(in-addr.arpa) and V(ip6.arpa), the value is a host name.
+      - DNS names are converted to lowercase, as OVN requires.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   options:
     description:
-      - Settings of the set. V(ovn-owned) set to V(true) refuses questions of the other family for names that are here, so
-        that nobody waits for an answer. Needs OVN 24.03 or newer.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The settings in the C(options) column of the DNS record set. Requires OVN 24.03 or later.
+      - If V(ovn-owned) is V(true), OVN rejects queries for an address family that a listed name lacks, such as AAAA queries for an
+        IPv4-only name, so that clients do not wait for a timeout.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the DNS record set.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch
   - name: ovn-nb(5), DNS
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Two instances find each other by name
+- name: Create DNS records for two instances
   overlay.ovn.dns:
     name: sw0
     records:
@@ -64,12 +66,12 @@ EXAMPLES = r"""
       c2.ovn: 10.0.0.12 fd42::12
       11.0.0.10.in-addr.arpa: c1.ovn
 
-- name: The switch answers from these records
+- name: Serve the DNS records on a logical switch
   overlay.ovn.logical_switch:
     name: sw0
     dns_records: [sw0]
 
-- name: One name goes, the others stay
+- name: Delete one DNS record and keep the others
   overlay.ovn.dns:
     name: sw0
     records:
@@ -78,7 +80,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -86,7 +88,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set DNS 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'records={\"c1.ovn\"=\"10.0.0.11\"}'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -97,8 +99,9 @@ diff:
       after: {records: {c1.ovn: 10.0.0.11}}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -109,8 +112,9 @@ plan:
     names: {add: ["DNS sw0"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add DNS sw0)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

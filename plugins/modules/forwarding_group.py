@@ -10,9 +10,10 @@ module: forwarding_group
 short_description: Manage a forwarding group of an OVN logical switch
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Forwarding_Group.
-  - A group has an address of its own, and the switch spreads what is sent there over the group's ports.
-  - A group is found on its switch by its name. Two groups of one name on one switch are an error that lists both.
+  - Creates, updates or deletes a forwarding group in the C(Forwarding_Group) table of the OVN northbound database.
+  - A forwarding group has a virtual IP and MAC address. The logical switch balances traffic for that address across the ports of the group.
+  - A forwarding group is identified by its name within its logical switch. If the switch has several groups with the name, the task fails
+    and lists them.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,49 +29,50 @@ extends_documentation_fragment:
 options:
   switch:
     description:
-      - The switch that has the group, by name.
+      - The name of the logical switch that the forwarding group belongs to.
     type: str
     required: true
   name:
     description:
-      - The group's name. OVN itself does not use it.
+      - The name of the forwarding group. The name identifies the group and has no effect on traffic.
     type: str
     required: true
   vip:
     description:
-      - The IPv4 address of the group. The switch answers ARP requests for it with O(vmac). Needed to make a group.
+      - The virtual IPv4 address of the forwarding group. The switch answers ARP requests for this address with O(vmac). Required when
+        creating the forwarding group.
     type: str
   vmac:
     description:
-      - The Ethernet address of the group. Needed to make a group.
+      - The virtual MAC address of the forwarding group. Required when creating the forwarding group.
     type: str
   child_port:
     description:
-      - The ports that packets for O(vmac) are spread over, by the names of switch ports. Exactly these, unless
-        O(append=true). At least one. Needed to make a group.
-      - OVN does not check the names; a port that does not exist gets nothing.
+      - The names of the logical switch ports across which the forwarding group balances traffic. The list replaces the existing list unless
+        O(append=true). At least one port is required when creating the group.
+      - OVN does not validate the port names, and cannot deliver traffic to a port that does not exist.
     type: list
     elements: str
   liveness:
     description:
-      - Whether ports that are reached through a tunnel are left out while BFD says that the tunnel is down.
-      - V(false) where it was never set.
+      - Whether to stop forwarding to a remote port of the group while BFD reports that the tunnel to the port is down.
+      - OVN's default is V(false).
     type: bool
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the forwarding group.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch
   - module: overlay.ovn.logical_switch_port
   - name: ovn-nb(5), Forwarding_Group
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Two appliances share an address
+- name: Share a virtual IP address between two appliances
   overlay.ovn.forwarding_group:
     switch: sw0
     name: appliances
@@ -79,14 +81,14 @@ EXAMPLES = r"""
     child_port: [c1-eth0, c2-eth0]
     liveness: true
 
-- name: A third one joins
+- name: Add a third port to the forwarding group
   overlay.ovn.forwarding_group:
     switch: sw0
     name: appliances
     child_port: [c3-eth0]
     append: true
 
-- name: Remove the group
+- name: Delete the forwarding group
   overlay.ovn.forwarding_group:
     switch: sw0
     name: appliances
@@ -95,7 +97,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -103,7 +105,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- add Forwarding_Group 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 child_port '\"c3-eth0\"'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -114,8 +116,9 @@ diff:
       after: {child_port: [c1-eth0, c2-eth0, c3-eth0]}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -126,8 +129,9 @@ plan:
     names: {add: ["Forwarding_Group appliances"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Forwarding_Group appliances)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,13 +10,13 @@ module: gateway_chassis
 short_description: Manage a gateway chassis of an OVN logical router port
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Gateway_Chassis.
-  - A router port that has at least one is a distributed gateway port. Of its chassis the one that is up and has the highest
-    O(priority) handles the traffic.
-  - This is the older way. M(overlay.ovn.ha_chassis_group) does the same for many ports at once, and is what OVN recommends.
-    A port that has both uses the group, so one can move to it without an interruption.
-  - A chassis is found at its router port by O(chassis_name). The row's own C(name), which must be unique, is made of both
-    as C(ovn-nbctl lrp-set-gateway-chassis) does.
+  - Creates, updates or deletes a gateway chassis in the C(Gateway_Chassis) table of the OVN northbound database.
+  - A logical router port with at least one gateway chassis is a distributed gateway port. The available chassis with the highest
+    O(priority) handles the traffic of the port.
+  - OVN recommends HA chassis groups instead, because many ports can share one group. See M(overlay.ovn.ha_chassis_group). A port that has
+    both gateway chassis and an HA chassis group uses the group, so you can migrate without downtime.
+  - A gateway chassis is identified by O(router_port) and O(chassis_name). The module derives the unique C(name) of the row from these
+    options, as C(ovn-nbctl lrp-set-gateway-chassis) does.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -31,50 +31,51 @@ extends_documentation_fragment:
 options:
   router_port:
     description:
-      - The router port that has the gateway, by name.
+      - The name of the logical router port for which the chassis is a gateway.
     type: str
     required: true
   chassis_name:
     description:
-      - The chassis' name, its C(system-id).
+      - The name of the chassis, which is its Open vSwitch C(system-id).
     type: str
     required: true
   priority:
     description:
-      - The chassis' rank among those of the same port, V(0) to V(32767). V(0) where it was never set.
+      - The failover priority of the gateway chassis, from V(0) (OVN's default) to V(32767). The available chassis with the highest priority
+        is the active gateway of the port.
     type: int
   options:
     description:
-      - Reserved. OVN reads nothing of it yet.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The C(options) column of the gateway chassis. OVN reserves the column for future use and currently ignores it.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the gateway chassis.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router_port
   - module: overlay.ovn.ha_chassis_group
   - name: ovn-nb(5), Gateway_Chassis
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: The router's uplink is on host1
+- name: Make host1 the preferred gateway of the uplink port
   overlay.ovn.gateway_chassis:
     router_port: r0-uplink
     chassis_name: host1
     priority: 20
 
-- name: And on host2 while host1 is down
+- name: Add host2 as a standby gateway
   overlay.ovn.gateway_chassis:
     router_port: r0-uplink
     chassis_name: host2
     priority: 10
 
-- name: No longer on host1
+- name: Remove host1 from the gateways of the uplink port
   overlay.ovn.gateway_chassis:
     router_port: r0-uplink
     chassis_name: host1
@@ -83,7 +84,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -91,7 +92,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Gateway_Chassis 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 priority=20"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -102,8 +103,9 @@ diff:
       after: {priority: 20}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -114,8 +116,9 @@ plan:
     names: {add: ["Gateway_Chassis host1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Gateway_Chassis host1)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

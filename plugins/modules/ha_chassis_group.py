@@ -7,13 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ha_chassis_group
-short_description: Manage an OVN group of gateway chassis
+short_description: Manage an OVN HA chassis group for gateway failover
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table HA_Chassis_Group, and its chassis in HA_Chassis.
-  - A group is found by its name, a chassis in it by its own. The chassis that is up and has the highest priority is the
-    gateway.
-  - Chassis join one by one. A run that knows only some of them removes none, unless O(exact=true).
+  - Creates, updates or deletes a high availability (HA) chassis group and its members in the C(HA_Chassis_Group) and C(HA_Chassis) tables
+    of the OVN northbound database.
+  - The available chassis with the highest priority in the group is the active gateway. Groups and their members are identified by name.
+  - Separate tasks can each add their own chassis to a group, because unlisted members are kept unless O(exact=true).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,27 +28,28 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The group's name.
+      - The name of the HA chassis group.
     type: str
     required: true
   ha_chassis:
     description:
-      - Chassis of the group. Those that are not named stay as they are, unless O(exact=true).
+      - The chassis to add to, update in or remove from the HA chassis group. Unlisted members are kept unless O(exact=true).
     type: list
     elements: dict
     suboptions:
       chassis_name:
         description:
-          - The chassis' name, its C(system-id).
+          - The name of the chassis, which is its Open vSwitch C(system-id).
         type: str
         required: true
       priority:
         description:
-          - The chassis' rank, V(0) to V(32767). Needed for a chassis to join.
+          - The failover priority of the chassis, from V(0) to V(32767). The available chassis with the highest priority is active. Required
+            when adding the chassis to the group.
         type: int
       state:
         description:
-          - Whether the chassis is in the group.
+          - Whether the chassis should be a member of the HA chassis group.
         type: str
         choices:
           - present
@@ -56,23 +57,23 @@ options:
         default: present
   exact:
     description:
-      - Whether chassis that O(ha_chassis) does not name leave the group.
+      - Whether to remove members of the HA chassis group that are not listed in O(ha_chassis).
     type: bool
     default: false
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the HA chassis group.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router_port
   - name: ovn-nb(5), HA_Chassis_Group
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Two chassis join, host1 is preferred
+- name: Create an HA chassis group with host1 as the preferred gateway
   overlay.ovn.ha_chassis_group:
     name: gateways
     ha_chassis:
@@ -81,14 +82,14 @@ EXAMPLES = r"""
       - chassis_name: host2
         priority: 10
 
-- name: One leaves
+- name: Remove host1 from the HA chassis group
   overlay.ovn.ha_chassis_group:
     name: gateways
     ha_chassis:
       - chassis_name: host1
         state: absent
 
-- name: Remove the group
+- name: Delete the HA chassis group
   overlay.ovn.ha_chassis_group:
     name: gateways
     state: absent
@@ -96,7 +97,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -104,7 +105,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set HA_Chassis 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 priority=30"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -115,8 +116,9 @@ diff:
       after: {priority: 30}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -127,8 +129,9 @@ plan:
     names: {add: ["HA_Chassis host1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add HA_Chassis host1)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

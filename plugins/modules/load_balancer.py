@@ -10,11 +10,11 @@ module: load_balancer
 short_description: Manage an OVN load balancer
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Load_Balancer.
-  - A balancer is found by its name. Names are not unique in OVN; a task that finds two of one name fails and says their
-    UUIDs.
-  - It works where logical switches, logical routers or load balancer groups name it.
-  - Its health checks are rows of their own, see M(overlay.ovn.load_balancer_health_check).
+  - Creates, updates or deletes a load balancer in the C(Load_Balancer) table of the OVN northbound database.
+  - The load balancer is identified by its name. OVN allows duplicate names, so if more than one load balancer has the name, the task fails
+    and lists their UUIDs.
+  - A load balancer takes effect when it is attached to a logical switch or logical router, directly or through a load balancer group.
+  - To monitor the backends, use M(overlay.ovn.load_balancer_health_check).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,24 +29,25 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The balancer's name.
+      - The name of the load balancer.
     type: str
     required: true
   vips:
     description:
-      - For each virtual address the backends that serve it.
-      - A key is an address, or an address and a port, V(198.18.0.100), V(198.18.0.100:80), V(fd42::100) or
-        V([fd42::100]:80).
-      - A value is a list of backends, separated by commas and no blanks. These are addresses of the key's family, with
-        a port if and only if the key has one, V(10.0.0.2:8080,10.0.0.3:8080) or V([fd42::2]:8080). A list of YAML will do,
-        too. An empty string is no backends.
-      - With V(template) in O(options) both may hold names of variables, V(^VIP:^PORT) and
-        V(^BACKEND1:8080,^BACKEND2:8080), see M(overlay.ovn.chassis_template_var).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - A dictionary that maps each virtual IP address (VIP) of the load balancer to its backends.
+      - Each key is an IP address with an optional port, such as V(198.18.0.100), V(198.18.0.100:80), V(fd42::100) or V([fd42::100]:80). An
+        IPv6 address with a port requires brackets.
+      - Each value is a YAML list or a comma-separated string of backends, such as V(10.0.0.2:8080,10.0.0.3:8080) or V([fd42::2]:8080).
+        Backends must use the address family of the VIP, and must have a port if and only if the VIP has one. An empty string means no
+        backends.
+      - If V(template) is enabled in O(options), VIPs and backends can contain template variables, such as V(^VIP:^PORT) and
+        V(^BACKEND1:8080,^BACKEND2:8080). Define the variables with M(overlay.ovn.chassis_template_var). The module warns about a variable
+        that no chassis defines.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   protocol:
     description:
-      - The protocol of the virtual addresses that have a port. V(tcp) where it was never set.
+      - The transport protocol of the load balancer, for virtual IP addresses that have a port. OVN's default is V(tcp).
     type: str
     choices:
       - tcp
@@ -54,21 +55,20 @@ options:
       - sctp
   ip_port_mappings:
     description:
-      - For each backend, by its address, the logical switch port that it is at, and the source address of health checks
-        to it, as V(PORT:ADDRESS). IPv6 addresses stand in brackets, also as keys, V([fd42::2]) and
+      - A dictionary that maps each backend IP address to V(PORT:ADDRESS), where C(PORT) is the backend's logical switch port and C(ADDRESS)
+        is the source address for health checks. Put IPv6 addresses in brackets in both keys and values, as in V([fd42::2]) and
         V(c1-eth0:[fd42::1]).
-      - The source address is one of the backend's subnet that nobody uses, or that of the router port on the same
-        switch.
-      - V(PORT:ADDRESS:ZONE) is a backend in another availability zone. Needs OVN 26.03 or newer.
-      - Needed for health checks, and for V(distributed) in O(options), where V(PORT) alone is enough without health
-        checks.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The source address must be an unused address in the backend's subnet, or the address of the router port on the same switch.
+      - For a backend in another availability zone, use V(PORT:ADDRESS:ZONE) (OVN 26.03 or later).
+      - The mappings are required for health checks and for V(distributed) in O(options). A distributed load balancer without health checks
+        needs only V(PORT) as the value.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   selection_fields:
     description:
-      - The fields of a packet that say which backend a connection goes to. Exactly these. By default, or with an empty
-        list, Open vSwitch chooses by a hash of its own, which is faster.
-      - V(ipv6_src) and V(ipv6_dst) need OVN 25.03 or newer.
+      - The packet fields that are hashed to select the backend for a connection. The list replaces the existing list. If no fields are set,
+        Open vSwitch uses its own hash, which is faster.
+      - V(ipv6_src) and V(ipv6_dst) require OVN 25.03 or later.
     type: list
     elements: str
     choices:
@@ -82,35 +82,33 @@ options:
       - tp_dst
   options:
     description:
-      - Settings of the balancer.
-      - V(reject) (V(true) or V(false), the default) answers with a TCP reset or an ICMP error where there are no
-        backends.
-      - V(event) (V(true) or V(false), the default) reports packets for which there are no backends. Not together with
+      - The settings in the C(options) column of the load balancer.
+      - V(reject) (boolean, default V(false)) answers with a TCP reset or an ICMP error if a virtual IP address (VIP) has no backends.
+      - V(event) (boolean, default V(false)) raises a controller event for packets to a VIP without backends. Mutually exclusive with
         V(reject).
-      - V(hairpin_snat_ip) is the source address of packets from a backend to itself, one IPv4 address, one IPv6
-        address, or both, separated by a blank. By default it is the virtual address.
-      - V(skip_snat) (V(true) or V(false), the default) exempts connections from C(lb_force_snat_ip) of the router.
-      - V(add_route) (V(true) or V(false), the default) makes neighbouring routers route to the virtual addresses,
-        without static routes or ARP.
-      - V(neighbor_responder) says for which virtual addresses routers answer ARP and neighbour discovery, V(all),
-        V(none), or V(reachable) (the default), those in one of the router's subnets. Templates default to V(none) and
-        cannot have V(reachable).
-      - V(affinity_timeout) is for how many seconds a client stays with its backend, V(1) to V(65535). By default it
-        need not stay.
-      - V(template) (V(true) or V(false), the default) says that O(vips) has variables, V(address-family) (V(ipv4), the
-        default, or V(ipv6)) of which family they are.
-      - V(ct_flush) (V(true) or V(false), the default) ends the connections of backends that go. Needs OVN 23.06 or
-        newer.
-      - V(use_stateless_nat) (V(true) or V(false), the default) is for routers with several distributed gateway ports.
-        Needs OVN 25.03 or newer.
-      - V(distributed) (V(true) or V(false), the default) leads connections to backends on the same chassis only. Needs
-        O(ip_port_mappings), and OVN 26.03 or newer.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - V(hairpin_snat_ip) sets the source address of packets that are load-balanced back to their sender. Use one IPv4 address, one IPv6
+        address, or one of each separated by a space. The default is the VIP.
+      - V(skip_snat) (boolean, default V(false)) exempts the load balancer from the router's C(lb_force_snat_ip) option.
+      - V(add_route) (boolean, default V(false)) lets neighbouring logical routers reach the VIPs without static routes or ARP.
+      - V(neighbor_responder) selects the VIPs for which routers answer ARP and neighbour discovery requests. Use V(all), V(none) or
+        V(reachable) (the default, meaning VIPs in a subnet of the router). Template load balancers default to V(none) and do not support
+        V(reachable).
+      - V(affinity_timeout) enables session affinity, which sends a client to the same backend for V(1) to V(65535) seconds. Affinity is
+        disabled by default.
+      - V(template) (boolean, default V(false)) allows template variables in O(vips). V(address-family) sets the IP version of the variables
+        to V(ipv4) (the default) or V(ipv6).
+      - V(ct_flush) (boolean, default V(false)) flushes the tracked connections of a backend when the backend is removed. Requires OVN 23.06
+        or later.
+      - V(use_stateless_nat) (boolean, default V(false)) uses stateless NAT on routers with multiple distributed gateway ports. Requires OVN
+        25.03 or later.
+      - V(distributed) (boolean, default V(false)) sends connections only to backends on the local chassis. Requires O(ip_port_mappings) and
+        OVN 26.03 or later.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the load balancer.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.chassis_template_var
@@ -119,12 +117,12 @@ seealso:
   - module: overlay.ovn.logical_router
   - module: overlay.ovn.logical_switch
   - name: ovn-nb(5), Load_Balancer
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Two web servers behind one address
+- name: Balance HTTP traffic across two web servers
   overlay.ovn.load_balancer:
     name: web
     protocol: tcp
@@ -134,19 +132,19 @@ EXAMPLES = r"""
     options:
       reject: true
 
-- name: A client stays with its server for ten minutes
+- name: Enable session affinity for ten minutes
   overlay.ovn.load_balancer:
     name: web
     options:
       affinity_timeout: 600
 
-- name: One virtual address goes
+- name: Delete one virtual IP address from the load balancer
   overlay.ovn.load_balancer:
     name: web
     vips:
       "[fd42::100]:80": null
 
-- name: Another address on each chassis, and other servers
+- name: Create a template load balancer with per-chassis addresses and backends
   overlay.ovn.load_balancer:
     name: node-port
     vips:
@@ -155,7 +153,7 @@ EXAMPLES = r"""
       template: true
       address-family: ipv4
 
-- name: Remove the balancer and its health checks
+- name: Delete the load balancer and its health checks
   overlay.ovn.load_balancer:
     name: web
     state: absent
@@ -163,7 +161,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -171,7 +169,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Load_Balancer 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 options:affinity_timeout=600"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -182,8 +180,9 @@ diff:
       after: {options: {affinity_timeout: "600"}}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -194,8 +193,9 @@ plan:
     names: {add: ["Load_Balancer web"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Load_Balancer web)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,10 +10,10 @@ module: load_balancer_group
 short_description: Manage a group of OVN load balancers
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Load_Balancer_Group.
-  - A group is found by its name. Switches and routers that name it use all its balancers, which costs less than naming
-    each.
-  - The table has no notes (C(external_ids)), so a group bears no owner.
+  - Creates, updates or deletes a load balancer group in the C(Load_Balancer_Group) table of the OVN northbound database.
+  - The load balancer group is identified by its name. A logical switch or router that references the group uses all load balancers in the
+    group, which is more efficient than attaching each one separately.
+  - The C(Load_Balancer_Group) table has no C(external_ids) column, so O(owner) is not recorded.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,12 +28,12 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The group's name.
+      - The name of the load balancer group.
     type: str
     required: true
   load_balancer:
     description:
-      - The balancers in the group, by name. Exactly these, unless O(append=true).
+      - The names of the load balancers in the group. The list replaces the existing list unless O(append=true).
     type: list
     elements: str
 seealso:
@@ -41,35 +41,35 @@ seealso:
   - module: overlay.ovn.logical_router
   - module: overlay.ovn.logical_switch
   - name: ovn-nb(5), Load_Balancer_Group
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: A balancer for all nodes
+- name: Create a load balancer for DNS
   overlay.ovn.load_balancer:
     name: dns
     protocol: udp
     vips:
       "198.18.0.53:53": 10.0.0.2:53,10.0.0.3:53
 
-- name: A group with exactly this balancer
+- name: Create a group that contains only the DNS load balancer
   overlay.ovn.load_balancer_group:
     name: cluster
     load_balancer: [dns]
 
-- name: The balancer leaves
+- name: Remove all load balancers from the group
   overlay.ovn.load_balancer_group:
     name: cluster
     load_balancer: []
 
-- name: It joins beside others
+- name: Add a load balancer to the group and keep the existing members
   overlay.ovn.load_balancer_group:
     name: cluster
     load_balancer: [dns]
     append: true
 
-- name: Remove the group and no balancer
+- name: Delete the group and keep its load balancers
   overlay.ovn.load_balancer_group:
     name: cluster
     state: absent
@@ -77,7 +77,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -85,7 +85,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- add Load_Balancer_Group 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 load_balancer 0b1f4c0e-5a53-5d0e-8d8e-6a9f2f3b7c21"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -96,8 +96,9 @@ diff:
       after: {load_balancer: [Load_Balancer dns]}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -108,8 +109,9 @@ plan:
     names: {add: ["Load_Balancer_Group cluster"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Load_Balancer_Group cluster)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

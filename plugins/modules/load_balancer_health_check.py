@@ -10,10 +10,12 @@ module: load_balancer_health_check
 short_description: Manage a health check of an OVN load balancer
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Load_Balancer_Health_Check.
-  - A check is found in its balancer by O(vip). Only backends that answer are used for that virtual address.
-  - Backends are found by O(overlay.ovn.load_balancer#module:ip_port_mappings); one that is not named there is not used.
-  - OVN checks TCP and UDP, neither SCTP nor balancers that are templates.
+  - Creates, updates or deletes a load balancer health check in the C(Load_Balancer_Health_Check) table of the OVN northbound database.
+  - A health check is identified by O(load_balancer) and O(vip). OVN sends traffic for the virtual IP address only to backends that pass the
+    check.
+  - List every backend in the O(overlay.ovn.load_balancer#module:ip_port_mappings) option of the load balancer. OVN does not use backends
+    without a mapping.
+  - OVN supports health checks for TCP and UDP, but not for SCTP or template load balancers.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,38 +30,38 @@ extends_documentation_fragment:
 options:
   load_balancer:
     description:
-      - The balancer that has the check, by name.
+      - The name of the load balancer that the health check belongs to.
     type: str
     required: true
   vip:
     description:
-      - The virtual address and port whose backends are checked, one of the keys of
-        O(overlay.ovn.load_balancer#module:vips), V(198.18.0.100:80) or V([fd42::100]:80).
+      - The virtual IP address and port whose backends are monitored, such as V(198.18.0.100:80) or V([fd42::100]:80). Must be a key in the
+        O(overlay.ovn.load_balancer#module:vips) option of the load balancer.
     type: str
     required: true
   options:
     description:
-      - Settings of the check.
-      - V(interval) is the time between two checks in seconds, V(5) by default.
-      - V(timeout) is how many seconds a backend has to answer, V(3) by default.
-      - V(success_count) is how many checks in a row must succeed until a backend is used, V(1) by default.
-      - V(failure_count) is how many must fail until it is not used any more, V(1) by default.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The timing and thresholds of the health check.
+      - V(interval) is the time between probes, in seconds. The default is V(5).
+      - V(timeout) is the time after which a probe fails, in seconds. The default is V(3).
+      - V(success_count) is the number of consecutive successful probes after which the target is considered online. The default is V(1).
+      - V(failure_count) is the number of failed probes after which the target is considered offline. The default is V(1).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the load balancer health check.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.load_balancer
   - name: ovn-nb(5), Load_Balancer_Health_Check
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: A balancer that knows where its backends are
+- name: Create a load balancer and map its backends to logical ports
   overlay.ovn.load_balancer:
     name: web
     protocol: tcp
@@ -69,7 +71,7 @@ EXAMPLES = r"""
       10.0.0.2: c1-eth0:10.0.0.1
       10.0.0.3: c2-eth0:10.0.0.1
 
-- name: Only backends that answer are used
+- name: Check the health of the backends every ten seconds
   overlay.ovn.load_balancer_health_check:
     load_balancer: web
     vip: 198.18.0.100:80
@@ -77,7 +79,7 @@ EXAMPLES = r"""
       interval: 10
       failure_count: 3
 
-- name: Use all backends again
+- name: Delete the health check so that all backends receive traffic
   overlay.ovn.load_balancer_health_check:
     load_balancer: web
     vip: 198.18.0.100:80
@@ -86,7 +88,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -94,7 +96,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Load_Balancer_Health_Check 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 options:interval=10"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -105,8 +107,9 @@ diff:
       after: {options: {interval: "10"}}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -117,8 +120,9 @@ plan:
     names: {add: ["Load_Balancer_Health_Check 198.18.0.100:80"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Load_Balancer_Health_Check 198.18.0.100:80)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,8 +10,9 @@ module: logical_router
 short_description: Manage an OVN logical router
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Logical_Router.
-  - A router is found by its name. Two routers of one name are an error that lists both.
+  - Creates, updates or deletes a logical router in the C(Logical_Router) table of the OVN northbound database.
+  - The logical router is identified by its name. OVN allows duplicate names, so if more than one logical router has the name, the task
+    fails and lists their UUIDs.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,60 +29,67 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The router's name.
+      - The name of the logical router.
     type: str
     required: true
   enabled:
     description:
-      - Whether the router passes packets. A router on which it was never set does.
+      - Whether the logical router is administratively enabled and forwards packets. OVN's default is V(true).
     type: bool
   load_balancer:
     description:
-      - The load balancers of the router, by name. Exactly these, unless O(append=true); an empty list takes all away.
+      - The names of the load balancers to attach to the logical router. The list replaces the existing list unless O(append=true). An empty
+        list detaches all load balancers.
     type: list
     elements: str
   load_balancer_group:
     description:
-      - The groups of load balancers of the router, by name. Exactly these, unless O(append=true); an empty list takes all
-        away.
+      - The names of the load balancer groups to attach to the logical router. The list replaces the existing list unless O(append=true). An
+        empty list detaches all groups.
     type: list
     elements: str
   copp:
     description:
-      - The control plane protection of the router, by the name of its row of Copp. It limits the packets that go to
-        ovn-controller.
-      - An empty string unsets it.
+      - The name of the control plane protection (CoPP) policy that rate-limits packets from the logical router to ovn-controller. See
+        M(overlay.ovn.copp).
+      - Use an empty string to clear the value.
     type: str
   options:
     description:
-      - Settings of the router.
-      - V(chassis) makes it a gateway router on that chassis (its C(system-id)). Its ports then have no gateways of their own.
-      - Translation. V(dnat_force_snat_ip) and V(lb_force_snat_ip) are the addresses that packets get as their source once
-        their destination was translated or balanced on a gateway router, at most one IPv4 and one IPv6 address separated by
-        a space; the latter may also be V(router_ip). V(snat-ct-zone) fixes the conntrack zone of SNAT, V(0) to V(65535).
-        V(ct-zone-limit) is the number of connections that are tracked, V(0) any number (needs OVN 24.09 or newer).
-        V(ct-commit-all) tracks all traffic where any is translated (needs OVN 25.03 or newer).
-      - Neighbours. V(dynamic_neigh_routers) asks other routers for their Ethernet addresses instead of knowing them all.
-        V(always_learn_from_arp_request) set to V(false) learns only from requests that are for the router itself.
-        V(mac_binding_age_threshold) is how many seconds learned addresses are kept, one number or V(CIDR:SECONDS) separated
-        by semicolons. V(disable_garp_rarp) announces no addresses on ports of the peers (needs OVN 26.03 or newer).
-      - V(mcast_relay) forwards multicast between its switches.
-      - Dynamic routing (needs OVN 25.03 or newer). V(dynamic-routing) tells routes to and learns them from routing daemons
-        on the chassis. V(dynamic-routing-redistribute) lists what is told, separated by commas, of V(connected),
-        V(connected-as-host), V(static), V(nat) and V(lb). V(dynamic-routing-vrf-name) names the VRF,
-        V(dynamic-routing-redistribute-local-only) tells a route only where its port is (needs OVN 25.09 or newer). With OVN
-        26.03 or newer also V(dynamic-routing-vrf-id), V(dynamic-routing-no-learning), V(dynamic-routing-v4-prefix-nexthop)
-        and V(dynamic-routing-v6-prefix-nexthop).
-      - Interconnection. V(ic-route-filter-adv) and V(ic-route-filter-learn) are the networks, separated by commas, whose
-        routes are told and learned (need OVN 25.09 or newer); V(ic-route-deny-adv) and V(ic-route-deny-learn) those whose
-        are not (need OVN 26.03 or newer).
-      - V(requested-tnl-key) fixes the tunnel key, V(1) to V(16777215).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The settings in the C(options) column of the logical router.
+      - V(chassis) makes the router a gateway router that is bound to the chassis with the given C(system-id). OVN then ignores the gateway
+        chassis of the router's ports.
+      - On a gateway router, V(dnat_force_snat_ip) and V(lb_force_snat_ip) set the source address of packets after DNAT and after load
+        balancing, respectively. Use at most one IPv4 and one IPv6 address, separated by a space. V(lb_force_snat_ip) also accepts
+        V(router_ip).
+      - V(snat-ct-zone) sets the connection tracking zone for SNAT, from V(0) to V(65535). V(ct-zone-limit) limits the number of tracked
+        connections, and V(0) means unlimited (OVN 24.09 or later). V(ct-commit-all) tracks all connections on a router that uses stateful
+        NAT (OVN 25.03 or later).
+      - V(dynamic_neigh_routers) resolves the MAC addresses of neighbouring routers on demand instead of prepopulating them. If
+        V(always_learn_from_arp_request) is V(false), the router learns new MAC bindings only from requests for its own addresses.
+      - V(mac_binding_age_threshold) sets the lifetime of learned MAC bindings, as a number of seconds or as V(CIDR:SECONDS) items separated
+        by semicolons. V(disable_garp_rarp) disables gratuitous ARP and RARP announcements on the router's peer ports (OVN 26.03 or later).
+      - V(mcast_relay) forwards multicast traffic between the switches connected to the router.
+      - V(dynamic-routing) exchanges routes with routing daemons on the chassis (OVN 25.03 or later). V(dynamic-routing-redistribute)
+        selects the routes to advertise, as a comma-separated list of V(connected), V(connected-as-host), V(static), V(nat) and V(lb).
+        V(dynamic-routing-vrf-name) sets the VRF name.
+      - V(dynamic-routing-redistribute-local-only) advertises a route only on the chassis that hosts the route's port (OVN 25.09 or later).
+        OVN 26.03 adds V(dynamic-routing-vrf-id), V(dynamic-routing-no-learning), V(dynamic-routing-v4-prefix-nexthop) and
+        V(dynamic-routing-v6-prefix-nexthop).
+      - Before OVN 25.03.2 and 25.09.1, role-based access control (RBAC) in the southbound database prevents chassis from storing learned
+        routes. The module warns if you enable V(dynamic-routing) on an affected deployment. To use TLS without RBAC, set C(ovn_rbac=false)
+        in the inventory and run the C(overlay.ovn.site) playbook. The RBAC check requires O(sb_connection), unless the
+        C(overlay.ovn.central) role manages the deployment.
+      - For OVN interconnection, V(ic-route-filter-adv) and V(ic-route-filter-learn) list the comma-separated prefixes that may be
+        advertised and learned (OVN 25.09 or later). V(ic-route-deny-adv) and V(ic-route-deny-learn) list the prefixes to exclude (OVN 26.03
+        or later).
+      - V(requested-tnl-key) requests a specific tunnel key for the router, from V(1) to V(16777215).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the logical router.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router_port
@@ -89,25 +97,25 @@ seealso:
   - module: overlay.ovn.nat
   - module: overlay.ovn.router_policy
   - name: ovn-nb(5), Logical_Router
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: A distributed router
+- name: Create a distributed router
   overlay.ovn.logical_router:
     name: r0
     options:
       always_learn_from_arp_request: false
       dynamic_neigh_routers: true
 
-- name: A gateway router on one chassis
+- name: Create a gateway router on host1
   overlay.ovn.logical_router:
     name: gw0
     options:
       chassis: host1
 
-- name: Remove the router, its ports, routes, policies and NAT rules
+- name: Delete the router with its ports, routes, policies and NAT rules
   overlay.ovn.logical_router:
     name: r0
     state: absent
@@ -115,7 +123,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -123,7 +131,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- --id=4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 create Logical_Router 'name=\"r0\"'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -134,8 +142,9 @@ diff:
       after: {name: r0}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -146,8 +155,9 @@ plan:
     names: {add: ["Logical_Router r0"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router r0)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

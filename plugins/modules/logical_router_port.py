@@ -10,10 +10,10 @@ module: logical_router_port
 short_description: Manage a port of an OVN logical router
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Logical_Router_Port.
-  - A port is found by its name, which is unique in the whole database. A port that is on another router is an error; it
-    is not moved.
-  - What OVN itself writes (C(ipv6_prefix), C(status)) is neither compared nor shown.
+  - Creates, updates or deletes a logical router port in the C(Logical_Router_Port) table of the OVN northbound database.
+  - A logical router port is identified by its name, which is unique across the database. If the port exists on another router, the task
+    fails instead of moving the port.
+  - The module ignores the C(ipv6_prefix) and C(status) columns, which OVN maintains.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,97 +28,101 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The port's name. The switch port that joins it names it in its option V(router-port).
+      - The name of the logical router port. To connect a logical switch, use the name as V(router-port) in the options of a switch port.
     type: str
     required: true
   router:
     description:
-      - The router that has the port, by name. Needed to make a port.
-      - With O(state=absent) it may be left out; if it is given, a port of another router is left alone.
+      - The name of the logical router that the port belongs to. Required when creating the port.
+      - With O(state=absent), O(router) is optional. If set, the port is deleted only if it belongs to that router.
     type: str
   mac:
     description:
-      - The port's Ethernet address. Needed to make a port.
+      - The MAC address of the logical router port. Required when creating the port.
     type: str
   networks:
     description:
-      - The port's addresses with their prefix lengths, such as V(10.0.0.1/24). Exactly these.
-      - Needed to make a port, but for OVN 25.03 or newer, where it may have its IPv6 link-local address alone.
+      - The IP addresses of the logical router port, with prefix lengths, such as V(10.0.0.1/24). The list replaces the existing list.
+      - Before OVN 25.03, at least one address is required when creating the port. Newer releases allow a port with only its IPv6 link-local
+        address.
     type: list
     elements: str
   peer:
     description:
-      - For a port that joins two routers directly, the name of the port on the other router, whose C(peer) is this one.
-      - An empty string unsets it.
+      - The name of the peer port, for a direct connection between two logical routers. Each of the two ports must name the other as its
+        peer.
+      - Use an empty string to clear the value.
     type: str
   enabled:
     description:
-      - Whether the port passes packets. A port on which it was never set does.
+      - Whether the logical router port is administratively enabled and forwards packets. OVN's default is V(true).
     type: bool
   ha_chassis_group:
     description:
-      - The group of chassis that can be the gateway of this port, by name. It makes the port a distributed gateway
-        port. Where the port has chassis of M(overlay.ovn.gateway_chassis) too, OVN ignores those.
-      - An empty string unsets it.
+      - The name of the HA chassis group that provides the gateways of the router port. Setting a group makes the port a distributed gateway
+        port, and OVN then ignores any chassis set with M(overlay.ovn.gateway_chassis).
+      - Use an empty string to clear the value.
     type: str
   dhcp_relay:
     description:
-      - The relay that passes DHCPv4 requests of the port's switch on, by name. Needs OVN 24.09 or newer.
-      - An empty string unsets it.
+      - The name of the DHCP relay that forwards DHCPv4 requests from the switch connected to the router port. See
+        M(overlay.ovn.dhcp_relay). Requires OVN 24.09 or later.
+      - Use an empty string to clear the value.
     type: str
   ipv6_ra_configs:
     description:
-      - What the port says in IPv6 router advertisements.
-      - V(address_mode) is V(slaac) (make an address of the prefix), V(dhcpv6_stateful) (ask DHCPv6 for one) or
-        V(dhcpv6_stateless) (make one, and ask DHCPv6 for the rest). Without it the port says nothing.
-      - V(send_periodic) sends them unasked, at least V(min_interval) and at most V(max_interval) seconds apart (V(3) or more
-        and V(4) to V(1800), by default V(200) and V(600)).
-      - V(mtu) is in bytes, V(1280) or more. V(rdnss) is the address of one DNS server, V(dnssl) are domains to search,
-        separated by commas.
-      - V(router_preference) is V(HIGH), V(MEDIUM) or V(LOW). V(route_info) lists routes such as
+      - The IPv6 router advertisement settings of the logical router port.
+      - V(address_mode) is V(slaac) (clients derive addresses from the prefix), V(dhcpv6_stateful) (clients get addresses from DHCPv6) or
+        V(dhcpv6_stateless) (SLAAC for addresses, DHCPv6 for other settings). Without V(address_mode), the port sends no advertisements.
+      - V(send_periodic) enables unsolicited advertisements. The time between them ranges from V(min_interval) (at least V(3) seconds,
+        default V(200)) to V(max_interval) (V(4) to V(1800) seconds, default V(600)).
+      - V(mtu) is the advertised MTU, at least V(1280) bytes. V(rdnss) is the address of one DNS server. V(dnssl) is a comma-separated list
+        of DNS search domains.
+      - V(router_preference) is V(HIGH), V(MEDIUM) or V(LOW). V(route_info) lists the routes to advertise, such as
         V(HIGH-fd42:1::/48,LOW-fd42:2::/48).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   options:
     description:
-      - Settings of the port. Values of yes and no are V(true) and V(false).
-      - V(gateway_mtu) is the largest packet that may leave, in bytes, V(68) to V(65535); larger ones are answered with an
-        ICMP error, but for those that match V(gateway_mtu_bypass).
-      - Gateways on a physical VLAN. V(redirect-type) set to V(bridged) on a gateway port (or V(overlay), the default), or
-        V(reside-on-redirect-chassis) on a port to instances, sends packets to the gateway over the physical network.
-        V(centralize_routing) of OVN 24.09 routes all of a gateway port's network on its chassis; newer ones find out by
-        themselves.
-      - V(route_table) is the table of M(overlay.ovn.static_route) where packets from this port look first.
-      - V(prefix_delegation) asks for an IPv6 prefix on a gateway port, V(prefix) uses one on this port. V(mcast_flood) sends
-        all multicast there.
-      - Routing daemons. V(routing-protocols) (V(BGP), V(BFD), separated by a comma) sends these protocols to the switch port
-        V(routing-protocol-redirect) (need OVN 24.09 or newer).
-      - Dynamic routing, on a router that has it on (needs OVN 25.03 or newer). V(dynamic-routing-redistribute),
-        V(dynamic-routing-redistribute-local-only) (OVN 25.09 or newer) and V(dynamic-routing-no-learning) (OVN 26.03 or
-        newer) go before the router's. V(dynamic-routing-maintain-vrf) makes ovn-controller keep the VRF,
-        V(dynamic-routing-port-name) learns only what came through the interface of that port.
-      - Interconnection. V(ic-route-tag), V(ic-route-filter-tag) (OVN 25.03 or newer), V(ic-route-filter-adv),
-        V(ic-route-filter-learn) (OVN 25.09 or newer), V(ic-route-deny-adv), V(ic-route-deny-learn) (OVN 26.03 or newer).
-        V(requested-chassis) puts the port of a transit router on a remote chassis (OVN 25.03 or newer).
-      - V(requested-tnl-key) fixes the tunnel key, V(1) to V(32767).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The settings in the C(options) column of the logical router port. Boolean keys take V(true) or V(false).
+      - V(gateway_mtu) is the maximum size of outgoing packets, from V(68) to V(65535) bytes. OVN answers larger packets with an ICMP error,
+        unless they match the expression in V(gateway_mtu_bypass).
+      - On VLAN-backed networks, packets can reach the gateway chassis over the physical network instead of a tunnel. Either change
+        V(redirect-type) on the gateway port from V(overlay) (the default) to V(bridged), or enable V(reside-on-redirect-chassis) on the
+        port that faces the instances.
+      - In OVN 24.09, V(centralize_routing) performs all routing for the network of a gateway port on the gateway chassis. Later releases
+        decide this automatically.
+      - V(route_table) selects the routing table for packets that enter through the port. See M(overlay.ovn.static_route).
+      - V(prefix_delegation) requests a delegated IPv6 prefix through a gateway port, and V(prefix) assigns a delegated prefix to the port.
+        V(mcast_flood) forwards all multicast traffic to the port.
+      - V(routing-protocols) is a comma-separated list of V(BGP) and V(BFD). OVN redirects these protocols to a routing daemon on the switch
+        port named in V(routing-protocol-redirect) (OVN 24.09 or later).
+      - On a router with dynamic routing (OVN 25.03 or later), V(dynamic-routing-redistribute), V(dynamic-routing-redistribute-local-only)
+        (OVN 25.09 or later) and V(dynamic-routing-no-learning) (OVN 26.03 or later) override the settings of the router.
+      - V(dynamic-routing-maintain-vrf) lets ovn-controller manage the VRF. V(dynamic-routing-port-name) restricts route learning to the
+        interface of the named port.
+      - OVN interconnection uses V(ic-route-tag) and V(ic-route-filter-tag) (OVN 25.03 or later), V(ic-route-filter-adv) and
+        V(ic-route-filter-learn) (OVN 25.09 or later), and V(ic-route-deny-adv) and V(ic-route-deny-learn) (OVN 26.03 or later).
+        V(requested-chassis) binds a transit router port to a remote chassis (OVN 25.03 or later).
+      - V(requested-tnl-key) requests a specific tunnel key for the port, from V(1) to V(32767).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the logical router port.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router
   - module: overlay.ovn.ha_chassis_group
   - module: overlay.ovn.gateway_chassis
   - name: ovn-nb(5), Logical_Router_Port
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: The port to the instances, which advertises its prefix
+- name: Create an internal router port that sends IPv6 router advertisements
   overlay.ovn.logical_router_port:
     name: r0-sw0
     router: r0
@@ -128,7 +132,7 @@ EXAMPLES = r"""
       address_mode: slaac
       send_periodic: true
 
-- name: The port to the uplink, on whichever chassis of the group is up and has the highest priority
+- name: Create an uplink port with gateway failover
   overlay.ovn.logical_router_port:
     name: r0-uplink
     router: r0
@@ -136,7 +140,7 @@ EXAMPLES = r"""
     networks: [198.18.1.100/24]
     ha_chassis_group: gateways
 
-- name: Remove the port
+- name: Delete the logical router port
   overlay.ovn.logical_router_port:
     name: r0-uplink
     state: absent
@@ -144,7 +148,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -152,7 +156,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Logical_Router_Port 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'mac=\"00:16:3e:00:00:01\"'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -163,8 +167,9 @@ diff:
       after: {mac: "00:16:3e:00:00:01"}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -175,8 +180,9 @@ plan:
     names: {add: ["Logical_Router_Port r0-sw0"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router_Port r0-sw0)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

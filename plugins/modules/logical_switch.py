@@ -10,8 +10,9 @@ module: logical_switch
 short_description: Manage an OVN logical switch
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Logical_Switch.
-  - A switch is found by its name. Two switches of one name are an error that lists both.
+  - Creates, updates or deletes a logical switch in the C(Logical_Switch) table of the OVN northbound database.
+  - The logical switch is identified by its name. OVN allows duplicate names, so if more than one logical switch has the name, the task
+    fails and lists their UUIDs.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,61 +29,63 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The switch's name.
+      - The name of the logical switch.
     type: str
     required: true
   other_config:
     description:
-      - Settings of the switch.
-      - Addresses that OVN gives out. V(subnet) is an IPv4 network such as V(10.0.0.0/24), V(exclude_ips) the addresses and
-        ranges of it to leave out such as V(10.0.0.1 10.0.0.100..10.0.0.199), V(ipv6_prefix) a prefix such as V(fd42::).
-        V(mac_only) gives out Ethernet addresses alone. V(dhcp_relay_port) names the port of type router whose relay answers
-        DHCP (needs OVN 24.09 or newer).
-      - Multicast. V(mcast_snoop) forwards a group to those who joined it, V(mcast_flood_unregistered) floods groups that
-        nobody joined, V(mcast_querier) asks who is there, as V(mcast_eth_src), V(mcast_ip4_src) and V(mcast_ip6_src), each
-        V(mcast_query_interval) seconds (V(1) to V(3600)) with V(mcast_query_max_response) seconds to answer (V(1) to
-        V(10)). V(mcast_table_size) is the number of groups (V(1) to V(32766), by default V(2048)), V(mcast_idle_timeout)
-        the seconds until one is forgotten (V(15) to V(3600), by default V(300)).
-      - Limits. V(fdb_age_threshold) is how many seconds a learned Ethernet address is kept (V(0) for ever; needs OVN 23.09
-        or newer), V(ct-zone-limit) the connections that are tracked per port (V(0) any number; needs OVN 24.09 or newer).
-      - Traffic. V(vlan-passthru) lets tagged frames through. V(broadcast-arps-to-all-routers) set to V(false) sends ARP
-        requests for unknown addresses to unknown ports only (needs OVN 23.06 or newer).
-        V(enable-stateless-acl-with-lb) makes stateless rules work beside load balancers (needs OVN 25.09 or newer).
-      - EVPN. V(dynamic-routing-vni) (V(0) to V(16777215); needs OVN 25.09 or newer) joins the switch to the domain with
-        that VNI, with V(dynamic-routing-redistribute) (V(fdb), V(ip)), V(dynamic-routing-fdb-prefer-local), and with
-        OVN 26.03 or newer V(dynamic-routing-bridge-ifname), V(dynamic-routing-vxlan-ifname),
-        V(dynamic-routing-advertise-ifname) and V(dynamic-routing-arp-prefer-local).
-      - V(requested-tnl-key) fixes the tunnel key, V(1) to V(16777215). V(interconn-ts) and V(ic-vxlan_mode) are written by
-        ovn-ic.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The settings in the C(other_config) column of the logical switch.
+      - For dynamic address assignment, set V(subnet) to an IPv4 subnet such as V(10.0.0.0/24), and V(ipv6_prefix) to a prefix such as
+        V(fd42::). V(exclude_ips) lists addresses and ranges that OVN must not assign, such as V(10.0.0.1 10.0.0.100..10.0.0.199).
+        V(mac_only) assigns only MAC addresses.
+      - V(dhcp_relay_port) names the switch port that connects to a router port with a DHCP relay (OVN 24.09 or later).
+      - V(mcast_snoop) enables multicast snooping, which forwards multicast traffic only to group members. V(mcast_flood_unregistered)
+        floods traffic for groups without members. V(mcast_table_size) is the maximum number of groups (V(1) to V(32766), default V(2048)).
+        V(mcast_idle_timeout) is the lifetime of an idle group (V(15) to V(3600) seconds, default V(300)).
+      - V(mcast_querier) sends multicast membership queries from the addresses V(mcast_eth_src), V(mcast_ip4_src) and V(mcast_ip6_src).
+        V(mcast_query_interval) is the time between queries (V(1) to V(3600) seconds), and V(mcast_query_max_response) is the maximum
+        response time (V(1) to V(10) seconds).
+      - V(fdb_age_threshold) is the lifetime of learned MAC addresses in seconds (OVN 23.09 or later). V(ct-zone-limit) is the maximum
+        number of tracked connections per port (OVN 24.09 or later). For both keys, V(0) means unlimited.
+      - V(vlan-passthru) allows VLAN-tagged frames. If V(broadcast-arps-to-all-routers) is V(false), ARP requests for unknown addresses are
+        sent only to ports with the address C(unknown) (OVN 23.06 or later). V(enable-stateless-acl-with-lb) lets stateless ACLs work
+        together with load balancers (OVN 25.09 or later).
+      - V(dynamic-routing-vni) connects the switch to the EVPN domain with the given VNI, from V(0) to V(16777215) (OVN 25.09 or later).
+        Related EVPN keys are V(dynamic-routing-redistribute) (V(fdb), V(ip)) and V(dynamic-routing-fdb-prefer-local). OVN 26.03 adds
+        V(dynamic-routing-bridge-ifname), V(dynamic-routing-vxlan-ifname), V(dynamic-routing-advertise-ifname) and
+        V(dynamic-routing-arp-prefer-local).
+      - V(requested-tnl-key) requests a specific tunnel key for the switch, from V(1) to V(16777215). ovn-ic maintains V(interconn-ts) and
+        V(ic-vxlan_mode).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   load_balancer:
     description:
-      - The load balancers of the switch, by name. Exactly these, unless O(append=true); an empty list takes all away.
+      - The names of the load balancers to attach to the logical switch. The list replaces the existing list unless O(append=true). An empty
+        list detaches all load balancers.
     type: list
     elements: str
   load_balancer_group:
     description:
-      - The groups of load balancers of the switch, by name. Exactly these, unless O(append=true); an empty list takes all
-        away.
+      - The names of the load balancer groups to attach to the logical switch. The list replaces the existing list unless O(append=true). An
+        empty list detaches all groups.
     type: list
     elements: str
   dns_records:
     description:
-      - The sets of DNS records that the switch answers from, by the names that M(overlay.ovn.dns) gave them.
-      - Exactly these, unless O(append=true); an empty list takes all away.
+      - The names of the DNS record sets that the logical switch uses to answer DNS queries. See M(overlay.ovn.dns).
+      - The list replaces the existing list unless O(append=true). An empty list detaches all record sets.
     type: list
     elements: str
   copp:
     description:
-      - The control plane protection of the switch, by the name of its row of Copp. It limits the packets that go to
-        ovn-controller.
-      - An empty string unsets it.
+      - The name of the control plane protection (CoPP) policy that rate-limits packets from the logical switch to ovn-controller. See
+        M(overlay.ovn.copp).
+      - Use an empty string to clear the value.
     type: str
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the logical switch.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch_port
@@ -91,26 +94,26 @@ seealso:
   - module: overlay.ovn.acl
   - module: overlay.ovn.dns
   - name: ovn-nb(5), Logical_Switch
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: A switch that gives addresses of 10.0.0.0/24 to its ports
+- name: Create a switch that assigns addresses from 10.0.0.0/24
   overlay.ovn.logical_switch:
     name: sw0
     other_config:
       subnet: 10.0.0.0/24
       exclude_ips: 10.0.0.1
 
-- name: No addresses are given out any more, other settings stay
+- name: Disable address assignment and keep the other switch settings
   overlay.ovn.logical_switch:
     name: sw0
     other_config:
       subnet:
       exclude_ips:
 
-- name: Remove the switch and all that hangs at it
+- name: Delete the switch with its ports and rules
   overlay.ovn.logical_switch:
     name: sw0
     state: absent
@@ -118,7 +121,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -126,7 +129,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- --id=4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 create Logical_Switch 'name=\"sw0\"'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -137,8 +140,9 @@ diff:
       after: {name: sw0}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -149,8 +153,9 @@ plan:
     names: {add: ["Logical_Switch sw0"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Switch sw0)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

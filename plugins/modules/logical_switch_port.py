@@ -10,11 +10,11 @@ module: logical_switch_port
 short_description: Manage a port of an OVN logical switch
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Logical_Switch_Port.
-  - A port is found by its name, which is unique in the whole database. A port that is in another switch is an error; it
-    is not moved.
-  - What OVN itself writes (C(up), C(dynamic_addresses), and C(tag) where it follows from O(tag_request)) is neither
-    compared nor shown.
+  - Creates, updates or deletes a logical switch port in the C(Logical_Switch_Port) table of the OVN northbound database.
+  - A logical switch port is identified by its name, which is unique across the database. If the port exists on another switch, the task
+    fails instead of moving the port.
+  - The module ignores the columns that OVN maintains, which are C(up), C(dynamic_addresses), and C(tag) if it is derived from
+    O(tag_request).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -30,24 +30,25 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The port's name. For an instance's port it is also the C(iface-id) on its chassis.
+      - The name of the logical switch port. For a VM or container, the name must match the C(iface-id) of its Open vSwitch interface.
     type: str
     required: true
   switch:
     description:
-      - The switch that has the port, by name. Needed to make a port.
-      - With O(state=absent) it may be left out; if it is given, a port of another switch is left alone.
+      - The name of the logical switch that the port belongs to. Required when creating the port.
+      - With O(state=absent), O(switch) is optional. If set, the port is deleted only if it belongs to that switch.
     type: str
   type:
     description:
-      - What the port is. An empty string, which is what a new port is, stands for the interface of an instance.
-      - V(router) joins a router and needs V(router-port) in O(options). V(switch) joins another switch, see O(peer), and
-        needs OVN 25.03 or newer.
-      - V(localnet) joins the physical network that V(network_name) in O(options) names, on every chassis that has a bridge
-        for it; V(l2gateway) does so on the one chassis V(l2gateway-chassis). V(vtep) joins a hardware gateway.
-      - V(localport) is on every chassis, with the same address. V(external) is not in OVN at all, but gets DHCP and the
-        like from O(ha_chassis_group). V(virtual) is an address that moves between other ports. V(remote) is on the other
-        side of an interconnection, and made by ovn-ic.
+      - The type of the logical switch port. An empty string, the default for a new port, means the interface of a VM or container (VIF).
+      - V(router) connects to a logical router and requires V(router-port) in O(options). V(switch) connects to the port of another logical
+        switch that is set in O(peer) (OVN 25.03 or later).
+      - V(localnet) connects to the physical network named by V(network_name) in O(options), on every chassis that has a bridge mapping for
+        that network. V(l2gateway) connects to the physical network only on the chassis named by V(l2gateway-chassis). V(vtep) connects to a
+        hardware VTEP gateway.
+      - A V(localport) port exists on every chassis with the same address. An V(external) port represents a device outside OVN that receives
+        services such as DHCP from O(ha_chassis_group). A V(virtual) port represents a virtual IP address that moves between other ports.
+        ovn-ic creates V(remote) ports for ports in other availability zones.
     type: str
     choices:
       - ""
@@ -62,79 +63,82 @@ options:
       - remote
   addresses:
     description:
-      - The addresses of what is behind the port. Exactly these.
-      - Each is an Ethernet address followed by any number of IP addresses; V(unknown), for whatever nobody else has; or
-        V(router) on ports of that type, for those of the router port.
-      - V(dynamic), V(dynamic IP) or V(MAC dynamic), once in the list, lets OVN choose what is not given from the V(subnet)
-        or V(ipv6_prefix) of the switch.
-      - An IP address that another port of the switch has too is a warning, see O(strict). Ports that are there already are looked at
-        in a database of up to 1,000 of them, and in a larger one where the task is strict or has more than 50 ports.
+      - The MAC and IP addresses of the device attached to the logical switch port. The list replaces the existing list.
+      - Each item is a MAC address followed by any number of IP addresses, or a keyword. With V(unknown), the port receives packets for
+        unknown MAC addresses. With V(router), a port of O(type=router) uses the addresses of the connected router port.
+      - One item can be V(dynamic), V(dynamic IP) or V(MAC dynamic). OVN then assigns the missing addresses, using the V(subnet) or
+        V(ipv6_prefix) of the switch.
+      - A duplicate IP address on the switch causes a warning, or an error with O(strict=true). If the database has more than 1,000 ports,
+        existing ports are checked for duplicates only with O(strict=true) or in a task with more than 50 ports.
     type: list
     elements: str
   port_security:
     description:
-      - The addresses that may send and receive through the port. Exactly these. An empty list permits all.
-      - Each is an Ethernet address followed by any number of IP addresses, with or without a prefix length. A network whose
-        host part is zero permits all its addresses.
-      - V(VRRPv3 MAC) and any number of Ethernet addresses of VRRP with or without a prefix length (40 to 48), then IP
-        addresses, permits a virtual router on the port.
+      - The MAC and IP addresses that the port is allowed to use for sending and receiving (anti-spoofing). The list replaces the existing
+        list. An empty list disables port security.
+      - Each item is a MAC address followed by any number of IP addresses with optional prefix lengths. An address whose host part is zero
+        allows the whole subnet.
+      - To allow a VRRP virtual router on the port, write V(VRRPv3 MAC), then any number of VRRP MAC addresses with optional prefix lengths
+        (40 to 48), then the IP addresses.
     type: list
     elements: str
   peer:
     description:
-      - For ports of O(type=switch), the name of the port on the other switch, whose C(peer) is this one. Needs OVN 25.03 or
-        newer.
-      - An empty string unsets it.
+      - The name of the peer port on another logical switch, for O(type=switch). Each of the two ports must name the other as its peer.
+        Requires OVN 25.03 or later.
+      - Use an empty string to clear the value.
     type: str
   parent_name:
     description:
-      - For a port inside another (a container in a virtual machine), the name of that one. Needs O(tag_request).
-      - An empty string unsets it.
+      - The name of the parent port of a nested port, such as the port of the VM that a container runs in. Requires O(tag_request).
+      - Use an empty string to clear the value.
     type: str
   tag_request:
     description:
-      - VLAN identifier, V(0) to V(4095). With O(parent_name) it tells the frames of the inner port apart, and V(0) lets OVN
-        choose one.
-      - On V(localnet) and V(l2gateway) ports, the VLAN on the physical network.
-      - OVN copies it to O(tag), and leaves that where it is when the request goes. A port of M(overlay.ovn.topology) with
-        C(state=replaced) that says neither has neither.
+      - The VLAN ID to request for the port, from V(0) to V(4095). With O(parent_name), the VLAN ID identifies the traffic of the nested
+        port, and V(0) lets OVN allocate an ID.
+      - For V(localnet) and V(l2gateway) ports, the value is the VLAN ID on the physical network.
+      - OVN copies the requested ID to O(tag), and does not clear O(tag) when the request is removed. To clear both columns, omit both from
+        the port in a M(overlay.ovn.topology) task with C(state=replaced).
     type: int
   tag:
     description:
-      - VLAN identifier, V(1) to V(4095), without asking OVN for it, as OpenStack writes it to V(localnet) ports.
-      - Give it or O(tag_request), which OVN copies to it.
+      - The VLAN ID of the port, from V(1) to V(4095). The value is written directly to the C(tag) column, as OpenStack does for V(localnet)
+        ports.
+      - Set either O(tag) or O(tag_request), because OVN copies O(tag_request) to O(tag).
     type: int
   enabled:
     description:
-      - Whether the port passes packets. A port on which it was never set does.
+      - Whether the logical switch port is administratively enabled and forwards packets. OVN's default is V(true).
     type: bool
   dhcpv4_options:
     description:
-      - The DHCPv4 options to answer with, by the name that M(overlay.ovn.dhcp_options) gave them, or by their UUID.
-      - An empty string unsets it.
+      - The name or UUID of the DHCP option set that OVN uses to answer DHCPv4 requests from the port. See M(overlay.ovn.dhcp_options).
+      - Use an empty string to clear the value.
     type: str
   dhcpv6_options:
     description:
-      - The DHCPv6 options to answer with, by the name that M(overlay.ovn.dhcp_options) gave them, or by their UUID.
-      - An empty string unsets it.
+      - The name or UUID of the DHCP option set that OVN uses to answer DHCPv6 requests from the port. See M(overlay.ovn.dhcp_options).
+      - Use an empty string to clear the value.
     type: str
   mirror_rules:
     description:
-      - The mirrors that copy the port's traffic, by name. Exactly these, unless O(append=true); an empty list takes all
-        away.
+      - The names of the port mirrors that copy the traffic of the port. See M(overlay.ovn.mirror). The list replaces the existing list
+        unless O(append=true). An empty list detaches all mirrors.
     type: list
     elements: str
   health_checks:
     description:
-      - Checks of what is behind the port, for ports of an instance. Exactly these; an empty list takes all away. What was
-        found stands in the database, and is neither compared nor shown here. Needs OVN 26.03 or newer.
-      - A check is found at its port by C(protocol), C(address) and C(port).
+      - The health checks that monitor the VM or container attached to the port. The list replaces the existing list. An empty list deletes
+        all health checks. Requires OVN 26.03 or later.
+      - A health check is identified within its port by C(protocol), C(address) and C(port). OVN stores the check results in the database,
+        but the module does not compare or return them.
     type: list
     elements: dict
     suboptions:
       protocol:
         description:
-          - What to ask with.
+          - The protocol of the health check probes.
         type: str
         required: true
         choices:
@@ -143,67 +147,71 @@ options:
           - icmp
       address:
         description:
-          - The address to ask, one of the port's O(addresses).
+          - The IP address to probe. Must be one of the O(addresses) of the logical switch port.
         type: str
         required: true
       port:
         description:
-          - The TCP or UDP port to ask, V(1) to V(65535). Needed but for V(icmp).
+          - The TCP or UDP port to probe, from V(1) to V(65535). Required unless the protocol is V(icmp).
         type: int
       src_ip:
         description:
-          - The address to ask from. Needed to make a check.
+          - The source IP address of the probes. Required when creating the health check.
         type: str
       options:
         description:
-          - V(interval) and V(timeout) in seconds, V(success_count) and V(failure_count) for how many answers in a row the
-            port becomes online or offline.
+          - The timing and thresholds of the health check. V(interval) and V(timeout) are in seconds. V(success_count) and V(failure_count)
+            are the numbers of consecutive successful or failed probes after which the port is considered online or offline.
         type: dict
   ha_chassis_group:
     description:
-      - For ports of type V(external), the group of chassis that answer for them, by name.
-      - An empty string unsets it.
+      - The name of the HA chassis group that provides services such as DHCP to a port of O(type=external).
+      - Use an empty string to clear the value.
     type: str
   options:
     description:
-      - Settings that go with O(type). Values of yes and no are V(true) and V(false).
-      - Ports of instances. V(requested-chassis) names the chassis that may have the port; of several, separated by commas,
-        the first is the main one, and V(activation-strategy) (V(rarp), V(garp), V(na)) is what opens it on the others.
-        V(qos_min_rate), V(qos_max_rate) (bit/s) and V(qos_burst) (bits) shape what the instance sends. V(hostname) is for
-        DHCPv4. V(iface-id-ver) must be the same on the interface. V(vif-plug-type) and V(vif-plug-mtu-request) let OVN
-        plug the interface.
-      - V(mcast_flood) and V(mcast_flood_reports) send multicast and its reports there in any case. With OVN 24.09 or newer
-        V(force_fdb_lookup), V(disable_garp_rarp), V(disable_arp_nd_rsp), V(ct-zone-limit) and V(pkt_clone_type)
-        (V(mc_unknown)); with OVN 26.03 or newer V(lsp_learn_fdb), V(receive_multicast), and for network functions V(is-nf)
-        and V(nf-linked-port).
-      - Ports of type V(router). V(router-port) names the router port. V(nat-addresses) announces V(router), all of its
-        external addresses, or an Ethernet address and IPv4 addresses; V(exclude-lb-vips-from-garp) and (with OVN 25.09 or
-        newer) V(exclude-router-ips-from-garp) leave some out. V(arp_proxy) are addresses to answer for.
-        V(enable_router_port_acl) applies ACLs on the way to a gateway port (needs OVN 24.03 or newer).
-      - Ports of type V(localnet) and V(l2gateway). V(network_name) is the physical network, V(l2gateway-chassis) the
-        chassis. V(ethtype) is V(802.1q) or V(802.1ad), V(localnet_learn_fdb) learns Ethernet addresses.
-      - Ports of type V(virtual). V(virtual-ip) is the address, V(virtual-parents) are the ports that may have it, separated
-        by commas.
-      - Ports of type V(vtep). V(vtep-physical-switch) and V(vtep-logical-switch).
-      - V(requested-tnl-key) fixes the tunnel key, V(1) to V(32767).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The settings in the C(options) column of the logical switch port. The supported keys depend on O(type). Boolean keys take V(true) or
+        V(false).
+      - For VM and container ports, V(requested-chassis) is a comma-separated list of the chassis that may bind the port, with the main
+        chassis first. V(activation-strategy) (V(rarp), V(garp), V(na)) selects the packets that activate the port on the additional
+        chassis.
+      - V(qos_min_rate) and V(qos_max_rate) (bit/s) and V(qos_burst) (bits) shape the traffic that a VM or container sends. V(hostname) sets
+        the DHCPv4 host name. V(iface-id-ver) must match the key of the same name on the Open vSwitch interface. V(vif-plug-type) and
+        V(vif-plug-mtu-request) let OVN attach the interface.
+      - V(mcast_flood) and V(mcast_flood_reports) forward all multicast traffic and all membership reports, respectively, to the port.
+      - OVN 24.09 adds the keys V(force_fdb_lookup), V(disable_garp_rarp), V(disable_arp_nd_rsp), V(ct-zone-limit) and V(pkt_clone_type)
+        (value V(mc_unknown)). OVN 26.03 adds V(lsp_learn_fdb), V(receive_multicast) and, for network functions, V(is-nf) and
+        V(nf-linked-port).
+      - For V(router) ports, V(router-port) is the name of the connected logical router port. V(arp_proxy) lists the addresses for proxy
+        ARP. V(enable_router_port_acl) enables connection tracking for ACLs on a port connected to a distributed gateway port (OVN 24.03 or
+        later).
+      - For V(router) ports, V(nat-addresses) sets the addresses to announce with gratuitous ARP. Use V(router) for all external addresses
+        of the router, or a MAC address followed by IPv4 addresses. V(exclude-lb-vips-from-garp) omits load balancer addresses, and
+        V(exclude-router-ips-from-garp) omits the router's own addresses (OVN 25.09 or later).
+      - For V(localnet) and V(l2gateway) ports, V(network_name) is the name of the physical network, and V(l2gateway-chassis) is the chassis
+        of the layer 2 gateway. V(ethtype) is the VLAN type, V(802.1q) or V(802.1ad). V(localnet_learn_fdb) enables MAC address learning.
+      - For V(virtual) ports, V(virtual-ip) is the virtual IP address, and V(virtual-parents) is a comma-separated list of the ports that
+        may claim the address.
+      - For V(vtep) ports, V(vtep-physical-switch) and V(vtep-logical-switch) name the VTEP gateway and its logical switch.
+      - V(requested-tnl-key) requests a specific tunnel key for the port, from V(1) to V(32767).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the logical switch port.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch
   - module: overlay.ovn.dhcp_options
   - module: overlay.ovn.network_nic
   - name: ovn-nb(5), Logical_Switch_Port
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: The port of an instance, which may use its own addresses only
+- name: Create an instance port with port security
   overlay.ovn.logical_switch_port:
     name: c1-eth0
     switch: sw0
@@ -213,7 +221,7 @@ EXAMPLES = r"""
     options:
       requested-chassis: host1
 
-- name: The port that joins the switch to a router
+- name: Connect the switch to a router
   overlay.ovn.logical_switch_port:
     name: sw0-r0
     switch: sw0
@@ -222,7 +230,7 @@ EXAMPLES = r"""
     options:
       router-port: r0-sw0
 
-- name: The port that joins the switch to the physical network UPLINK
+- name: Connect the switch to the physical network UPLINK
   overlay.ovn.logical_switch_port:
     name: sw0-uplink
     switch: sw0
@@ -231,7 +239,7 @@ EXAMPLES = r"""
     options:
       network_name: UPLINK
 
-- name: The port of a container in c1, whose frames have a VLAN that OVN chooses
+- name: Create a nested container port with a VLAN ID that OVN allocates
   overlay.ovn.logical_switch_port:
     name: c1-inner
     switch: sw0
@@ -239,7 +247,7 @@ EXAMPLES = r"""
     tag_request: 0
     addresses: [00:16:3e:00:00:12 10.0.0.12]
 
-- name: Ask every five seconds whether the web server answers
+- name: Check the health of the web server every five seconds
   overlay.ovn.logical_switch_port:
     name: c1-eth0
     switch: sw0
@@ -251,7 +259,7 @@ EXAMPLES = r"""
         options:
           interval: 5
 
-- name: Remove a port, wherever it is; one that others name stays until these are gone
+- name: Delete a port without specifying its switch
   overlay.ovn.logical_switch_port:
     name: c1-inner
     state: absent
@@ -259,7 +267,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -268,7 +276,7 @@ commands:
     - "  -- --id=4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 create Logical_Switch_Port 'name=\"c1-eth0\"' \\"
     - "  -- add Logical_Switch 0b1f4c0e-5a53-5d0e-8d8e-6a9f2f3b7c21 ports 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -279,8 +287,9 @@ diff:
       after: {name: c1-eth0, parent: Logical_Switch sw0}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -291,8 +300,9 @@ plan:
     names: {add: ["Logical_Switch_Port c1-eth0"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Switch_Port c1-eth0)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,9 +10,8 @@ module: meter
 short_description: Manage an OVN meter
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Meter, and its bands in Meter_Band.
-  - A meter is found by its name. It limits how much of something is let through; rules, control plane protection and
-    controller events name it.
+  - Creates, updates or deletes a meter and its bands in the C(Meter) and C(Meter_Band) tables of the OVN northbound database.
+  - A meter is a rate limiter for ACL logging, control plane protection and controller events. The meter is identified by its name.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,67 +26,68 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The meter's name. Names that begin with two underscores are OVN's own.
+      - The name of the meter. Names that begin with two underscores are reserved for OVN.
     type: str
     required: true
   unit:
     description:
-      - What is counted. V(kbps) is kilobits a second, V(pktps) is packets a second.
-      - Needed to make a meter.
+      - The unit of the meter's rates, either V(kbps) (kilobits per second) or V(pktps) (packets per second).
+      - Required when creating the meter.
     type: str
     choices:
       - kbps
       - pktps
   fair:
     description:
-      - Whether each user of the meter may use the whole rate. If not, which is also so where it was never set, all that
-        name the meter share its rate.
+      - Whether each ACL or other row that references the meter is rate-limited separately. With V(false), which is OVN's default, all of
+        them share one rate limit.
     type: bool
   bands:
     description:
-      - From which rates on something happens. Exactly these bands. Needed to make a meter, with one band at least.
-      - When the rates of several bands are exceeded, the one with the highest rate applies.
-      - A band is found by its O(bands[].action), O(bands[].rate) and O(bands[].burst_size).
+      - The bands of the meter. Each band defines a rate limit and the action for traffic above the limit. The list replaces the existing
+        list. At least one band is required when creating the meter.
+      - If traffic exceeds the rates of several bands, the band with the highest rate applies.
+      - A band is identified by O(bands[].action), O(bands[].rate) and O(bands[].burst_size).
     type: list
     elements: dict
     suboptions:
       action:
         description:
-          - What happens to what is above the rate. OVN knows only V(drop).
+          - The action for traffic that exceeds the rate of the meter band. OVN supports only V(drop).
         type: str
         required: true
         choices:
           - drop
       rate:
         description:
-          - The rate, V(1) to V(4294967295), in kilobits or packets a second, see O(unit).
+          - The rate limit of the meter band, from V(1) to V(4294967295), in kilobits or packets per second depending on O(unit).
         type: int
         required: true
       burst_size:
         description:
-          - What may pass at once above the rate, V(0) to V(4294967295), in kilobits or packets, see O(unit).
-          - With V(0), or when it is not given, Open vSwitch chooses.
+          - The maximum burst size of the meter band, from V(0) to V(4294967295), in kilobits or packets depending on O(unit).
+          - If the burst size is V(0) or omitted, Open vSwitch chooses a value.
         type: int
       external_ids:
         description:
-          - Notes of yours on the row.
-          - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+          - Custom key-value metadata to store in the C(external_ids) column of the meter band.
+          - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
         type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the meter.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.acl
   - module: overlay.ovn.copp
   - name: ovn-nb(5), Meter
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: At most ten log lines a second for each rule that names the meter
+- name: Limit each ACL that uses the meter to ten log messages per second
   overlay.ovn.meter:
     name: acl-log
     unit: pktps
@@ -96,7 +96,7 @@ EXAMPLES = r"""
       - action: drop
         rate: 10
 
-- name: Twenty, and bursts of forty
+- name: Raise the limit to 20 packets per second with bursts of 40
   overlay.ovn.meter:
     name: acl-log
     bands:
@@ -104,7 +104,7 @@ EXAMPLES = r"""
         rate: 20
         burst_size: 40
 
-- name: Remove the meter
+- name: Delete the meter
   overlay.ovn.meter:
     name: acl-log
     state: absent
@@ -112,7 +112,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -120,7 +120,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Meter 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 unit=kbps"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -131,8 +131,9 @@ diff:
       after: {unit: kbps}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -143,8 +144,9 @@ plan:
     names: {add: ["Meter acl-log"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Meter acl-log)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

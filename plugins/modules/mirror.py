@@ -10,9 +10,9 @@ module: mirror
 short_description: Manage an OVN port mirror
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Mirror, and its rules in Mirror_Rule.
-  - A mirror is found by its name. Switch ports name it in O(overlay.ovn.logical_switch_port#module:mirror_rules); what
-    passes these ports is copied to O(sink).
+  - Creates, updates or deletes a port mirror and its rules in the C(Mirror) and C(Mirror_Rule) tables of the OVN northbound database.
+  - The port mirror is identified by its name. To copy the traffic of a logical switch port to O(sink), list the mirror in the
+    O(overlay.ovn.logical_switch_port#module:mirror_rules) option of the port.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -27,15 +27,16 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The mirror's name.
+      - The name of the port mirror.
     type: str
     required: true
   type:
     description:
-      - Where the copies go. Needed to make a mirror.
-      - V(gre) and V(erspan) send them through a tunnel to an address.
-      - V(local) is an interface on the integration bridge of the port's own chassis. Needs OVN 23.06 or newer.
-      - V(lport) is another logical switch port. Needs OVN 25.09 or newer.
+      - The type of destination for the mirrored packets. Required when creating the port mirror.
+      - V(gre) and V(erspan) send the packets through a tunnel to a remote IP address.
+      - V(local) sends the packets to an interface on the integration bridge of the chassis that hosts the mirrored port (OVN 23.06 or
+        later).
+      - V(lport) sends the packets to another logical switch port (OVN 25.09 or later).
     type: str
     choices:
       - gre
@@ -44,9 +45,10 @@ options:
       - lport
   filter:
     description:
-      - Which packets are copied. V(from-lport) is those that come from the port, V(to-lport) those that go to it.
-      - V(both) needs OVN 23.06 or newer.
-      - Needed to make a mirror.
+      - The traffic direction to mirror. V(from-lport) mirrors packets sent by the logical port, and V(to-lport) mirrors packets delivered
+        to it.
+      - V(both) mirrors both directions (OVN 23.06 or later).
+      - Required when creating the port mirror.
     type: str
     choices:
       - from-lport
@@ -54,55 +56,56 @@ options:
       - both
   sink:
     description:
-      - The destination. Needed to make a mirror.
-      - With O(type=gre) and O(type=erspan) the address of the tunnel's other end, IPv4 or IPv6.
-      - With O(type=local) the text that an interface on the integration bridge has in C(external_ids:mirror-id).
-      - With O(type=lport) the name of a logical switch port.
+      - The destination of the mirrored packets. Required when creating the port mirror.
+      - With O(type=gre) or O(type=erspan), use the IPv4 or IPv6 address of the remote tunnel endpoint.
+      - With O(type=local), use the C(external_ids:mirror-id) value of an interface on the integration bridge.
+      - With O(type=lport), use the name of a logical switch port.
     type: str
   index:
     description:
-      - The key of the tunnel with O(type=gre), its C(erspan_idx) with O(type=erspan). Ignored with other types.
-      - V(0) where it was never set.
+      - The GRE tunnel key for O(type=gre), or the ERSPAN index (C(erspan_idx)) for O(type=erspan). Other mirror types ignore the value.
+      - OVN's default is V(0).
     type: int
   mirror_rules:
     description:
-      - Which packets are copied with O(type=lport). Exactly these rules; without any, all packets are.
-      - A rule is found by its O(mirror_rules[].priority) and O(mirror_rules[].match).
-      - Needs OVN 25.09 or newer.
+      - The rules that select the packets to mirror, for O(type=lport). The list replaces the existing list. Without rules, all packets are
+        mirrored.
+      - A mirror rule is identified by O(mirror_rules[].priority) and O(mirror_rules[].match).
+      - Requires OVN 25.09 or later.
     type: list
     elements: dict
     suboptions:
       priority:
         description:
-          - The rule's rank, V(0) to V(32767). The highest one that matches applies.
+          - The priority of the rule, from V(0) to V(32767). The matching rule with the highest priority applies.
         type: int
         required: true
       match:
         description:
-          - The packets that it is about, in the language of ovn-sb(5), Logical_Flow.
+          - The match expression that selects the packets for the mirror rule. For the syntax, see the C(Logical_Flow) table in ovn-sb(5).
         type: str
         required: true
       action:
         description:
-          - Whether the packets are copied, V(mirror), or not, V(skip). Needed to make a rule.
+          - Whether to mirror (V(mirror)) or ignore (V(skip)) the packets that match the rule. Required when creating the rule.
         type: str
         choices:
           - mirror
           - skip
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the port mirror.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch_port
   - name: ovn-nb(5), Mirror
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: All packets of the ports that name it go to an analyser, through a GRE tunnel
+- name: Mirror incoming packets to an analyser through a GRE tunnel
   overlay.ovn.mirror:
     name: analyser
     type: gre
@@ -110,12 +113,12 @@ EXAMPLES = r"""
     sink: 198.18.0.50
     index: 7
 
-- name: Through ERSPAN
+- name: Change the tunnel type of the mirror to ERSPAN
   overlay.ovn.mirror:
     name: analyser
     type: erspan
 
-- name: Remove the mirror
+- name: Delete the port mirror
   overlay.ovn.mirror:
     name: analyser
     state: absent
@@ -123,7 +126,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -131,7 +134,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Mirror 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 type=erspan"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -142,8 +145,9 @@ diff:
       after: {type: erspan}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -154,8 +158,9 @@ plan:
     names: {add: ["Mirror analyser"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Mirror analyser)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

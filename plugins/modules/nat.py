@@ -7,14 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: nat
-short_description: Manage an address translation rule of an OVN logical router
+short_description: Manage a NAT rule of an OVN logical router
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table NAT.
-  - A rule is found on its router by O(type), O(external_ip), O(logical_ip) and O(external_port_range), or by its O(id).
-  - Without an id, a rule with another O(external_ip) is another rule, and the old one stays until it is removed.
-  - A second rule of its type for one address of the outside (of V(snat), of the inside) is refused, unless O(match),
-    O(gateway_port) or the sets of addresses differ.
+  - Creates, updates or deletes a NAT rule in the C(NAT) table of the OVN northbound database.
+  - A NAT rule is identified within its router by O(type), O(external_ip), O(logical_ip) and O(external_port_range), or by O(id).
+  - Without O(id), changing O(external_ip) creates a second NAT rule, and the old rule stays active until you delete it.
+  - Two NAT rules of the same type conflict if they have the same O(external_ip) (for V(snat), the same O(logical_ip)), unless they differ
+    in O(match), O(gateway_port), O(allowed_ext_ips) or O(exempted_ext_ips). A conflict causes a warning, or an error with O(strict=true).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -30,13 +30,13 @@ extends_documentation_fragment:
 options:
   router:
     description:
-      - The router that has the rule, by name. It needs a distributed gateway port, or must be a gateway router.
+      - The name of the logical router that the NAT rule belongs to. The router must be a gateway router or have a distributed gateway port.
     type: str
     required: true
   type:
     description:
-      - What is translated. V(snat) the source of packets that leave, V(dnat) the destination of packets that come,
-        V(dnat_and_snat) both.
+      - The type of NAT. V(snat) translates the source address of outgoing packets, V(dnat) translates the destination address of incoming
+        packets, and V(dnat_and_snat) does both (a floating IP).
     type: str
     required: true
     choices:
@@ -45,87 +45,89 @@ options:
       - dnat_and_snat
   external_ip:
     description:
-      - The address that others see, IPv4 or IPv6.
+      - The external IPv4 or IPv6 address of the NAT rule.
     type: str
     required: true
   logical_ip:
     description:
-      - The address inside, of the same family; for V(snat) it may be a network.
+      - The internal IP address of the NAT rule, in the same address family as O(external_ip). With O(type=snat), the value can be a subnet.
     type: str
     required: true
   external_port_range:
     description:
-      - The source ports to translate to, as V(LOW-HIGH) or one number, V(1) to V(65535).
-      - It chooses no packets. With V(dnat) and V(dnat_and_snat) every port of O(external_ip) is forwarded, which is worth a
-        warning; see O(strict) and, to forward some ports, M(overlay.ovn.load_balancer).
+      - The range of source ports that NAT translates connections to, as V(LOW-HIGH) or a single port, from V(1) to V(65535).
+      - The range does not filter traffic. V(dnat) and V(dnat_and_snat) rules forward every port of O(external_ip), so a range on these
+        types causes a warning, or an error with O(strict=true). To forward selected ports, use M(overlay.ovn.load_balancer).
     type: str
   external_mac:
     description:
-      - For V(dnat_and_snat), the Ethernet address that the external address has. Together with O(logical_port) it makes the
-        instance's own chassis translate.
-      - An empty string unsets it.
+      - The MAC address for the external IP address of a V(dnat_and_snat) rule. Set both O(external_mac) and O(logical_port) for distributed
+        NAT, which runs on the chassis that hosts the instance.
+      - Use an empty string to clear the value.
     type: str
   logical_port:
     description:
-      - The switch port of the instance that has O(logical_ip), by name.
-      - An empty string unsets it.
+      - The name of the logical switch port that has the address O(logical_ip). Used with O(external_mac) for distributed NAT.
+      - Use an empty string to clear the value.
     type: str
   gateway_port:
     description:
-      - On a router with several distributed gateway ports, the one that the rule is for, by name. It is a port of this router. By default it is the one
-        whose network has O(external_ip).
-      - An empty string unsets it.
+      - The name of the distributed gateway port that the NAT rule applies to, if the router has several. The port must belong to O(router).
+        By default, OVN uses the port whose subnet contains O(external_ip).
+      - Use an empty string to clear the value.
     type: str
   allowed_ext_ips:
     description:
-      - The addresses outside that the rule is for, by the name of an address set. For V(snat) they are destinations, for
-        V(dnat) sources. By default it is for all.
-      - An empty string unsets it. Not with O(exempted_ext_ips), with which OVN would ignore the rule.
+      - The name of an address set that restricts the NAT rule to certain remote addresses (destinations for V(snat), sources for V(dnat)).
+        By default, the rule applies to all remote addresses.
+      - Mutually exclusive with O(exempted_ext_ips), because OVN ignores a rule that has both. Use an empty string to clear the value.
     type: str
   exempted_ext_ips:
     description:
-      - The addresses outside that the rule is not for, by the name of an address set.
-      - An empty string unsets it. Not with O(allowed_ext_ips), with which OVN would ignore the rule.
+      - The name of an address set of remote addresses that are exempt from the NAT rule.
+      - Mutually exclusive with O(allowed_ext_ips), because OVN ignores a rule that has both. Use an empty string to clear the value.
     type: str
   match:
     description:
-      - What else must be true of a packet, in the language of ovn-sb(5), Logical_Flow. Needs OVN 24.09 or newer.
-      - An empty string unsets it.
+      - An additional match expression that packets must satisfy for the NAT rule to apply. For the syntax, see the C(Logical_Flow) table in
+        ovn-sb(5). Requires OVN 24.09 or later.
+      - Use an empty string to clear the value.
     type: str
   priority:
     description:
-      - The rank of the rule among those with a O(match), V(0) to V(32767). The highest one that matches applies. Needs OVN
-        24.09 or newer, and has no meaning without O(match).
+      - The priority of the NAT rule, from V(0) to V(32767). The matching rule with the highest priority applies. Requires O(match) and OVN
+        24.09 or later.
     type: int
   options:
     description:
-      - Settings of the rule. V(stateless) set to V(true) translates V(dnat_and_snat) without tracking connections.
-        V(add_route) set to V(true) tells routers nearby how to reach the external address of V(dnat) and V(dnat_and_snat).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The settings in the C(options) column of the NAT rule.
+      - If V(stateless) is V(true), a V(dnat_and_snat) rule works without connection tracking.
+      - If V(add_route) is V(true), neighbouring logical routers get a route to the external address of a V(dnat) or V(dnat_and_snat) rule.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the NAT rule.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router
   - module: overlay.ovn.logical_router_port
   - module: overlay.ovn.address_set
   - name: ovn-nb(5), NAT
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Instances of 10.0.0.0/24 reach the world as 198.18.1.100
+- name: Apply SNAT to outgoing traffic from 10.0.0.0/24
   overlay.ovn.nat:
     router: r0
     type: snat
     external_ip: 198.18.1.100
     logical_ip: 10.0.0.0/24
 
-- name: A floating address, translated on the instance's own chassis
+- name: Create a floating IP with distributed NAT
   overlay.ovn.nat:
     router: r0
     type: dnat_and_snat
@@ -134,7 +136,7 @@ EXAMPLES = r"""
     logical_port: c1-eth0
     external_mac: 00:16:3e:00:01:20
 
-- name: Partners see another address
+- name: Use a different SNAT address for traffic to partner networks
   overlay.ovn.nat:
     router: r0
     type: snat
@@ -142,7 +144,7 @@ EXAMPLES = r"""
     logical_ip: 10.0.0.0/25
     allowed_ext_ips: partners
 
-- name: Take the floating address away
+- name: Delete the floating IP
   overlay.ovn.nat:
     router: r0
     type: dnat_and_snat
@@ -153,7 +155,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -162,7 +164,7 @@ commands:
     - "  -- --id=4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 create NAT 'external_ip=\"198.18.1.100\"' 'logical_ip=\"10.0.0.0/24\"' 'type=\"snat\"' \\"
     - "  -- add Logical_Router 0b1f4c0e-5a53-5d0e-8d8e-6a9f2f3b7c21 nat 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -173,8 +175,9 @@ diff:
       after: {external_ip: 198.18.1.100, logical_ip: 10.0.0.0/24, type: snat, parent: Logical_Router r0}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -185,8 +188,9 @@ plan:
     names: {add: ["NAT snat 198.18.1.100 10.0.0.0/24"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add NAT snat 198.18.1.100 10.0.0.0/24)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: nb_global
-short_description: Manage the settings of a whole OVN deployment
+short_description: Manage the global settings of an OVN deployment
 version_added: 0.1.0
 description:
-  - Changes the one row of the northbound table NB_Global. OVN makes the row, and it is never removed.
-  - What the table counts (C(nb_cfg) and the like) is OVN's own and is not shown.
-  - Who may connect to the database is said by M(overlay.ovn.nb_connection) and M(overlay.ovn.nb_ssl).
+  - Updates the single row of the C(NB_Global) table in the OVN northbound database. OVN creates the row, and the module never deletes it.
+  - The module ignores the sequence numbers that OVN maintains, such as C(nb_cfg).
+  - To configure the listeners and TLS settings of the database, use M(overlay.ovn.nb_connection) and M(overlay.ovn.nb_ssl).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -26,86 +26,85 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The name of the deployment, its availability zone, for interconnection with others. Empty where it was never
-        set.
+      - The availability zone name of the deployment, for OVN interconnection. The name is empty by default.
     type: str
   ipsec:
     description:
-      - Whether all tunnels between chassis are encrypted with IPsec. Chassis need certificates for that first.
+      - Whether to encrypt all tunnels between chassis with IPsec. Install certificates on the chassis before you enable IPsec.
     type: bool
   options:
     description:
-      - Settings of the deployment. Values are V(true) or V(false) unless other ones are named, and V(false) by default.
-      - V(mac_prefix) is the first three pairs of addresses that OVN gives to ports, V(00:16:3e). OVN chooses one where
-        it was never set.
-      - V(northd_probe_interval), V(ic_probe_interval) and V(nbctl_probe_interval) are after how many idle milliseconds
-        ovn-northd, ovn-ic and ovn-nbctl probe their connections to the databases, V(0) for never, else V(1000) at
-        least. The last two need OVN 23.06 or newer.
-      - V(northd-backoff-interval-ms) is how many milliseconds ovn-northd may gather changes before it works on them,
-        V(0) by default, V(500) is much. Needs OVN 23.09 or newer.
-      - V(northd_trim_timeout) is after how many idle milliseconds ovn-northd gives memory back, V(30000) by default.
-      - V(use_parallel_build) computes flows in several threads, on machines with four cores or more.
-      - V(bfd-min-rx), V(bfd-decay-min-rx), V(bfd-min-tx) (milliseconds) and V(bfd-mult) are the settings of BFD on
-        tunnels between chassis.
-      - V(mac_binding_removal_limit) and V(fdb_removal_limit) are how many learned addresses may go at once when they
-        are too old, V(0) (the default) for all. The second needs OVN 23.09 or newer.
-      - V(ignore_lsp_down) (V(true) by default) answers ARP for ports that are down, too.
-      - V(use_ct_inv_match) (V(true) by default) uses C(ct.inv) in flows, which some network cards cannot offload.
-      - V(use_common_zone) uses one connection tracking zone for SNAT and DNAT. Needs OVN 23.06 or newer.
-      - V(always_tunnel) sends packets through a tunnel even where a port of the type C(localnet) could take them. Needs
-        OVN 24.09 or newer.
-      - V(vxlan_mode) (V(true) by default) numbers networks so that VXLAN can carry them, as soon as one chassis uses
-        VXLAN. Needs OVN 24.09 or newer.
-      - V(ignore_chassis_features) uses new features before every chassis knows them. Needs OVN 24.03 or newer.
-      - V(default_acl_drop) drops what no access rule decides.
-      - V(acl_ct_translation) matches ports in access rules by connection, for fragments in userspace datapaths. Needs
-        OVN 26.03 or newer.
-      - V(controller_event) reports events, such as packets to load balancers without backends.
-      - V(debug_drop_collector_set), and V(debug_drop_domain_id) before OVN 24.09, sample what flows drop. They are the
-        number of the set of collectors, see M(overlay.ovn.sample_collector), and of the kind of sample, see
-        M(overlay.ovn.sampling_app).
-      - V(ecmp_nexthop_monitor_enable) watches the next hops of routes with symmetric replies. Needs OVN 25.03 or newer.
-      - V(enable_chassis_nb_cfg_update) (V(true) by default) lets each chassis report how far it is, which O(wait=hv)
-        needs. Needs OVN 25.09 or newer.
-      - V(svc_monitor_mac) is the source of health checks; V(svc_monitor_mac_dst), V(svc_monitor_ip) and
-        V(svc_monitor_ip_dst) are the other addresses of those of network functions. OVN chooses the first two where
-        they were never set. The last three need OVN 26.03 or newer.
-      - V(ic-route-adv) and V(ic-route-learn) advertise and learn routes between deployments, with V(-default) default
-        routes, too, with V(-lb) those to load balancers, too (OVN 25.09 or newer). V(ic-route-denylist)
-        (V(ic-route-blacklist) before OVN 24.09) is the networks that are never advertised or learned, separated by
-        commas.
-      - V(max_tunid) and V(northd_internal_version) are OVN's own.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace), which spares
-        V(mac_prefix), V(max_tunid), V(northd_internal_version), V(svc_monitor_mac) and V(svc_monitor_mac_dst).
+      - The global OVN settings in the C(options) column of C(NB_Global). Unless stated otherwise, each key is a boolean that defaults to
+        V(false).
+      - V(mac_prefix) sets the first three octets of the MAC addresses that OVN assigns, such as V(00:16:3e). By default, OVN generates a
+        prefix.
+      - V(northd_probe_interval), V(ic_probe_interval) and V(nbctl_probe_interval) set the inactivity probe interval, in milliseconds, for
+        the database connections of ovn-northd, ovn-ic and ovn-nbctl. Use at least V(1000), or V(0) to disable probes. The ovn-ic and
+        ovn-nbctl keys require OVN 23.06 or later.
+      - V(northd-backoff-interval-ms) is the maximum time, in milliseconds, for which ovn-northd batches changes before processing them. The
+        default is V(0), and OVN recommends less than V(500). Requires OVN 23.09 or later.
+      - V(northd_trim_timeout) is the idle time, in milliseconds, after which ovn-northd releases unused memory. The default is V(30000).
+      - V(use_parallel_build) computes logical flows in multiple threads on hosts with at least four cores.
+      - V(bfd-min-rx), V(bfd-decay-min-rx) and V(bfd-min-tx) set the BFD intervals, in milliseconds, on tunnels between chassis. V(bfd-mult)
+        sets the detection multiplier.
+      - V(mac_binding_removal_limit) and V(fdb_removal_limit) (OVN 23.09 or later) limit how many expired MAC bindings and FDB entries are
+        deleted in one transaction. The default, V(0), means unlimited.
+      - V(ignore_lsp_down) (default V(true)) answers ARP requests even for logical switch ports that are down.
+      - V(use_ct_inv_match) (default V(true)) uses the C(ct.inv) match in flows. Some NICs cannot offload that match.
+      - V(use_common_zone) uses one connection tracking zone for SNAT and DNAT (OVN 23.06 or later).
+      - V(always_tunnel) sends packets between chassis through tunnels even on switches that have a C(localnet) port (OVN 24.09 or later).
+      - V(vxlan_mode) (default V(true)) restricts tunnel keys to the range that VXLAN supports if any chassis uses VXLAN (OVN 24.09 or
+        later).
+      - V(ignore_chassis_features) enables new features even if some chassis do not support them yet (OVN 24.03 or later).
+      - V(default_acl_drop) drops packets that match no ACL.
+      - V(acl_ct_translation) makes ACLs match layer 4 ports from connection tracking state, so that IP fragments are handled correctly in
+        userspace datapaths (OVN 26.03 or later).
+      - V(controller_event) enables controller events, for example for packets to load balancers without backends.
+      - V(debug_drop_collector_set) is the ID of the collector set that receives samples of dropped packets. See
+        M(overlay.ovn.sample_collector). Before OVN 24.09, V(debug_drop_domain_id) sets the ID that labels these samples. Newer releases use
+        M(overlay.ovn.sampling_app) instead.
+      - V(ecmp_nexthop_monitor_enable) monitors the next hops of ECMP routes that use symmetric replies (OVN 25.03 or later).
+      - V(enable_chassis_nb_cfg_update) (default V(true)) lets each chassis report which configuration it has applied (OVN 25.09 or later).
+        O(wait=hv) depends on these reports.
+      - V(svc_monitor_mac) is the source MAC address of health check probes. V(svc_monitor_mac_dst), V(svc_monitor_ip) and
+        V(svc_monitor_ip_dst) are the destination MAC, source IP and destination IP addresses of network function probes (OVN 26.03 or
+        later). By default, OVN generates both MAC addresses.
+      - V(ic-route-adv) and V(ic-route-learn) advertise and learn routes through OVN interconnection. The same keys with the suffix
+        V(-default) include default routes, and with the suffix V(-lb) include load balancer routes (OVN 25.09 or later).
+        V(ic-route-denylist) (V(ic-route-blacklist) before OVN 24.09) is a comma-separated list of prefixes that are never advertised or
+        learned.
+      - ovn-northd maintains V(max_tunid) and V(northd_internal_version).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null. Even O(replace=true) keeps V(mac_prefix),
+        V(max_tunid), V(northd_internal_version), V(svc_monitor_mac) and V(svc_monitor_mac_dst).
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the C(NB_Global) row.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.nb_connection
   - module: overlay.ovn.nb_ssl
   - name: ovn-nb(5), NB_Global
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: A prefix of one's own for addresses of ports, and patient probes
+- name: Set the MAC address prefix and a longer probe interval for ovn-northd
   overlay.ovn.nb_global:
     options:
       mac_prefix: "00:16:3e"
       northd_probe_interval: 60000
 
-- name: A name for interconnection
+- name: Name the availability zone and exchange routes with other zones
   overlay.ovn.nb_global:
     name: az1
     options:
       ic-route-adv: true
       ic-route-learn: true
 
-- name: Probes as OVN has them by default
+- name: Reset the probe interval of ovn-northd to its default
   overlay.ovn.nb_global:
     options:
       northd_probe_interval: null
@@ -113,7 +112,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -121,7 +120,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set NB_Global 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 options:northd_probe_interval=60000"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -132,8 +131,9 @@ diff:
       after: {options: {northd_probe_interval: "60000"}}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -144,8 +144,9 @@ plan:
     names: {add: ["NB_Global"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add NB_Global)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,11 +10,11 @@ module: nb_ssl
 short_description: Manage the TLS settings of an OVN northbound database
 version_added: 0.1.0
 description:
-  - Makes, changes or removes the one row of the northbound table SSL.
-  - The files are named here and lie on the hosts of the database servers. Nothing is read from them, and nothing is
-    copied.
-  - The database servers follow the table when they were started with C(db:) in C(--private-key) and so on, as the
-    packages of the distributions do.
+  - Creates, updates or deletes the TLS configuration, which is the single row of the C(SSL) table in the OVN northbound database.
+  - The module stores only the paths of the key and certificate files, and does not read or copy the files. Install the files on every
+    database host.
+  - The database servers use the C(SSL) table only if they were started with arguments such as C(--private-key=db:...), as they are by
+    distribution packages.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,75 +29,75 @@ extends_documentation_fragment:
 options:
   server_private_key:
     description:
-      - The servers' private key, the name of a file in PEM form. Sets the column C(private_key). Needed to make the
-        row.
+      - The path to the PEM private key of the server, on the database hosts. Sets the C(private_key) column. Required when creating the TLS
+        configuration.
     type: path
   server_certificate:
     description:
-      - The servers' certificate, the name of a file in PEM form. Sets the column C(certificate). Needed to make the
-        row.
+      - The path to the PEM certificate of the server, on the database hosts. Sets the C(certificate) column. Required when creating the TLS
+        configuration.
     type: path
   server_ca_cert:
     description:
-      - The certificate of the authority that clients' certificates are checked with, the name of a file in PEM form.
-        Sets the column C(ca_cert). Needed to make the row.
+      - The path to the PEM CA certificate that is used to verify clients, on the database hosts. Sets the C(ca_cert) column. Required when
+        creating the TLS configuration.
     type: path
   bootstrap_ca_cert:
     description:
-      - Whether the certificate of the authority is taken from the first peer where the file is not there. Whoever is
-        that first peer is trusted from then on.
+      - Whether the database server obtains the CA certificate from its first TLS peer if the CA file does not exist. The first peer is
+        trusted without verification (trust on first use).
     type: bool
   ssl_protocols:
     description:
-      - The versions of TLS, a range such as V(TLSv1.2-TLSv1.3) or V(TLSv1.2+), or a list separated by commas.
-      - Empty where it was never set, the servers' default, which is V(TLSv1.2+) in new ones.
+      - The TLS versions that the database server accepts, as a comma-separated list or a range such as V(TLSv1.2-TLSv1.3) or V(TLSv1.2+).
+      - If no value is stored, the server uses its default, which is V(TLSv1.2+) in recent releases.
     type: str
   ssl_ciphers:
     description:
-      - The ciphers for TLS 1.2, in the form of OpenSSL's cipher lists.
-      - Empty where it was never set, the servers' default, which is V(DEFAULT:@SECLEVEL=2) in new ones.
+      - The ciphers that the database server accepts for TLS 1.2, in OpenSSL cipher list format.
+      - If no value is stored, the server uses its default, which is V(DEFAULT:@SECLEVEL=2) in recent releases.
     type: str
   ssl_ciphersuites:
     description:
-      - The cipher suites for TLS 1.3 and newer, in the form of OpenSSL's lists. Empty, as where it was never set, is
-        OpenSSL's default. Needs OVN 25.03 or newer.
+      - The cipher suites that the database server accepts for TLS 1.3 and later, in OpenSSL format. If no value is stored, the OpenSSL
+        default applies. Requires OVN 25.03 or later.
     type: str
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the TLS configuration.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.nb_connection
   - module: overlay.ovn.nb_global
   - name: ovn-nb(5), SSL
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: The servers' key and certificates
+- name: Configure the private key and certificates of the database servers
   overlay.ovn.nb_ssl:
     server_private_key: /etc/ovn/nb-key.pem
     server_certificate: /etc/ovn/nb-cert.pem
     server_ca_cert: /etc/ovn/ca.pem
 
-- name: TLS 1.3 only
+- name: Accept only TLS 1.3
   overlay.ovn.nb_ssl:
     ssl_protocols: TLSv1.3
 
-- name: Listen with TLS
+- name: Create a TLS listener for the database
   overlay.ovn.nb_connection:
     target: "pssl:6641:[::]"
 
-- name: Remove the settings
+- name: Delete the TLS configuration
   overlay.ovn.nb_ssl:
     state: absent
 """
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -105,7 +105,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set SSL 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'ssl_protocols=\"TLSv1.3\"'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -116,8 +116,9 @@ diff:
       after: {ssl_protocols: TLSv1.3}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -128,8 +129,9 @@ plan:
     names: {add: ["SSL"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add SSL)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

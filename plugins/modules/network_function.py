@@ -7,14 +7,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: network_function
-short_description: Manage a network function that OVN leads packets through
+short_description: Manage an OVN network function, such as an inline firewall
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Network_Function, and its health check in
-    Network_Function_Health_Check. Needs OVN 26.03 or newer.
-  - A function is found by its name. It is a machine, such as a firewall, that takes packets at one logical switch port
-    and gives them back, unchanged, at another.
-  - Access rules lead packets to a group of functions, see M(overlay.ovn.network_function_group).
+  - Creates, updates or deletes a network function and its health check in the C(Network_Function) and C(Network_Function_Health_Check)
+    tables of the OVN northbound database. Requires OVN 26.03 or later.
+  - A network function is an appliance, such as a firewall, that receives packets on one logical switch port and returns them unmodified on
+    another. The network function is identified by its name.
+  - To redirect traffic through a network function, add the function to a group and reference the group in an ACL. See
+    M(overlay.ovn.network_function_group).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,74 +30,74 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The function's name.
+      - The name of the network function.
     type: str
     required: true
   id:
     description:
-      - The function's number, V(1) to V(255), different from that of every other function. Needed to make a function.
+      - The unique numeric ID of the network function, from V(1) to V(255). Required when creating the network function.
     type: int
   inport:
     description:
-      - The logical switch port, by name, at which the function takes the packets of connections that rules of the
-        direction V(from-lport) match, and the replies of those that rules of the direction V(to-lport) match.
-      - Needed to make a function.
+      - The name of the logical switch port on which the network function receives request packets for V(from-lport) ACLs and reply packets
+        for V(to-lport) ACLs.
+      - Required when creating the network function.
     type: str
   outport:
     description:
-      - The logical switch port, by name, at which the function takes the packets of connections that rules of the
-        direction V(to-lport) match, and the replies of those that rules of the direction V(from-lport) match. Another
-        than O(inport).
-      - Needed to make a function.
+      - The name of the logical switch port on which the network function receives request packets for V(to-lport) ACLs and reply packets
+        for V(from-lport) ACLs. Must differ from O(inport).
+      - Required when creating the network function.
     type: str
   health_check:
     description:
-      - How OVN finds out whether the function works. Without one it is taken to work.
-      - Probes go from V(svc_monitor_ip) to V(svc_monitor_ip_dst) of O(overlay.ovn.nb_global#module:options), through
-        the function. Without both there are none.
+      - The health check that monitors the network function. Without a health check, OVN assumes that the function is healthy.
+      - OVN sends probes through the function from V(svc_monitor_ip) to V(svc_monitor_ip_dst). Set both keys in the
+        O(overlay.ovn.nb_global#module:options) of M(overlay.ovn.nb_global), or no probes are sent.
     type: dict
     suboptions:
       name:
         description:
-          - The check's name, different from that of every other function's check.
+          - The name of the health check. Must be unique across all network functions.
         type: str
       options:
         description:
-          - Settings of the check.
-          - V(interval) is the time between two checks in seconds, V(5) by default.
-          - V(timeout) is how many seconds a probe may take, V(3) by default.
-          - V(success_count) is how many checks in a row must succeed until the function is used, V(1) by default.
-          - V(failure_count) is how many must fail until it is not used any more, V(1) by default.
-          - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+          - The timing and thresholds of the health check.
+          - V(interval) is the time between probes, in seconds. The default is V(5).
+          - V(timeout) is the time after which a probe fails, in seconds. The default is V(3).
+          - V(success_count) is the number of consecutive successful probes after which the target is considered online. The default is
+            V(1).
+          - V(failure_count) is the number of failed probes after which the target is considered offline. The default is V(1).
+          - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
         type: dict
       external_ids:
         description:
-          - Notes of yours on the row.
-          - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+          - Custom key-value metadata to store in the C(external_ids) column of the health check.
+          - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
         type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the network function.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.acl
   - module: overlay.ovn.logical_switch_port
   - module: overlay.ovn.network_function_group
   - name: ovn-nb(5), Network_Function
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: A firewall with two legs
+- name: Register a firewall with two ports as a network function
   overlay.ovn.network_function:
     name: firewall1
     id: 1
     inport: c1-eth0
     outport: c2-eth0
 
-- name: It is checked every second
+- name: Check the health of the firewall every second
   overlay.ovn.network_function:
     name: firewall1
     health_check:
@@ -105,7 +106,7 @@ EXAMPLES = r"""
         interval: 1
         failure_count: 3
 
-- name: Remove the function
+- name: Delete the network function
   overlay.ovn.network_function:
     name: firewall1
     state: absent
@@ -113,7 +114,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -121,7 +122,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Network_Function 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 id=2"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -132,8 +133,9 @@ diff:
       after: {id: 2}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -144,8 +146,9 @@ plan:
     names: {add: ["Network_Function firewall1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Network_Function firewall1)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

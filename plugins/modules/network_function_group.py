@@ -10,9 +10,10 @@ module: network_function_group
 short_description: Manage a group of OVN network functions
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Network_Function_Group. Needs OVN 26.03 or newer.
-  - A group is found by its name. Access rules that name it lead what they match through one of its functions that
-    works.
+  - Creates, updates or deletes a network function group in the C(Network_Function_Group) table of the OVN northbound database. Requires OVN
+    26.03 or later.
+  - The network function group is identified by its name. An ACL that references the group redirects matching traffic through one healthy
+    network function of the group.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,54 +29,56 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The group's name.
+      - The name of the network function group.
     type: str
     required: true
   id:
     description:
-      - The group's number, V(1) to V(255), different from that of every other group. Needed to make a group.
+      - The unique numeric ID of the network function group, from V(1) to V(255). Required when creating the network function group.
     type: int
   mode:
     description:
-      - How packets pass the functions. OVN knows only V(inline), right through. Needed to make a group.
+      - The forwarding mode of the network function group. OVN supports only V(inline), in which traffic passes through the function.
+        Required when creating the group.
     type: str
     choices:
       - inline
   fallback:
     description:
-      - What happens when none of the functions works. V(fail-close) drops the packets, V(fail-open) lets them past.
-      - V(fail-close) where it was never set.
+      - The behaviour when no network function in the group is healthy. V(fail-close) drops the traffic, and V(fail-open) lets the traffic
+        bypass the functions.
+      - OVN's default is V(fail-close).
     type: str
     choices:
       - fail-open
       - fail-close
   network_function:
     description:
-      - The functions in the group, by name. Exactly these, unless O(append=true).
+      - The names of the network functions in the group. The list replaces the existing list unless O(append=true).
     type: list
     elements: str
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the network function group.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.acl
   - module: overlay.ovn.network_function
   - name: ovn-nb(5), Network_Function_Group
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: A firewall with two legs
+- name: Register a firewall with two ports as a network function
   overlay.ovn.network_function:
     name: firewall1
     id: 1
     inport: c1-eth0
     outport: c2-eth0
 
-- name: A group of it
+- name: Create a network function group that contains the firewall
   overlay.ovn.network_function_group:
     name: firewalls
     id: 1
@@ -83,7 +86,7 @@ EXAMPLES = r"""
     network_function: [firewall1]
     fallback: fail-close
 
-- name: What enters the group's ports goes through a firewall
+- name: Redirect HTTP traffic for the web servers through the firewall
   overlay.ovn.acl:
     port_group: web
     direction: to-lport
@@ -92,7 +95,7 @@ EXAMPLES = r"""
     action: allow-related
     network_function_group: firewalls
 
-- name: Not any more
+- name: Stop redirecting HTTP traffic through the firewall
   overlay.ovn.acl:
     port_group: web
     direction: to-lport
@@ -100,7 +103,7 @@ EXAMPLES = r"""
     match: outport == @web && tcp.dst == 80
     network_function_group: ""
 
-- name: Remove the group and no function
+- name: Delete the group and keep its network functions
   overlay.ovn.network_function_group:
     name: firewalls
     state: absent
@@ -108,7 +111,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -116,7 +119,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Network_Function_Group 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 fallback=fail-open"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -127,8 +130,9 @@ diff:
       after: {fallback: fail-open}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -139,8 +143,9 @@ plan:
     names: {add: ["Network_Function_Group firewalls"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Network_Function_Group firewalls)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

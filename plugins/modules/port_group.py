@@ -10,9 +10,9 @@ module: port_group
 short_description: Manage an OVN port group
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Port_Group.
-  - A group is found by its name. A match can say C(@NAME) for its ports, C($NAME_ip4) and C($NAME_ip6) for their
-    addresses.
+  - Creates, updates or deletes a port group in the C(Port_Group) table of the OVN northbound database.
+  - The port group is identified by its name. Match expressions reference the ports of the group as C(@NAME), and their IP addresses as
+    C($NAME_ip4) and C($NAME_ip6).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,40 +28,40 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The group's name. Letters, digits, V(_) and V(.) only, not beginning with a digit.
+      - The name of the port group. The name can contain only letters, digits, V(_) and V(.), and must not begin with a digit.
     type: str
     required: true
   ports:
     description:
-      - The switch ports in the group, by name. Exactly these, unless O(append=true).
+      - The names of the logical switch ports in the port group. The list replaces the existing list unless O(append=true).
     type: list
     elements: str
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the port group.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.acl
   - module: overlay.ovn.logical_switch_port
   - name: ovn-nb(5), Port_Group
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: A group of exactly two ports
+- name: Create a port group with exactly two ports
   overlay.ovn.port_group:
     name: web
     ports: [c1-eth0, c2-eth0]
 
-- name: One port joins
+- name: Add a port to the port group
   overlay.ovn.port_group:
     name: web
     ports: [c3-eth0]
     append: true
 
-- name: Remove the group and its rules
+- name: Delete the port group and its ACLs
   overlay.ovn.port_group:
     name: web
     state: absent
@@ -69,7 +69,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -77,7 +77,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Port_Group 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'ports=[0b1f4c0e-5a53-5d0e-8d8e-6a9f2f3b7c21]'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -88,8 +88,9 @@ diff:
       after: {ports: [Logical_Switch_Port c1-eth0]}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -100,8 +101,9 @@ plan:
     names: {add: ["Port_Group web"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Port_Group web)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,9 +10,9 @@ module: qos
 short_description: Manage a QoS rule of an OVN logical switch
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table QoS.
-  - A rule is found on its switch by O(direction), O(priority) and O(match), or by its O(id).
-  - A rule marks packets, limits their rate, or both. One that does neither is an error.
+  - Creates, updates or deletes a QoS rule in the C(QoS) table of the OVN northbound database.
+  - A QoS rule is identified within its logical switch by O(direction), O(priority) and O(match), or by O(id).
+  - A QoS rule must mark packets (O(action)), limit their rate (O(bandwidth)), or do both.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,12 +28,13 @@ extends_documentation_fragment:
 options:
   switch:
     description:
-      - The switch that has the rule, by name.
+      - The name of the logical switch that the QoS rule belongs to.
     type: str
     required: true
   direction:
     description:
-      - V(from-lport) is about packets that come from a port, V(to-lport) about packets that go to a port.
+      - The traffic direction that the QoS rule applies to. V(from-lport) matches packets sent by a logical port, and V(to-lport) matches
+        packets delivered to a logical port.
     type: str
     choices:
       - from-lport
@@ -41,44 +42,46 @@ options:
     required: true
   priority:
     description:
-      - The rule's rank, V(0) to V(32767). The highest one that matches applies; which of two equal ones does is not
-        defined.
+      - The priority of the QoS rule, from V(0) to V(32767). The matching rule with the highest priority applies. If matching rules have
+        equal priorities, the choice is undefined.
     type: int
     required: true
   match:
     description:
-      - The packets that it is about, in the language of ovn-sb(5), Logical_Flow. C(outport) may be used with
-        O(direction=to-lport) only.
+      - The match expression that selects the packets for the QoS rule. For the syntax, see the C(Logical_Flow) table in ovn-sb(5). The
+        C(outport) field requires O(direction=to-lport).
     type: str
     required: true
   action:
     description:
-      - What to write into the packets.
-      - V(dscp) is the DSCP field of the IP header, V(0) to V(63).
-      - V(mark) is the mark of the packet on its chassis, V(1) to V(4294967295). It is not sent. Needs OVN 24.03 or newer.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The marking to apply to packets that match the QoS rule.
+      - V(dscp) sets the DSCP field of the IP header, from V(0) to V(63).
+      - V(mark) sets the packet mark, from V(1) to V(4294967295) (OVN 24.03 or later). The mark is local to the chassis and is not
+        transmitted.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   bandwidth:
     description:
-      - What to limit the packets to; what exceeds it is dropped. Both are V(1) to V(4294967295).
-      - V(rate) is the limit in kbit/s, V(burst) what may exceed it for a moment, in kbit. V(burst) needs V(rate).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The bandwidth limit for packets that match the QoS rule. Traffic above the limit is dropped.
+      - V(rate) is the limit in kbit/s, and V(burst) is the burst size in kilobits. Each value ranges from V(1) to V(4294967295). V(burst)
+        requires V(rate).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the QoS rule.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch
   - module: overlay.ovn.logical_switch_port
   - name: ovn-nb(5), QoS
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Voice before everything else
+- name: Mark voice traffic with DSCP 46
   overlay.ovn.qos:
     switch: sw0
     direction: from-lport
@@ -87,7 +90,7 @@ EXAMPLES = r"""
     action:
       dscp: 46
 
-- name: An instance receives 100 Mbit/s at most
+- name: Limit traffic to an instance to 100 Mbit/s
   overlay.ovn.qos:
     switch: sw0
     direction: to-lport
@@ -97,7 +100,7 @@ EXAMPLES = r"""
       rate: 100000
       burst: 10000
 
-- name: Voice is nothing special any more
+- name: Delete the QoS rule for voice traffic
   overlay.ovn.qos:
     switch: sw0
     direction: from-lport
@@ -108,7 +111,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -116,7 +119,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set QoS 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'action={dscp=46}'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -127,8 +130,9 @@ diff:
       after: {action: {dscp: 46}}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -139,8 +143,9 @@ plan:
     names: {add: ["QoS from-lport 100 udp.dst == 5060"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add QoS from-lport 100 udp.dst == 5060)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,10 +10,11 @@ module: router_policy
 short_description: Manage a routing policy of an OVN logical router
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Logical_Router_Policy.
-  - A policy is found on its router by O(priority), O(match) and O(chain), or by its O(id).
-  - The column C(nexthop) of early releases is no option; OVN ignores a policy that has it. O(nexthops) is what counts.
-  - Whether a port of the router has O(nexthops) in its subnet is looked at when the policy changes, not when the port goes.
+  - Creates, updates or deletes a routing policy in the C(Logical_Router_Policy) table of the OVN northbound database.
+  - A routing policy is identified within its router by O(priority), O(match) and O(chain), or by O(id).
+  - The module does not support the deprecated C(nexthop) column, because OVN ignores policies that use it. Use O(nexthops).
+  - When a policy is created or updated, the module checks that O(nexthops) are in the subnets of the router's ports. The check is not
+    repeated when a router port is deleted.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,28 +30,28 @@ extends_documentation_fragment:
 options:
   router:
     description:
-      - The router that has the policy, by name.
+      - The name of the logical router that the routing policy belongs to.
     type: str
     required: true
   priority:
     description:
-      - The policy's rank, V(0) to V(32767). The highest one that matches applies.
+      - The priority of the routing policy, from V(0) to V(32767). The matching policy with the highest priority applies.
     type: int
     required: true
   match:
     description:
-      - The packets that it is about, in the language of ovn-sb(5), Logical_Flow.
+      - The match expression that selects the packets for the routing policy. For the syntax, see the C(Logical_Flow) table in ovn-sb(5).
     type: str
     required: true
   chain:
     description:
-      - The chain that the policy is in. By default it is the one without a name, where packets begin; others are entered by
-        O(action=jump). Needs OVN 25.03 or newer.
+      - The name of the chain that the routing policy belongs to. Evaluation starts in the default, unnamed chain, and enters other chains
+        through O(action=jump). Requires OVN 25.03 or later.
     type: str
   action:
     description:
-      - What happens to the packets. V(reroute) sends them to one of O(nexthops), V(jump) goes on in O(jump_chain).
-      - Needed to make a policy. V(jump) needs OVN 25.03 or newer.
+      - The action for packets that match the routing policy. Required when creating the routing policy.
+      - V(reroute) sends the packets to one of O(nexthops). V(jump) continues with the policies in O(jump_chain) (OVN 25.03 or later).
     type: str
     choices:
       - allow
@@ -59,57 +60,63 @@ options:
       - jump
   nexthops:
     description:
-      - The addresses to send to with O(action=reroute), all IPv4 or all IPv6. Exactly these; several share the load.
+      - The next-hop IP addresses for O(action=reroute), either all IPv4 or all IPv6. Traffic is balanced across multiple next hops (ECMP).
+        The list replaces the existing list.
     type: list
     elements: str
   output_port:
     description:
-      - The router port to send through with O(action=reroute) and one address in O(nexthops), by name. Found from
-        O(nexthops) by default. Needs OVN 26.03 or newer.
-      - An empty string unsets it.
+      - The name of the logical router port through which rerouted packets leave. Requires O(action=reroute), a single address in
+        O(nexthops), and OVN 26.03 or later. By default, OVN derives the port from the next hop.
+      - Use an empty string to clear the value.
     type: str
   bfd_sessions:
     description:
-      - The sessions of M(overlay.ovn.bfd) that watch O(nexthops), and no others. An address whose session is down is left out. Exactly
-        these. Needs OVN 24.03 or newer.
+      - The BFD sessions that monitor the addresses in O(nexthops). See M(overlay.ovn.bfd). OVN does not use a next hop while its session is
+        down, and ignores sessions for other addresses. The list replaces the existing list. Requires OVN 24.03 or later.
+      - In OVN 24.03 and later, role-based access control (RBAC) in the southbound database prevents BFD sessions on distributed gateway
+        ports from being reported as up. To use TLS without RBAC, set C(ovn_rbac=false) in the inventory and run the C(overlay.ovn.site)
+        playbook.
+      - On deployments that the C(overlay.ovn.central) role manages, the task fails if it adds a BFD session that RBAC blocks. On other
+        deployments, the RBAC check requires O(sb_connection) and only warns.
     type: list
     elements: dict
     suboptions:
       logical_port:
         description:
-          - The router port that the session runs on.
+          - The name of the logical router port that the BFD session runs on.
         type: str
       dst_ip:
         description:
-          - The neighbour that it watches.
+          - The IP address of the peer that the BFD session monitors.
         type: str
   jump_chain:
     description:
-      - The chain to go on in with O(action=jump). Needs OVN 25.03 or newer.
-      - An empty string unsets it.
+      - The name of the policy chain to evaluate next, for O(action=jump). Requires OVN 25.03 or later.
+      - Use an empty string to clear the value.
     type: str
   options:
     description:
-      - Settings of the policy. V(pkt_mark) marks the packets on their chassis with that number, V(1) to V(4294967295), with
-        V(allow) and V(reroute).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The settings in the C(options) column of the routing policy. With the actions V(allow) and V(reroute), V(pkt_mark) sets a packet
+        mark from V(1) to V(4294967295), which is local to the chassis.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the routing policy.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router
   - module: overlay.ovn.static_route
   - module: overlay.ovn.bfd
   - name: ovn-nb(5), Logical_Router_Policy
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Packets from one network go through a firewall
+- name: Reroute traffic from one subnet through a firewall
   overlay.ovn.router_policy:
     router: r0
     priority: 500
@@ -117,14 +124,14 @@ EXAMPLES = r"""
     action: reroute
     nexthops: [10.0.0.254]
 
-- name: Drop what comes from the instances with a source that is not theirs
+- name: Drop packets from instances with spoofed source addresses
   overlay.ovn.router_policy:
     router: r0
     priority: 400
     match: inport == "r0-sw0" && ip4.src != 10.0.0.0/24
     action: drop
 
-- name: Remove the first one
+- name: Delete the policy that reroutes traffic through the firewall
   overlay.ovn.router_policy:
     router: r0
     priority: 500
@@ -134,7 +141,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -142,7 +149,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Logical_Router_Policy 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'action=\"drop\"' 'nexthops=[]'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -153,8 +160,9 @@ diff:
       after: {action: drop, nexthops: []}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -165,8 +173,9 @@ plan:
     names: {add: ["Logical_Router_Policy 500 ip4.src == 10.0.7.0/24"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router_Policy 500 ip4.src == 10.0.7.0/24)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -10,10 +10,11 @@ module: sample_collector
 short_description: Manage a collector of OVN packet samples
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Sample_Collector. Needs OVN 24.09 or newer.
-  - A collector is found by its number, O(id). It says which share of packets is reported, and to whom.
-  - What is sampled is said by the options O(overlay.ovn.acl#module:sample_new) and O(overlay.ovn.acl#module:sample_est)
-    of access rules.
+  - Creates, updates or deletes a sample collector in the C(Sample_Collector) table of the OVN northbound database. Requires OVN 24.09 or
+    later.
+  - A sample collector defines the fraction of packets to sample and the destination of the samples. The collector is identified by O(id).
+  - To select the traffic to sample, use the O(overlay.ovn.acl#module:sample_new) and O(overlay.ovn.acl#module:sample_est) options of
+    M(overlay.ovn.acl).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -28,52 +29,52 @@ extends_documentation_fragment:
 options:
   id:
     description:
-      - The collector's number, V(1) to V(255). Rules name it, and it tells collectors with the same O(set_id) apart.
+      - The unique ID of the sample collector, from V(1) to V(255). ACLs reference the collector by this ID, which also distinguishes
+        collectors with the same O(set_id).
     type: int
     required: true
   name:
     description:
-      - A name for people to read. OVN makes no use of it.
+      - A descriptive name for the sample collector. OVN does not use the name.
     type: str
   probability:
     description:
-      - The share of packets that is reported, V(0) (none) to V(65535) (every packet).
-      - Needed to make a collector.
+      - The sampling probability, from V(0) (no packets) to V(65535) (every packet).
+      - Required when creating the sample collector.
     type: int
   set_id:
     description:
-      - The number of the set of collectors that the samples go to, V(1) to V(4294967295).
-      - On each chassis it stands in the column C(id) of the table Flow_Sample_Collector_Set, in the database of Open
-        vSwitch.
-      - Needed to make a collector.
+      - The ID of the Open vSwitch collector set that receives the samples, from V(1) to V(4294967295).
+      - The value must match the C(id) of a C(Flow_Sample_Collector_Set) row in the Open vSwitch database of each chassis.
+      - Required when creating the sample collector.
     type: int
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the sample collector.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.acl
   - module: overlay.ovn.sampling_app
   - name: ovn-nb(5), Sample_Collector
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: One packet in a hundred goes to the collectors of set 100
+- name: Sample one percent of packets and send them to collector set 100
   overlay.ovn.sample_collector:
     id: 1
     name: netflow
     set_id: 100
     probability: 655
 
-- name: Every packet
+- name: Sample every packet
   overlay.ovn.sample_collector:
     id: 1
     probability: 65535
 
-- name: Remove the collector
+- name: Delete the sample collector
   overlay.ovn.sample_collector:
     id: 1
     state: absent
@@ -81,7 +82,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -89,7 +90,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Sample_Collector 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 probability=65535"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -100,8 +101,9 @@ diff:
       after: {probability: 65535}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -112,8 +114,9 @@ plan:
     names: {add: ["Sample_Collector 1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Sample_Collector 1)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

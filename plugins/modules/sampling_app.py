@@ -7,11 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: sampling_app
-short_description: Manage the number under which OVN reports samples of one kind
+short_description: Manage the ID of an OVN packet sampling application
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Sampling_App. Needs OVN 24.09 or newer.
-  - There is one row at most of each kind of sample, O(type). Its number tells a collector what a sample is about.
+  - Creates, updates or deletes a sampling application in the C(Sampling_App) table of the OVN northbound database. Requires OVN 24.09 or
+    later.
+  - A sampling application assigns an ID to one O(type) of packet sample, so that collectors can tell the types apart. Each type has at most
+    one row.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -26,11 +28,10 @@ extends_documentation_fragment:
 options:
   type:
     description:
-      - The kind of sample.
-      - V(drop) is packets that any flow of OVN drops. These are only reported when
-        O(overlay.ovn.nb_global#module:options) has C(debug_drop_collector_set).
-      - V(acl-new) is packets of new connections that match a rule, V(acl-est) packets of connections that a rule let in
-        before.
+      - The type of packet sample that the ID is assigned to.
+      - V(drop) covers packets that any OVN flow drops. Dropped packets are sampled only if C(debug_drop_collector_set) is set in the
+        O(overlay.ovn.nb_global#module:options) of M(overlay.ovn.nb_global).
+      - V(acl-new) covers new connections that match an ACL. V(acl-est) covers established connections that an ACL allowed.
     type: str
     required: true
     choices:
@@ -39,36 +40,36 @@ options:
       - acl-est
   id:
     description:
-      - The kind's number, V(1) to V(255). It is in the 8 most significant bits of a sample's observation domain ID; the
-        number of the logical switch or router is in the other 24.
-      - Needed to make the row.
+      - The ID of the sampling application, from V(1) to V(255). OVN puts the ID in the 8 most significant bits of each sample's observation
+        domain ID. The other 24 bits identify the logical switch or router.
+      - Required when creating the sampling application.
     type: int
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the sampling application.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.acl
   - module: overlay.ovn.nb_global
   - module: overlay.ovn.sample_collector
   - name: ovn-nb(5), Sampling_App
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Samples of new connections have the number 10
+- name: Assign ID 10 to samples of new connections
   overlay.ovn.sampling_app:
     type: acl-new
     id: 10
 
-- name: Those of connections that are let in already have 11
+- name: Assign ID 11 to samples of established connections
   overlay.ovn.sampling_app:
     type: acl-est
     id: 11
 
-- name: Remove a number
+- name: Delete the ID for samples of established connections
   overlay.ovn.sampling_app:
     type: acl-est
     state: absent
@@ -76,7 +77,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -84,7 +85,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Sampling_App 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 id=11"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -95,8 +96,9 @@ diff:
       after: {id: 11}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -107,8 +109,9 @@ plan:
     names: {add: ["Sampling_App acl-est"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Sampling_App acl-est)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -7,15 +7,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: sb_connection
-short_description: Manage where an OVN southbound database listens
+short_description: Manage a listener or outgoing connection of the OVN southbound database
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the southbound table Connection.
-  - A connection is found by its O(target). The database servers follow the table when they were started with C(db:) in
-    C(--remote), as the packages of the distributions do.
-  - Where the server then does not listen, as its own command line has that port already, a warning says so. It is looked for up to
-    3 seconds, and not in check mode.
-  - With TLS the servers need keys and certificates, from M(overlay.ovn.sb_ssl) or their command line.
+  - Creates, updates or deletes a database connection in the C(Connection) table of the OVN southbound database.
+  - A connection is identified by O(target). The database servers use the C(Connection) table only if they were started with a
+    C(--remote=db:...) argument, as they are by distribution packages.
+  - The module warns if the server cannot open a new listener, for example because its command line already uses the port. The check takes
+    up to 3 seconds and is skipped in check mode.
+  - For TLS, the database servers need a private key and certificates. Configure them with M(overlay.ovn.sb_ssl) or on the server command
+    line.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,66 +30,69 @@ extends_documentation_fragment:
 options:
   target:
     description:
-      - Where the servers listen, V(ptcp:[PORT][:ADDRESS]) without or V(pssl:[PORT][:ADDRESS]) with TLS. The port is
-        V(6640) by default; ovn-controller is usually told V(6642). Without an address it is all IPv4 addresses; V([::]) is all
-        IPv4 and IPv6 addresses.
-      - Or where the servers connect to, V(tcp:HOST[:PORT]) or V(ssl:HOST[:PORT]).
-      - IPv6 addresses stand in brackets.
+      - The endpoint that the southbound database servers listen on or connect to.
+      - To listen, use V(ptcp:[PORT][:ADDRESS]) for plain TCP or V(pssl:[PORT][:ADDRESS]) for TLS. The default port is V(6640), but
+        ovn-controller usually connects to V(6642). Without an address, the servers listen on all IPv4 addresses. Use V([::]) for all IPv4
+        and IPv6 addresses.
+      - For an outgoing connection, use V(tcp:HOST[:PORT]) or V(ssl:HOST[:PORT]).
+      - Put IPv6 addresses in brackets.
     type: str
     required: true
   role:
     description:
-      - What clients may change that connect here. With V(ovn-controller) that is what a chassis has to write; of the rows that say which
-        chassis there are, only its own, whose name is the common name of its certificate. So this is for V(pssl:).
-      - Without a role clients may change everything.
+      - The role-based access control (RBAC) role of the clients that use the connection.
+      - V(ovn-controller) allows only the writes that a chassis needs. A client can modify only the chassis record whose name matches the
+        common name (CN) of its certificate, so use the role with a V(pssl:) target.
+      - Without a role, clients can modify the whole southbound database.
     type: str
     choices:
       - ""
       - ovn-controller
   read_only:
     description:
-      - Whether clients that connect here may only read.
+      - Whether clients that use the connection have read-only access to the southbound database.
     type: bool
   inactivity_probe:
     description:
-      - After how many idle milliseconds the server probes whether a client is still there. V(0) for never.
-      - Where it was never set the servers decide, 5 seconds.
+      - The idle time, in milliseconds, after which the database server sends an inactivity probe to a client. V(0) disables probes.
+      - The server's default is 5 seconds.
     type: int
   max_backoff:
     description:
-      - How many milliseconds at most may pass between two attempts to connect, V(1000) or more.
-      - Where it was never set the servers decide.
+      - The maximum delay between connection attempts, in milliseconds. Must be at least V(1000).
+      - If no value is stored, the database server uses its built-in default.
     type: int
   other_config:
     description:
-      - Further settings of the connection. V(dscp) is the mark of its packets, V(0) to V(63).
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The settings in the C(other_config) column of the database connection. V(dscp) sets the DSCP value of the connection's packets, from
+        V(0) to V(63).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the database connection.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.nb_connection
   - module: overlay.ovn.sb_ssl
   - name: ovn-sb(5), Connection
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-sb.5.html
 """
 
 EXAMPLES = r"""
-- name: Each chassis may connect with its own certificate, and change what is its own
+- name: Create a TLS listener with RBAC for the chassis
   overlay.ovn.sb_connection:
     target: "pssl:6642:[::]"
     role: ovn-controller
 
-- name: Who watches the cloud may read
+- name: Create a read-only listener for monitoring
   overlay.ovn.sb_connection:
     target: pssl:16642
     read_only: true
 
-- name: Listen there no longer
+- name: Delete the read-only listener
   overlay.ovn.sb_connection:
     target: pssl:16642
     state: absent
@@ -96,7 +100,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-sbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-sbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -104,7 +108,7 @@ commands:
     - "ovn-sbctl \\"
     - "  -- set Connection 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 inactivity_probe=60000"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -115,8 +119,9 @@ diff:
       after: {inactivity_probe: 60000}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

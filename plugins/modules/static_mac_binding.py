@@ -7,12 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: static_mac_binding
-short_description: Manage a fixed neighbour of an OVN logical router port
+short_description: Manage a static MAC binding of an OVN logical router port
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Static_MAC_Binding.
-  - With it the router knows the Ethernet address of a neighbour without asking by ARP or neighbour discovery.
-  - A binding is found by O(logical_port) and O(ip). The table has no external_ids, so rows bear no marks of their owner.
+  - Creates, updates or deletes a static MAC binding in the C(Static_MAC_Binding) table of the OVN northbound database.
+  - A static MAC binding gives a router the MAC address of a neighbour, so that the router does not need ARP or IPv6 neighbour discovery.
+  - A static MAC binding is identified by O(logical_port) and O(ip). The table has no C(external_ids) column, so O(owner) is not recorded.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -26,38 +26,38 @@ extends_documentation_fragment:
 options:
   logical_port:
     description:
-      - The router port that the neighbour is behind, by name.
+      - The name of the logical router port through which the neighbour is reached.
     type: str
     required: true
   ip:
     description:
-      - The neighbour's address.
+      - The IP address of the neighbour to bind to a MAC address.
     type: str
     required: true
   mac:
     description:
-      - The neighbour's Ethernet address. Needed to make a binding.
+      - The MAC address of the neighbour. Required when creating the static MAC binding.
     type: str
   override_dynamic_mac:
     description:
-      - Whether this binding goes before one that the router learned. V(false) where it was never set.
+      - Whether the static MAC binding takes precedence over a dynamically learned binding. OVN's default is V(false).
     type: bool
 seealso:
   - module: overlay.ovn.logical_router_port
   - name: ovn-nb(5), Static_MAC_Binding
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: The upstream router, which does not answer ARP requests
+- name: Set the MAC address of an upstream router that does not answer ARP requests
   overlay.ovn.static_mac_binding:
     logical_port: r0-uplink
     ip: 198.18.1.1
     mac: 00:16:3e:00:0f:01
     override_dynamic_mac: true
 
-- name: Let the router find out by itself again
+- name: Delete the static MAC binding so that the router uses ARP again
   overlay.ovn.static_mac_binding:
     logical_port: r0-uplink
     ip: 198.18.1.1
@@ -66,7 +66,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -74,7 +74,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Static_MAC_Binding 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'mac=\"00:16:3e:00:0f:01\"'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -85,8 +85,9 @@ diff:
       after: {mac: "00:16:3e:00:0f:01"}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -97,8 +98,9 @@ plan:
     names: {add: ["Static_MAC_Binding r0-uplink 198.18.1.1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Static_MAC_Binding r0-uplink 198.18.1.1)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

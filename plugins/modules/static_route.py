@@ -10,10 +10,12 @@ module: static_route
 short_description: Manage a static route of an OVN logical router
 version_added: 0.1.0
 description:
-  - Makes, changes or removes one row of the northbound table Logical_Router_Static_Route.
-  - A route is found on its router by O(ip_prefix), O(nexthop), O(route_table) and O(policy), or by its O(id).
-  - Several next hops for one prefix share the load. Give each an id, and no warning takes them for one that was edited.
-  - Whether a port of the router has O(nexthop) in its subnet is looked at when the route changes, not when the port goes.
+  - Creates, updates or deletes a static route in the C(Logical_Router_Static_Route) table of the OVN northbound database.
+  - A static route is identified within its router by O(ip_prefix), O(nexthop), O(route_table) and O(policy), or by O(id).
+  - OVN balances traffic across routes with the same prefix and different next hops (ECMP). Give each ECMP route its own O(id) to avoid the
+    warning that a new route looks like an edited copy of an existing one.
+  - When a route is created or updated, the module checks that O(nexthop) is in a subnet of one of the router's ports. The check is not
+    repeated when a router port is deleted.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,59 +31,65 @@ extends_documentation_fragment:
 options:
   router:
     description:
-      - The router that has the route, by name.
+      - The name of the logical router that the static route belongs to.
     type: str
     required: true
   ip_prefix:
     description:
-      - The addresses that the route is for, such as V(0.0.0.0/0), V(fd42:1::/64), or a single address.
+      - The IP prefix that the route matches, such as V(0.0.0.0/0), V(fd42:1::/64) or a single IP address.
     type: str
     required: true
   nexthop:
     description:
-      - The address to send matching packets to, or V(discard) to drop them.
-      - An empty string with O(output_port) sends them to that port without a next hop.
+      - The next-hop IP address of the route, or V(discard) to drop matching packets.
+      - For a route without a next hop, use an empty string and set O(output_port).
     type: str
     required: true
   route_table:
     description:
-      - The table that the route is in. Only packets from router ports with this V(route_table) in their options look
-        there.
-      - The main table by default.
+      - The name of the routing table that contains the route. A named table applies only to packets from router ports that have the same
+        V(route_table) in their options.
+      - By default, the route is in the main routing table.
     type: str
   policy:
     description:
-      - Whether O(ip_prefix) is compared to a packet's destination or its source. The destination by default.
+      - Whether the route matches O(ip_prefix) against the destination address (V(dst-ip), OVN's default) or the source address (V(src-ip))
+        of a packet.
     type: str
     choices:
       - dst-ip
       - src-ip
   output_port:
     description:
-      - The router port to send through, by name. Found from O(nexthop) by default.
-      - An empty string unsets it.
+      - The name of the logical router port through which matching packets leave. By default, OVN derives the port from O(nexthop).
+      - Use an empty string to clear the value.
     type: str
   bfd:
     description:
-      - The session of M(overlay.ovn.bfd) that watches O(nexthop), and no other. The route is left out while the session is down.
-      - When the session is removed, the route stays and does without.
-      - An empty map unsets it.
+      - The BFD session that monitors O(nexthop). See M(overlay.ovn.bfd). The route is inactive while the session is down. OVN ignores a
+        session for any other address.
+      - If the BFD session is deleted, the route remains and is no longer monitored.
+      - Use an empty dictionary to detach the BFD session from the route.
+      - In OVN 24.03 and later, role-based access control (RBAC) in the southbound database prevents BFD sessions on distributed gateway
+        ports from being reported as up. To use TLS without RBAC, set C(ovn_rbac=false) in the inventory and run the C(overlay.ovn.site)
+        playbook.
+      - On deployments that the C(overlay.ovn.central) role manages, the task fails if it adds a BFD session that RBAC blocks. On other
+        deployments, the RBAC check requires O(sb_connection) and only warns.
     type: dict
     suboptions:
       logical_port:
         description:
-          - The router port that the session runs on.
+          - The name of the logical router port that the BFD session runs on.
         type: str
       dst_ip:
         description:
-          - The neighbour that it watches.
+          - The IP address of the peer that the BFD session monitors.
         type: str
   selection_fields:
     description:
-      - With several next hops for one prefix, the fields of a packet that choose among them. Exactly these. Needs OVN 25.03
-        or newer.
-      - By default Open vSwitch chooses by a hash of its own. V(tp_src) and V(tp_dst) are the ports of TCP, UDP and SCTP, and
-        bring V(ip_proto) along.
+      - The packet fields that are hashed to select one of several next hops for the same prefix (ECMP). The list replaces the existing
+        list. Requires OVN 25.03 or later.
+      - By default, Open vSwitch uses its own hash. V(tp_src) and V(tp_dst) are the TCP, UDP or SCTP ports, and imply V(ip_proto).
     type: list
     elements: str
     choices:
@@ -96,45 +104,46 @@ options:
       - tp_dst
   options:
     description:
-      - Settings of the route. V(ecmp_symmetric_reply) set to V(true) on a gateway router sends replies back by the next hop
-        that a connection came from. V(origin) is written by ovn-ic.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - The settings in the C(options) column of the static route.
+      - If V(ecmp_symmetric_reply) is V(true), a gateway router sends replies through the next hop that the connection arrived from. ovn-ic
+        maintains V(origin).
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
-      - Notes of yours on the row.
-      - Keys that are not named are left as they are, a key whose value is null is removed; see O(replace).
+      - Custom key-value metadata to store in the C(external_ids) column of the static route.
+      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router
   - module: overlay.ovn.router_policy
   - module: overlay.ovn.bfd
   - name: ovn-nb(5), Logical_Router_Static_Route
-    description: The table and its columns.
+    description: The OVN reference for the database table and its columns.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: The default route
+- name: Create the default route
   overlay.ovn.static_route:
     router: r0
     ip_prefix: 0.0.0.0/0
     nexthop: 198.18.1.1
 
-- name: Packets from this network leave by another gateway
+- name: Route traffic from one subnet through a different gateway
   overlay.ovn.static_route:
     router: r0
     ip_prefix: 10.0.7.0/24
     nexthop: 198.18.2.1
     policy: src-ip
 
-- name: Drop what is for an address that is not in use
+- name: Discard traffic to an unused address
   overlay.ovn.static_route:
     router: r0
     ip_prefix: 198.18.1.7
     nexthop: discard
 
-- name: Remove the default route
+- name: Delete the default route
   overlay.ovn.static_route:
     router: r0
     ip_prefix: 0.0.0.0/0
@@ -144,7 +153,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -153,7 +162,7 @@ commands:
     - "  -- --id=4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 create Logical_Router_Static_Route 'ip_prefix=\"0.0.0.0/0\"' 'nexthop=\"198.18.1.1\"' \\"
     - "  -- add Logical_Router 0b1f4c0e-5a53-5d0e-8d8e-6a9f2f3b7c21 static_routes 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -164,8 +173,9 @@ diff:
       after: {ip_prefix: 0.0.0.0/0, nexthop: 198.18.1.1, parent: Logical_Router r0}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -176,8 +186,9 @@ plan:
     names: {add: ["Logical_Router_Static_Route 0.0.0.0/0 198.18.1.1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router_Static_Route 0.0.0.0/0 198.18.1.1)."
 previous:
-  description: The way back. As O(overlay.ovn.topology#module:topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
+    M(overlay.ovn.topology).
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """
 

@@ -7,13 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: topology
-short_description: Manage many rows of the OVN northbound database at once
+short_description: Manage multiple OVN northbound objects in one transaction
 version_added: 0.1.0
 description:
-  - Makes, changes or removes any mix of switches, routers, ports, rules, groups and sets, described by one document.
-  - All of it is one transaction. Either everything lands or nothing does.
-  - Rows stand where they hang, ports under their switch, routes under their router, rules under their group.
-  - Rows are referred to by their names, also those that the same document makes. The order does not matter.
+  - Creates, updates or deletes any combination of logical switches, routers, ports, ACLs and other objects in the OVN northbound database.
+  - All changes are applied in one atomic transaction.
+  - Child objects are nested under their parent, for example ports under their switch, routes under their router and ACLs under their port
+    group.
+  - Objects reference each other by name, and can reference objects that the same task creates. The order of the objects does not matter.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -26,38 +27,42 @@ extends_documentation_fragment:
 options:
   topology:
     description:
-      - The rows. Each key holds a list of entries, and an entry takes the options of the module for one such row.
-      - V(switches) (M(overlay.ovn.logical_switch)). Its entries may hold V(ports), V(acls), V(qos_rules) and V(forwarding_groups).
-      - V(routers) (M(overlay.ovn.logical_router)). Its entries may hold V(ports), V(static_routes), V(nat) and V(policies).
-        A port of a router may hold V(gateway_chassis).
-      - V(port_groups) (M(overlay.ovn.port_group)). Its entries may hold V(acls).
-      - V(load_balancers) (M(overlay.ovn.load_balancer)). Its entries may hold V(health_check).
-      - V(ha_chassis_groups) (M(overlay.ovn.ha_chassis_group)). Its entries may hold V(ha_chassis).
-      - V(meters) (M(overlay.ovn.meter)) with V(bands), V(mirrors) (M(overlay.ovn.mirror)) with V(mirror_rules).
-      - V(address_sets), V(bfd), V(chassis_template_vars), V(copps), V(dhcp_options), V(dhcp_relays), V(dns), V(load_balancer_groups),
-        V(network_function_groups), V(network_functions), V(sample_collectors), V(sampling_apps) and V(static_mac_bindings), each with
-        the options of the module of that name.
-      - V(nb_global) (M(overlay.ovn.nb_global)) is one map and no list. It may hold V(connections) and V(ssl).
-      - An entry may say C(state=absent), which removes its row.
-      - Rules, routes and policies, which have no names, may say C(id), by which they are found when what they hold is edited.
-      - An entry may say C(uuid), which then says which row is meant. That is for rows whose key is empty, or not theirs alone; where no
-        row has that UUID, one is made with it. A UUID may also stand wherever a name is asked for.
-      - A list that can be added to, such as the V(ports) of a group, may be a map instead, which says of some members whether they are
-        V(present) or V(absent), and leaves the others.
-      - The name of a table may be a key too, such as V(Logical_Switch_Port), for rows that are there, wherever they hang. Its entries say
-        their C(uuid), and those whose rows have gone are passed over.
-      - Required, unless O(restore) takes its place.
+      - The northbound objects to manage, as a dictionary that maps each object type to a list. Each list item takes the options of the
+        module for that object type.
+      - V(switches) lists logical switches (M(overlay.ovn.logical_switch)). A switch can contain V(ports), V(acls), V(qos_rules) and
+        V(forwarding_groups).
+      - V(routers) lists logical routers (M(overlay.ovn.logical_router)). A router can contain V(ports), V(static_routes), V(nat) and
+        V(policies). A router port can contain V(gateway_chassis).
+      - V(port_groups) lists port groups (M(overlay.ovn.port_group)), which can contain V(acls).
+      - V(load_balancers) lists load balancers (M(overlay.ovn.load_balancer)), which can contain V(health_check).
+      - V(ha_chassis_groups) lists HA chassis groups (M(overlay.ovn.ha_chassis_group)), which can contain V(ha_chassis).
+      - V(meters) lists meters (M(overlay.ovn.meter)) with their V(bands). V(mirrors) lists port mirrors (M(overlay.ovn.mirror)) with their
+        V(mirror_rules).
+      - The items of V(address_sets), V(bfd), V(chassis_template_vars), V(copps), V(dhcp_options), V(dhcp_relays), V(dns),
+        V(load_balancer_groups), V(network_function_groups), V(network_functions), V(sample_collectors), V(sampling_apps) and
+        V(static_mac_bindings) take the options of the module with the corresponding name.
+      - V(nb_global) (M(overlay.ovn.nb_global)) is a single dictionary instead of a list, and can contain V(connections) and V(ssl).
+      - To delete a single object, set C(state=absent) on its item.
+      - ACLs, QoS rules, NAT rules, routes and policies accept an C(id), which identifies the object when you edit its other options.
+      - To select a row whose name is empty or not unique, set C(uuid) on the item. If no row has that UUID, the module creates one with it.
+        References to other objects also accept a UUID instead of a name.
+      - To add or remove individual members of a list that supports appending, such as the V(ports) of a port group, use a dictionary that
+        maps members to V(present) or V(absent). Unlisted members are kept.
+      - To update existing rows without naming their parent, use a table name such as V(Logical_Switch_Port) as the key. Each item must have
+        a C(uuid). Items whose row no longer exists are skipped.
+      - Either O(topology) or O(rollback) is required.
     type: dict
   state:
     description:
-      - V(merged) makes what is missing and changes what is named. Everything else is left as it is.
-      - V(replaced) makes each named object exactly so. Options that are not named are unset, and what hangs at it and is not named goes,
-        also what nobody has marked as his, such as a port made by hand.
-      - V(overridden) makes each named object exactly so, and removes every other row of O(owner).
-      - V(absent) removes every named object, with all that hangs at it. Other options of its entry do not matter.
-      - Rows of another owner, or of another system, are never removed because they are not named. Neither are rows of what
-        M(overlay.ovn.networks) and its kin made, nor the chassis of its gateways; these modules remove them. Keys that OVN itself or this
-        collection keeps in a map are spared.
+      - How the objects in O(topology) are applied to the database.
+      - V(merged) creates missing objects and updates the specified options. Everything else is kept.
+      - V(replaced) makes each listed object match the task exactly. Omitted options are cleared, and unlisted child objects are deleted,
+        including those without an owner, such as manually created ports.
+      - V(overridden) makes each listed object match the task exactly, and deletes every other row that belongs to O(owner).
+      - V(absent) deletes each listed object and its children. Options that do not identify the object are ignored.
+      - V(replaced) and V(overridden) never delete unlisted rows that belong to another owner or another system. They also keep the rows and
+        gateway chassis managed by M(overlay.ovn.networks) and the related network modules, and the dictionary keys that OVN or this
+        collection maintains.
     type: str
     choices:
       - merged
@@ -67,76 +72,78 @@ options:
     default: merged
   adopt:
     description:
-      - Whether rows that are named and that O(owner) did not make become its own. Nothing else of them changes by that.
-      - Rows of other systems (OpenStack, OVN-Kubernetes, Kube-OVN, LXD, Incus), and what hangs at them, can be changed only when
-        they are adopted.
+      - Whether to transfer the ownership of existing objects listed in O(topology) to O(owner). Adoption itself changes only the recorded
+        owner.
+      - Objects that belong to OpenStack, OVN-Kubernetes, Kube-OVN, LXD or Incus, and their children, must be adopted before they can be
+        modified.
     type: bool
     default: false
   max_deletes:
     description:
-      - The most rows that may be removed because they are not named, as a number such as V(10), or as a share such as V(20%) of the rows
-        that O(owner) has, or that hang at what is named.
-      - If more would go, the task fails, and nothing is changed. There is no limit if this is not set.
+      - The maximum number of unlisted rows that O(state=replaced) or O(state=overridden) may delete. Use a number such as V(10), or a
+        percentage such as V(20%) of the rows that belong to O(owner) or are children of the listed objects.
+      - If the limit would be exceeded, the task fails without changing anything. By default, there is no limit.
     type: str
   ignore:
     description:
-      - Rows that are never removed because they are not named, as patterns of what the diff calls them, such as
-        V(Logical_Switch_Port vm-*).
+      - Wildcard patterns for unlisted rows that O(state=replaced) and O(state=overridden) must not delete. The patterns match the row names
+        shown in the diff, for example V(Logical_Switch_Port vm-*).
     type: list
     elements: str
   allow_empty:
     description:
-      - Whether an empty O(topology) with O(state=overridden) is meant. It removes every row of O(owner).
+      - Whether to allow an empty O(topology) with O(state=overridden), which deletes every row that belongs to O(owner).
     type: bool
     default: false
   backup:
     description:
-      - Whether the way back is kept when the task changes something, on the host that it runs on. It is a topology, too, and holds of each
-        row what the task changed as it was before, and rows that are new as absent.
+      - Whether to save an undo record on the host that runs the task, so that the change can be rolled back with O(rollback).
+      - The undo record is a topology that contains the previous values of the changed rows and lists new rows as absent.
     type: bool
     default: false
   return_previous:
     description:
-      - Whether the result has the way back, in RV(previous). It needs no O(backup).
+      - Whether to return rollback data in RV(previous), which a later task can use to undo the change. Does not require O(backup).
     type: bool
     default: false
   backup_dir:
     description:
-      - The folder where they are kept.
+      - The directory that holds the undo records, on the host that runs the task.
     type: path
     default: /var/lib/overlay-ovn/backups
   backup_keep:
     description:
-      - How many are kept there. The oldest go.
+      - The number of undo records to keep in O(backup_dir). The oldest records are deleted first.
     type: int
     default: 50
   backup_comment:
     description:
-      - What is noted with the way back, such as who made the change.
+      - A comment to save in the undo record, such as the author of the change.
     type: str
   restore:
     aliases: [rollback]
     description:
-      - Takes a change back that was made with O(backup). V(last) is the last one, others are known by the names of their files; a name that
-        is none shows all of them.
-      - It takes the place of O(topology), O(state), O(owner) and O(adopt). What others changed since stays, but for values that the change
-        had touched too, and for what hangs at rows that it had made.
-      - Rows that went come back with their UUIDs, their owners, what hung at them, and the references to them.
-      - The task fails, and changes nothing, where a row that went was one that the module for such rows would not make, and where what a
-        row referred to has gone since.
-      - What cannot be taken back is how others had spelt a value, the VLAN that OVN had chosen for a port, the name of a gateway chassis,
-        by which OVN does not go, and references in rows of other systems, which mend these themselves.
+      - Roll back a change that was saved with O(backup). The preferred name of this option is C(rollback).
+      - Use V(last) for the most recent change, or the file name of an undo record. For an unknown name, the error lists the available
+        records.
+      - A rollback ignores O(topology), O(state), O(owner) and O(adopt). Later changes are kept, unless they modified the same values or
+        added children to rows that the rollback deletes.
+      - Deleted rows are recreated with their UUIDs, owners and children, and references to them are restored.
+      - The rollback fails without changing anything if a row to recreate does not pass validation, or references a row that no longer
+        exists.
+      - A rollback does not restore the original formatting of values that other tools wrote, VLAN IDs that OVN allocated, or the names of
+        C(Gateway_Chassis) rows, which OVN does not use. References in the rows of other systems are left for those systems to repair.
     type: str
 seealso:
   - module: overlay.ovn.topology_info
   - module: overlay.ovn.network
   - name: ovn-nb(5)
-    description: The northbound database, its tables and their columns.
+    description: The OVN reference for the tables and columns of the northbound database.
     link: https://www.ovn.org/support/dist-docs/ovn-nb.5.html
 """
 
 EXAMPLES = r"""
-- name: Two networks and a router between them
+- name: Create two switches connected by a router
   overlay.ovn.topology:
     topology:
       routers:
@@ -168,7 +175,7 @@ EXAMPLES = r"""
             - {direction: to-lport, priority: 100, match: outport == @databases && ip4.src == 10.0.1.0/24, action: allow-related}
             - {direction: to-lport, priority: 10, match: outport == @databases && ip, action: drop}
 
-- name: This switch has exactly these ports
+- name: Delete all ports of the switch db except the router port
   overlay.ovn.topology:
     topology:
       switches:
@@ -178,7 +185,7 @@ EXAMPLES = r"""
     state: replaced
     max_deletes: 5
 
-- name: This is all that the inventory wants
+- name: Delete all unlisted objects of the owner ansible, except the router r1
   overlay.ovn.topology:
     topology:
       switches:
@@ -189,7 +196,7 @@ EXAMPLES = r"""
     ignore:
       - Logical_Router r1*
 
-- name: Add a port to a group, whoever else is in it, and keep the way back
+- name: Add a port to a port group and save an undo record
   overlay.ovn.topology:
     topology:
       port_groups:
@@ -197,11 +204,11 @@ EXAMPLES = r"""
           ports: {db2: present}
     backup: true
 
-- name: Take back what the last task did that kept a backup
+- name: Roll back the most recent change that has an undo record
   overlay.ovn.topology:
     rollback: last
 
-- name: Remove a switch and its ports
+- name: Delete a switch and its ports
   overlay.ovn.topology:
     topology:
       switches:
@@ -211,7 +218,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 commands:
-  description: The change as one C(ovn-nbctl) command, a line for each step. Empty when nothing changes.
+  description: The equivalent C(ovn-nbctl) command for the change, with one line per operation. Empty if nothing changes.
   returned: unless O(report_rows=0)
   type: list
   elements: str
@@ -219,7 +226,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Logical_Switch_Port 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'enabled=[false]'"
 diff:
-  description: What changes, row by row. The same in check mode and after.
+  description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -230,8 +237,9 @@ diff:
       after: {enabled: false}
 plan:
   description:
-    - How many rows the task adds, changes and destroys, by kind too, the first of them by name, and all that as a line of text.
-      The same in check mode and after.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
+      value.
+    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -242,12 +250,12 @@ plan:
     names: {add: ["Logical_Switch_Port web1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Switch_Port web1)."
 previous:
-  description: The way back. As O(topology) of another task it takes the change back.
-  returned: when something was written with O(return_previous)
+  description: Rollback data. To undo the change, pass this dictionary as the O(topology) option of another task.
+  returned: when O(return_previous=true) and the task wrote a change
   type: dict
 backup_file:
-  description: Where the way back is kept. Its C(document) is one for O(topology).
-  returned: when something was changed with O(backup)
+  description: The path of the saved undo record. The C(document) key in the file is a valid value for O(topology).
+  returned: when O(backup=true) and the task wrote a change
   type: str
   sample: /var/lib/overlay-ovn/backups/topology-2026-12-21T11-30-05-301174Z.json
 """

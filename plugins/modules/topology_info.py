@@ -10,9 +10,10 @@ module: topology_info
 short_description: Export the OVN northbound database as a topology
 version_added: 0.1.0
 description:
-  - Reads the rows of the northbound database and returns them as a document that M(overlay.ovn.topology) takes.
-  - Applying the document to the same database changes nothing, whoever filled it. Applied to an empty one, it restores the rows.
-  - Columns that OVN itself writes, such as a port's state, are left out.
+  - Reads the OVN northbound database and returns its contents in the input format of M(overlay.ovn.topology).
+  - Applying the exported topology to the same database changes nothing, even if other tools created the rows. Applying it to an empty
+    database recreates the rows.
+  - The export omits columns that OVN maintains, such as the up or down state of a port.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -22,34 +23,36 @@ extends_documentation_fragment:
 options:
   owner:
     description:
-      - Only the rows of this owner, and those that they hang at. All rows if not given.
-      - Do not apply such a document with V(replaced), which would remove what it leaves out.
+      - Export only the rows that have this owner in C(external_ids:overlay_owner), together with their parent rows. By default, all rows
+        are exported.
+      - Do not apply an export that is filtered by owner with C(state=replaced), which would delete child rows that the export omits.
     type: str
   objects:
     description:
-      - Only these objects, with all that hangs at them. The keys are those of a topology, each with a list of names or UUIDs.
-      - A name that no row has is left out of the result.
+      - Export only the listed objects and their children. Each key is an object type of M(overlay.ovn.topology), such as C(switches), and
+        each value is a list of names or UUIDs.
+      - Names that do not exist in the database are ignored.
     type: dict
 seealso:
   - module: overlay.ovn.topology
 """
 
 EXAMPLES = r"""
-- name: Everything, as a backup
+- name: Export the whole northbound database
   overlay.ovn.topology_info:
   register: everything
 
-- name: What the inventory's owner keeps
+- name: Export the objects that belong to the owner ansible
   overlay.ovn.topology_info:
     owner: ansible
 
-- name: One switch and one router
+- name: Export one switch and one router
   overlay.ovn.topology_info:
     objects:
       switches: [web]
       routers: [r1]
 
-- name: Take over what was made by hand, and change nothing else
+- name: Adopt manually created objects without changing their configuration
   overlay.ovn.topology:
     topology: "{{ everything.topology }}"
     adopt: true
@@ -58,8 +61,8 @@ EXAMPLES = r"""
 RETURN = r"""
 topology:
   description:
-    - The rows, as O(overlay.ovn.topology#module:topology) takes them. Each kind that is asked for and that the server knows has its list,
-      which may be empty.
+    - The exported objects, in the format of the O(overlay.ovn.topology#module:topology) option of M(overlay.ovn.topology). Every requested
+      object type that the server supports has a list, which can be empty.
   returned: success
   type: dict
   sample:
