@@ -150,23 +150,25 @@ argument_specs:
         options:
           from:
             description:
-              - Who begins the connection. The name of an instance, of a network, an ACL or a port group, which stand for all NICs in them,
-                of a port, or an IP address. V(outside) is everybody behind the uplinks.
-              - Where a name has several meanings, say which one it is, as in V(network web), V(acl web) or V(group web).
-              - Of several, each is meant.
+              - The sources of the connection. Each item is an IP address or the name of an instance, logical port, network, ACL or port
+                group. A network, ACL or port group stands for all of its NICs. V(outside) stands for external hosts that are reached
+                through the uplinks.
+              - If a name is ambiguous, prefix it with its type, as in V(network web), V(acl web) or V(group web).
+              - The expectation must hold for every listed source.
             type: list
             elements: str
             required: true
           to:
             description:
-              - Who is to be reached, in the same words. The address of a forward or a load balancer is reached when all who serve behind it
-                are.
+              - The targets of the connection. Each item is an IP address, V(outside), or the name of an instance, logical port, network,
+                ACL or port group.
+              - The listen address of a forward or load balancer counts as reachable if all of its backends are reachable.
             type: list
             elements: str
             required: true
           protocol:
             description:
-              - The protocol. V(tcp) by default where there is a C(expectations[].port), else V(icmp), which is a ping.
+              - The protocol of the connection. Defaults to V(tcp) if C(expectations[].port) is set, and to V(icmp) (ping) otherwise.
             type: str
             choices: [tcp, udp, sctp, icmp]
           port:
@@ -176,12 +178,13 @@ argument_specs:
             type: int
           reachable:
             description:
-              - Whether they are reached. With V(false), nobody in C(expectations[].from) may reach anybody in C(expectations[].to).
+              - Whether the sources must be able to reach the targets. With V(false), no source in C(expectations[].from) may reach any
+                target in C(expectations[].to).
             type: bool
             default: true
           only:
             description:
-              - Whether all other instances must not reach them.
+              - Whether to also require that no instance other than the listed sources can reach the targets.
             type: bool
             default: false
           direct:
