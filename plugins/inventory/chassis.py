@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The chassis of a running OVN as an inventory."""
+"""Build a dynamic inventory from the chassis of a running OVN deployment."""
 
 from __future__ import annotations
 
@@ -105,7 +105,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 try:
     from ansible.template import trust_as_template as _knows_whom_to_trust
 except ImportError:
-    # Before ansible-core 2.19, what is not marked would be taken for a template.
+    # Before ansible-core 2.19, strings are evaluated as templates unless they are marked unsafe.
     from ansible.utils.unsafe_proxy import wrap_var as untrusted
 
     _knows_whom_to_trust = None

@@ -51,7 +51,7 @@ class TaskOptions:
     owner: str
     strict: bool
     check_mode: bool
-    # How many rows its result tells; None for all.
+    # The maximum number of rows in the result, or None for no limit.
     most_rows: int | None
 
     @classmethod
@@ -62,7 +62,7 @@ class TaskOptions:
 
 
 def table_task(table: Table) -> Task:
-    """The task that manages one row of one northbound table."""
+    """Return the task that manages one row of a northbound table."""
 
     def work(params: dict, check_mode: bool) -> dict:
         want = entry_want(table, params)

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import json
 
-# Options of networks that hosts tell, and not the inventory: a run that has not heard of all of them leaves these as they are.
+# Network options derived from the hosts instead of the inventory. A run that does not reach all hosts leaves them unchanged.
 OF_HOSTS = ("chassis", "encap_ip", "encap_mtu")
-# Options of which each entry has one, and that never change.
+# Immutable options that identify a resource. Each resource has one of them.
 KNOWN_BY = {"name", "listen_address", "target_network"}
-# How much of a value is told: characters.
+# The maximum length of a reported value, in characters.
 LONGEST = 80
 
 

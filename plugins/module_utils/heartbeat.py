@@ -35,7 +35,7 @@ class Periodic:
         return found
 
     def close(self) -> None:
-        """Nothing stays open."""
+        """Close the database connections."""
 
     def _beat(self) -> list[dict]:
         raise NotImplementedError
@@ -70,11 +70,11 @@ class Answers(Periodic):
     def _beat(self) -> list[dict]:
         root, chassis = self._transact("OVN_Southbound", op.select("SB_Global", [], ["nb_cfg"]), op.select("Chassis_Private", [], ["name", "nb_cfg"]))
         asked, self._asked = self._asked, max((row["nb_cfg"] for row in root["rows"]), default=0)
-        # A database that was restored counts from further down.
+        # nb_cfg decreases when the database is restored from a backup.
         if asked is None or asked > self._asked:
             return []
         alive = {row["name"]: row["nb_cfg"] >= asked for row in chassis["rows"]}
-        # Where all of several are silent, it is the database that is cut off.
+        # If there are several chassis and none responds, assume that the database is isolated.
         if len(alive) > 1 and not any(alive.values()):
             return []
         before, self.facts = self.facts, alive

@@ -12,7 +12,7 @@ from .model.table import Option, Table
 
 
 def table_arguments(table: Table) -> dict:
-    """The options of the module of one table."""
+    """Return the argument spec of a table's module."""
     maps = any(option.type == "dict" and not option.refers for option in table.options)
     appends = any(option.appends for option in table.options)
     spec = own_arguments(table)
@@ -24,7 +24,7 @@ def table_arguments(table: Table) -> dict:
 
 
 def own_arguments(table: Table) -> dict:
-    """The options that set the columns of one row."""
+    """Return the argument spec of the options that set a row's columns."""
     name = {"name": {"type": "str", "required": True}} if table.is_named_by_mark else {}
     return {**name, **{option.name: _argument(option) for option in table.options}}
 

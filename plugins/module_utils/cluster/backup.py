@@ -39,7 +39,7 @@ RESTORE = {
     "force": {"type": "bool", "default": False},
 }
 NAME = re.compile(r"\w[\w.-]*", re.ASCII)
-# Backups that are named by their time go in time. Those that somebody has given a name stay.
+# Only backups with a timestamp as their name are rotated. Backups named by the user are kept.
 STAMP, STAMPED = "%Y%m%dT%H%M%SZ", re.compile(r"\d{8}T\d{6}Z")
 NONE_MADE = "No backup was created, and existing backups were kept."
 

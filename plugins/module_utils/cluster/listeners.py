@@ -11,7 +11,7 @@ from ..errors import Fault
 from .places import ADMIN_PORT, PORTS
 from .site import Site, place_of
 
-# Not the owner that tasks have by default, whose documents would remove the rows that they connect by.
+# Differs from the default owner, so that a topology task cannot delete the listener that it is connected to.
 OWNER = "overlay.ovn.central"
 
 

@@ -64,7 +64,7 @@ def _of_site(site: Site, going: list[dict]) -> Iterator[str]:
         )
         return
     others = [each for each in site.counted if each not in going]
-    # Only a leader notices a server that hangs, and that may be one of those that go.
+    # Only the leader detects an unresponsive server, and the leader may be one of the members being removed.
     ailing = {host for host, look in site.seen.items() if not is_working(look)}
     working = [each for each in others if each["connected"] and site.host_of(each) not in ailing]
     if 2 * len(working) <= len(others):

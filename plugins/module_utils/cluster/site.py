@@ -24,9 +24,9 @@ class Site:
     looks: dict[str, dict | None]
     addresses: dict[str, str]
     running: list[str]
-    # The hosts that can speak TLS.
+    # The hosts that have TLS certificates.
     certified: frozenset[str] = frozenset()
-    # The addresses that the firewall of each host lets in.
+    # The addresses that each host's firewall allows.
     admitted: dict[str, list[str]] = field(default_factory=dict)
     counted: list[dict] = field(default_factory=list)
     cluster_id: str = ""

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from ..cluster.listeners import OWNER
 
-# ovn-ctl puts brackets around an address or none, whatever it is.
+# ovn-ctl may write an address of either family with or without brackets.
 LISTENER = re.compile(r"(?P<how>ptcp|pssl):(?P<port>\d*)(:\[?(?P<address>[^\]%]+)(%[^\]]*)?\]?)?")
 ANY = "0.0.0.0"
 
@@ -70,7 +70,7 @@ def southbound_lost(database: Mapping, wanted: list[str], addresses: Collection[
 def chassis_left(chassis: Iterable[Mapping], identities: Iterable[Mapping], told: Collection[str]) -> list[str]:
     """Return the registered chassis that this run will not reconfigure, each with the reason. `told` are the hosts in the run."""
     hosts = {each["system_id"]: each for each in identities}
-    # Those of other zones have a database of their own.
+    # Remote chassis belong to other availability zones and use another database.
     found = ((each["name"], _reason(each, hosts.get(each["name"]), told)) for each in chassis if each["registered"] and not each["remote"])
     return [f"{name} ({reason})" for name, reason in found if reason]
 

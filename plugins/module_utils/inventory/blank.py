@@ -9,15 +9,15 @@ import re
 
 GONE = "[blanked]"
 
-# A private key, also one that has no end any more, or no beginning.
+# Match private keys, including truncated ones without a BEGIN or END line.
 _BEGIN, _END = (rf"-----{word} [A-Z0-9 ]*PRIVATE KEY[A-Z ]*-----" for word in ("BEGIN", "END"))
 KEY = re.compile(rf"{_BEGIN}.*?(?:{_END}|\Z)", re.DOTALL)
 REST_OF_KEY = re.compile(rf"\A.*{_END}", re.DOTALL)
 URL = re.compile(r"(?<=://)[^\s\"']+(?=@)")
 
-# What the names of secrets hold. That of a key may be one.
+# Substrings that identify the name of a secret. Names that contain "key" are only candidates.
 SECRET = re.compile(r"pass(?:w|[ _-]?phrase|(?![a-z]))|pwd|psk|secret|token|credential|authorization", re.IGNORECASE)
-# A name before its value.
+# Match the name and separator that precede a possibly secret value.
 NAMED = re.compile(rf"""
     (?<![\w.-]) (?P<pair>\[")? (?P<name>[\w.-]*?(?:{SECRET.pattern}|key)[\w.-]*)
     (?(pair)",                                                      # ["psk","..."], as OVSDB sends it
@@ -31,7 +31,7 @@ VALUE = re.compile(r"""
 """, re.VERBOSE)
 
 NOTHING = {"", "[]", "{}", "true", "false", "none", "null", GONE}
-# Where a key is, and the keys of tunnels, datapaths and flows, which are numbers.
+# These are not secret: the locations of key files, and the numeric keys of tunnels, datapaths and flows.
 PLACE = re.compile(r"/(?:etc|home|opt|root|run|snap|srv|usr|var)/|db:\w+,")
 TUNNEL = re.compile(r"(?:requested-)?(?:(?:tunnel|tnl|dp|port|in|out)[_-]|[io])?keys?")
 NUMBER = re.compile(r"(?:flow|0x[0-9a-f]{1,16}|\d[\d.]{0,14})(?!\w)")
@@ -67,5 +67,5 @@ def _is_secret(name: str, mark: str | None, value: str) -> bool:
         return True
     if PLACE.match(plain) or (TUNNEL.fullmatch(name) and NUMBER.match(plain)):
         return False
-    # More than a word after a colon is what somebody says of a key, not the key.
+    # Several words after a colon are a message about a key, not its value.
     return not (mark and mark.strip() == ":" and " " in plain)

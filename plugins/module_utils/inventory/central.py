@@ -16,7 +16,7 @@ from .distributions import PACKAGES, lacks_central
 from .hosts import address, facts_of, reached_by, told
 
 PORTS = {"northbound": 6641, "southbound": 6642}
-# A chassis' certificate opens the southbound database, and is none for the northbound one.
+# Chassis certificates are accepted by the southbound database but not by the northbound database.
 TRUSTED = {"nb-db": "authority.pem", "sb-db": "ca.pem", "northd": "authority.pem"}
 KEYS = ("nb", "sb")
 
@@ -25,7 +25,7 @@ def central_databases(hostvars: Mapping[str, Mapping], hosts: Iterable[str], tls
     """Return the hosts' C(addresses), their bracketed forms (C(places)), the client endpoints and the C(admin) endpoints without RBAC."""
     addresses = {host: _address(host, hostvars[host]) for host in hosts}
     places = {host: bracketed(each) for host, each in addresses.items()}
-    # All or none: who is told of some of them only is lost when these are.
+    # Return all endpoints or none: a client with a partial list is disconnected when those servers fail.
     known = [] if "" in places.values() else places.values()
     endpoints = {name: [f"{'ssl' if tls else 'tcp'}:{place}:{port}" for place in known] for name, port in PORTS.items()}
     sockets = {name: [f"unix:/var/run/ovn/ovn{name[0]}b_db.sock"] for name in PORTS}
@@ -125,7 +125,7 @@ def central_arguments(place: str, others: Iterable[str], certificates: str, tls:
     for daemon, trusted in TRUSTED.items() if certificates else ():
         files = {"key": "key.pem", "cert": "cert.pem", "ca-cert": trusted}
         arguments += [f"--ovn-{daemon}-ssl-{what}={PurePosixPath(certificates, file)}" for what, file in files.items()]
-    # With a remote a server without a file can only join. It never begins a second cluster.
+    # With a remote address, a server without a database file joins the cluster instead of bootstrapping a second one.
     for other, key in product(list(others)[:1], KEYS):
         for side, where in (("local", place), ("remote", other)):
             arguments += [f"--db-{key}-cluster-{side}-addr={where}", f"--db-{key}-cluster-{side}-proto={'ssl' if tls else 'tcp'}"]

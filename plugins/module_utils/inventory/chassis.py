@@ -15,7 +15,7 @@ def hosts(chassis: Iterable[dict], tunnels: Iterable[dict]) -> dict[str, dict]:
     tunnels = sorted(tunnels, key=lambda row: row["ip"])
     found = {}
     for row in sorted(chassis, key=lambda row: row["name"]):
-        # Where settings are depends on OVN's release.
+        # The column that stores the chassis settings depends on the OVN release.
         settings = {**row["external_ids"], **row["other_config"]}
         if settings.get("is-remote") == "true":
             continue

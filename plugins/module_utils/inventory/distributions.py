@@ -11,9 +11,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from ..errors import Fault, first_few
 from .hosts import facts_of, told
 
-# The fact that the module package_facts leaves.
+# The fact that the package_facts module sets.
 PACKAGES = "ovn_installed_packages"
-# What the distributions call it.
+# The names of the OVN central package across distributions.
 CENTRAL = re.compile(r"(openvswitch-)?ovn[\d.]*-central")
 
 

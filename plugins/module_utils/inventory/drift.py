@@ -12,7 +12,7 @@ from ..host.links.names import NIC_LINK, nic_traces
 from ..network.base.names import PREFIX
 from .status import missing_chassis, unknown_chassis
 
-# What a summary calls a unit of systemd that makes a link again.
+# The prefix, in change summaries, of a systemd unit that recreates an interface at boot.
 UNIT = "unit "
 
 

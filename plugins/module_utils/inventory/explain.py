@@ -10,9 +10,9 @@ import json
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import PurePosixPath
 
-# How many changes are told, and how many entries of each.
+# The maximum number of reported changes, and of resources per change.
 MOST_CHANGES, MOST_ENTRIES = 3, 5
-# What an entry is known by.
+# The options that identify a resource.
 NAMES = ("network", "instance", "name", "listen_address", "target_network")
 
 
@@ -91,7 +91,7 @@ def _of_port(port: dict, host: str, said: Mapping) -> str:
         mapping = _find(said["bridge_mappings"], "network", port["uplink"])
         return "" if mapping and mapping["exists"] else f"{host} has no bridge for uplink {port['uplink']}. {remedy}"
     if link is None:
-        # One that is up without a link is nested in another.
+        # A port that is up without an interface is nested in another port.
         return "" if port["up"] else f"{host} has no interface for port {port['name']}. {remedy}"
     if link["error"]:
         return f"{host} cannot use interface {link['interface']}: {link['error']}. {remedy}"

@@ -12,12 +12,12 @@ import re
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
-# What templates come to that speak of what nobody knows: a value, or an exception.
+# The value types and exceptions that a template produces when it references an undefined variable.
 NOTHING: tuple = ()
 FAILURE: tuple = ()
 try:
     import jinja2
-except ImportError:  # on hosts, where nobody asks for variables
+except ImportError:  # managed hosts may lack Jinja2, and never evaluate inventory variables
     pass
 else:
     NOTHING, FAILURE = (jinja2.Undefined,), (jinja2.UndefinedError,)

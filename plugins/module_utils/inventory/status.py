@@ -132,7 +132,7 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
     pings = [{**each["item"], "rc": each["rc"], "stderr": each.get("stderr", "")} for each in pings if each.get("start")]
     lines = [
         *_table("Chassis", ("name", "host", "tunnels"), [(each["name"], each["hostname"], " ".join(each["tunnels"])) for each in info["chassis"]]),
-        # No fault: they may be another inventory's.
+        # Unknown chassis are not an error, because they may belong to another inventory.
         *(f"  {line}" for line in unknown_chassis(info, chassis)),
         *_table("Networks", ("name", "subnets", "uplink addresses", "active gateway"), map(_network, info["networks"])),
         *_table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, info["nics"])),

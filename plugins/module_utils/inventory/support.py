@@ -48,7 +48,7 @@ def _of_host(host: str, answer: Mapping) -> Iterator[Part]:
     """Yield the files in one host's output of roles/diagnostics/files/support.sh."""
     if not answer.get("stdout"):
         yield Part(host, f"no response: {_why(answer)}")
-    # A login may print words of its own between them.
+    # Skip unrelated output, such as a login banner.
     for name, what, data in (line.split("|") for line in answer.get("stdout", "").splitlines() if line.count("|") == 2):
         if data.startswith("!"):
             yield Part(f"{host}/{name}", f"{data[1:]} is not installed")

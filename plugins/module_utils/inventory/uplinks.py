@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from .hosts import system_id, told
 from .nics import ABSENT
 
-# What all hosts share of an uplink. LXD's types speak of the gateway's address; what the parent is, each host sees for itself.
+# Uplink options common to all hosts. The LXD type only concerns the gateway address; each host detects the type of its parent.
 SHARED = ("name", "parent", "vlan", "gvrp", "mtu")
 # Only a change in these tables can leave a router without the MAC address of its upstream gateway.
 ROUTING_TABLES = frozenset({

@@ -35,7 +35,7 @@ def logical(variables: Mapping) -> View:
         head = Box(f"router {router}", router, tuple(f"peered with {other}" for other in joined.get(router, ())), tuple(published.get(name, ())))
         return Group(head if subnets or _uplink(network) else None, (box,))
 
-    # Those that are joined stand beside each other, and what reaches no other network comes last.
+    # Place peered networks next to each other, and isolated networks last.
     ordered = sorted(networks, key=lambda each: (min([routers[each["name"]], *joined.get(routers[each["name"]], ())]), each["name"]))
     uplinks = _by_key((_uplink(each), group(each)) for each in ordered)
     sections = tuple(Section(title, tuple(uplinks[title])) for title in sorted(uplinks, key=lambda title: (not title, title)))

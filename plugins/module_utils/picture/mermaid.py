@@ -12,7 +12,7 @@ from .views import Box, View
 
 
 def mermaid(view: View) -> str:
-    """The text of the flowchart."""
+    """Return the view as Mermaid flowchart source."""
     return "\n".join(["flowchart TB", *_lines(view), ""])
 
 
@@ -48,5 +48,5 @@ def _text(box: Box) -> str:
 
 def _plain(text: str) -> str:
     """Escape text for a node label (Mermaid, Flowcharts: Entity codes to escape characters)."""
-    text = text.replace("+", "#43;").replace("- ", "#45; ")  # Markdown would begin a list
+    text = text.replace("+", "#43;").replace("- ", "#45; ")  # Markdown would treat these as list markers
     return text.replace("&", "#amp;").replace('"', "#quot;").replace("<", "#lt;").replace(">", "#gt;")

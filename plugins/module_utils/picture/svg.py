@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A view as SVG: sections from top to bottom, in each the groups from left to right, in as many rows as they need. Pure."""
+"""Render a view as SVG, without I/O. Sections are stacked vertically, and their groups wrap from left to right."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from html import escape
 
 from .views import Box, Entry, Group, Section, View
 
-# All in pixels: LETTER and SMALL are how wide a letter is, of texts and of what stands beside them.
+# Sizes in pixels. LETTER and SMALL are the character widths of labels and of detail text.
 WIDTH, BOX, GAP, LINE, HEAD, MARGIN = 1240, 236, 16, 20, 28, 20
 LETTER, SMALL = 7.4, 6.3
-# How many entries a box shows.
+# The maximum number of entries shown in a box.
 MOST = 12
 STYLE = """
 .page { --ink: #1f2933; --soft: #66788a; --line: #b8c4ce; --paper: #ffffff; --box: #f5f7fa; --bar: #2f5d8a; --up: #2e8b57; --down: #c8452f }
@@ -90,7 +90,7 @@ def _width(group: Group) -> float:
 
 
 def _group(group: Group, left: float, top: float, drawing: Drawing) -> float:
-    """Draw a group; returns how far down it reaches."""
+    """Draw a group and return the y coordinate of its bottom edge."""
     below = top
     if group.head:
         below = _box(group.head, left, top, _width(group), drawing) + GAP

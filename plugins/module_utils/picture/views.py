@@ -13,7 +13,7 @@ from ..reach.wiring import LOCALNET, NORMAL, Door, Listener, Port, Router, Wirin
 
 UP, DOWN, PLAIN = "up", "down", ""
 ADD, CHANGE, DESTROY = "add", "change", "destroy"
-# As in Terraform's plans, for who sees no colours.
+# Terraform-style prefixes make changes recognizable without colour.
 SIGNS = {"": "", ADD: "+ ", CHANGE: "~ ", DESTROY: "- "}
 
 
@@ -86,7 +86,7 @@ def logical(survey: Survey) -> View:
     left = {switch for switch, ports in wiring.members.items() if not _is_joint(ports)}
     switches = {port.name: switch for switch, ports in wiring.gateways.items() for port in ports}
     doors, joined = {door.beside.name: door for door in wiring.doors}, _joined(wiring)
-    # Those that are joined stand beside each other.
+    # Place peered routers next to each other.
     for router in sorted(wiring.routers, key=lambda each: (min([each.name, *joined[each.name]]), each.name)):
         below = left & {switches[port.name] for port in router.ports if port.name in switches}
         left -= below
@@ -96,7 +96,7 @@ def logical(survey: Survey) -> View:
     for switch in sorted(left):
         title = min((port.network for port in wiring.members[switch] if port.kind == LOCALNET), default="")
         uplinks.setdefault(title, []).append(Group(None, (_network(switch, wiring),)))
-    # What reaches no other network comes last.
+    # Place the section without an uplink last.
     titles = sorted(uplinks, key=lambda title: (not title, title))
     links = sorted((f"router {one}", f"router {other}") for one, others in joined.items() for other in others if one < other)
     return View("Networks", tuple(Section(title, tuple(uplinks[title])) for title in titles), tuple(links))
@@ -118,7 +118,7 @@ def physical(survey: Survey) -> View:
 
 
 def _is_joint(ports: list[Port]) -> bool:
-    """Whether a switch with these ports does nothing but join routers to an uplink."""
+    """Return whether a switch with these ports only connects routers to an uplink."""
     kinds = {port.kind for port in ports}
     return LOCALNET in kinds and NORMAL not in kinds
 

@@ -53,7 +53,7 @@ basicConstraints = critical, CA:TRUE, pathlen:0
 keyUsage = critical, keyCertSign, cRLSign
 subjectKeyIdentifier = hash
 """
-# The servers of a cluster are clients of each other.
+# RAFT members connect to each other, so certificates need both serverAuth and clientAuth.
 OF_CERTIFICATE = """\
 basicConstraints = critical, CA:FALSE
 keyUsage = critical, digitalSignature

@@ -16,7 +16,7 @@ import tempfile
 import time
 from pathlib import Path
 
-# The files, by what is in them; C(current) leads to the folder that holds them.
+# The file names in a generation directory. The C(current) symlink points to the active directory.
 KEY, CERTIFICATE, AUTHORITY, TRUSTED = "key.pem", "cert.pem", "authority.pem", "ca.pem"
 CURRENT = "current"
 GENERATION = re.compile(r"\d{8}T\d{6}-\w+")
@@ -45,7 +45,7 @@ def put(folder: Path, files: dict[str, str]) -> None:
     new.chmod(0o755)
     before = (folder / CURRENT).resolve()
     if KEY in files and (before / KEY).exists():
-        os.chown(new / KEY, (before / KEY).stat().st_uid, -1)  # daemons need not run as root
+        os.chown(new / KEY, (before / KEY).stat().st_uid, -1)  # keep the owner, because the daemons may not run as root
     link = folder / f"{CURRENT}.new"
     link.unlink(missing_ok=True)
     link.symlink_to(new.name)

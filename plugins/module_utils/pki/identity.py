@@ -29,7 +29,7 @@ ARGUMENTS = {
 RULES = {"required_together": [("certificate_file", "private_key_file")], "mutually_exclusive": [("certificate", "certificate_file")]}
 DAY = 86400
 NEXT = "next"
-# The authorities that are trusted no longer. A daemon that is older than this file still trusts them.
+# The file that lists retired CAs. A daemon started before this file was written still trusts them.
 RETIRED = "retired"
 SETTINGS = "[req]\ndistinguished_name = name\nprompt = no\n[name]\nCN = {name}\n"
 STAYS = "The existing certificate was not changed."

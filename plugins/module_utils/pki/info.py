@@ -26,7 +26,7 @@ ARGUMENTS = {
     "wait_timeout": {"type": "int", "default": 30},
 }
 NAMES = ("central", "chassis")
-# How many days before its end a certificate is a warning, and a finding.
+# The number of days before expiry at which a certificate is reported as a warning, and as a problem.
 WARNING, FINDING = 60, 30
 
 

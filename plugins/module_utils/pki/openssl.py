@@ -24,7 +24,7 @@ PEM = re.compile(r"-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", re.
 ENDS = re.compile(r"^notAfter=(.+)$", re.MULTILINE)
 NAME = re.compile(r"\b(?:IP Address|DNS):([^,\s]+)")
 TIMEOUT = {"timeout": {"type": "int", "default": 30}}
-# That of the task which is at work: seconds.
+# The timeout of the current task, in seconds.
 _timeout: ContextVar[int | None] = ContextVar("timeout", default=None)
 
 

@@ -21,7 +21,7 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
     seen = {host: look for host, look in looks.items() if look}
     dead = [host for host in looks if host not in seen]
     asked = [seen[host] for host in central if host in seen]
-    # A host that has been away may still trust them, or keep them.
+    # A host that missed a rotation may still trust or store retired CAs.
     retired = {each for look in asked for each in look["retired"]}
     before = {name: sorted({each for look in asked for each in look["trusted"][name]} - retired) for name in NAMES}
     keeper = named or _keeper({host: look for host, look in seen.items() if not _is_retired(look, retired)} or seen, dead)

@@ -15,11 +15,11 @@ from .wiring import Door, Port, Wiring
 
 ICMP = "icmp"
 PROTOCOLS = ("tcp", "udp", "sctp", ICMP)
-# Where connections come from: any port that no service has.
+# The source port of traced connections: an ephemeral port that no service uses.
 CLIENT_PORT = 49152
-# The Ethernet address of somebody outside, a locally administered one.
+# A locally administered MAC address that represents an external host.
 STRANGER = "02:00:00:00:00:01"
-# Types of echo requests and replies, by family.
+# The ICMP types of echo request and echo reply, by IP version.
 ECHO = {4: (8, 0), 6: (128, 129)}
 
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from .reasons import Obstacle
 from .wiring import Door, Port
 
-# What is read of the southbound database: columns by table.
+# The southbound columns to read, by table.
 COLUMNS = {
     "Port_Binding": ["logical_port", "chassis"],
     "Chassis": ["_uuid", "name", "encaps", "other_config", "transport_zones"],

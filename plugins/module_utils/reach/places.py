@@ -13,7 +13,7 @@ from ..network.base.addresses import Address
 from .wiring import NORMAL, Port, Wiring
 
 OUTSIDE = "outside"
-# Addresses of nobody, which stand for all that is behind the uplinks (RFC 5737, RFC 3849).
+# Documentation addresses (RFC 5737, RFC 3849) that represent any destination beyond the uplinks.
 ANYWHERE = {4: ipaddress.ip_address("198.51.100.1"), 6: ipaddress.ip_address("2001:db8::1")}
 
 
@@ -45,7 +45,7 @@ class Places:
             for acl in port.acls:
                 self._note("acl", acl, port)
         self._named["group"] = {name: [wiring.ports[each] for each in ports if wiring.ports[each].kind == NORMAL] for name, ports in wiring.groups.items()}
-        # Nobody need be in these.
+        # Networks and ACLs are valid names even if they have no NICs.
         for kind, names in (("network", wiring.switches.values()), ("acl", wiring.acls.values())):
             for name in names:
                 self._named[kind].setdefault(name, [])

@@ -12,14 +12,14 @@ from pathlib import Path
 from ..errors import Refused
 from ..ovsdb.endpoint import Endpoint, Tls
 
-# What has each program, by the names of Debian's packages.
+# The Debian package that provides each program.
 PACKAGES = {"ovn-trace": "ovn-common", "ovn-northd": "ovn-central", "ovsdb-server": "openvswitch-common", "ovsdb-client": "openvswitch-common"}
 PATIENCE = 120
 
 
 def program(name: str) -> str:
     """Return the path of a program. Raises Refused with the package to install."""
-    # That of a service may not be where users look.
+    # Daemons are installed in sbin, which may not be in the user's PATH.
     found = shutil.which(name) or shutil.which(name, path="/usr/sbin:/sbin")
     if not found:
         raise Refused(f"{name} is not installed on this host. Run the task on a central host, or install the package {PACKAGES[name]}.")

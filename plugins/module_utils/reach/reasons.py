@@ -15,11 +15,11 @@ from .places import Spot
 from .trace import Flow, Trace
 from .wiring import LOCALNET, Wiring
 
-# ovn-northd puts ACLs this much higher than their rows say (OVN_ACL_PRI_OFFSET).
+# ovn-northd adds this offset to an ACL's priority in logical flows (OVN_ACL_PRI_OFFSET).
 OFFSET = 1000
 REFUSED = {"drop": "drops", "reject": "rejects"}
 NOBODY = ("no port in the network has the destination address", "Check that a NIC has this address.")
-# What the stages of the pipelines are for, by the ends of their names (ovn-northd(8), Logical Flow Table Structure).
+# The drop reason and remedy for each pipeline stage, by stage name suffix (ovn-northd(8), Logical Flow Table Structure).
 STAGES = {
     ("port_sec",): ("port security does not allow the source or destination address", "Configure the NIC with the address that it uses."),
     ("ip_routing", "ip_routing_ecmp"): ("the router has no route to the destination", "Add an uplink, a peering or a route to the network."),
@@ -63,7 +63,7 @@ class Reasons:
             return self._astray(trace.outputs, target)
         if trace.last is None:
             return Obstacle("no logical flow matches the packet", "Check that ovn-northd is running, for example with the status playbook.")
-        if trace.question:  # the last flows are those that the router's question met, which goes to all, and not the packet's
+        if trace.question:  # the last flows belong to the router's flooded ARP or ND request, not to the traced packet
             return Obstacle(*NOBODY)
         if "_acl" in trace.last.stage and trace.acl:
             return self._refused(trace.acl)._replace(is_policy=True)

@@ -27,9 +27,9 @@ from .wiring import COLUMNS as NORTHBOUND
 from .wiring import Wiring, wiring
 
 ACLS = {"ACL": ["priority", "match", "action", "name", "external_ids"]}
-# Each ovn-trace holds all flows. For how many connections another one is worth its start, and how many there are at most.
+# Each ovn-trace process loads all flows. The number of connections that justifies another process, and the process limit.
 SHARE, MOST_TRACERS = 2000, 4
-# A process has one session with a database.
+# Serializes reads, because all threads of a process share one session per database.
 READING = Lock()
 
 

@@ -13,9 +13,9 @@ from itertools import groupby
 
 LOCALNET = "localnet"
 DETAILS, SUMMARY = "# Detailed trace.\n", "# Summary trace.\n"
-# Ports behind which the next switch or router begins.
+# Port types that lead to the next logical switch or router.
 BETWEEN = ("patch", "l3gateway")
-# Packets that OVN makes itself on the way: questions for an Ethernet address, their answers, and refusals.
+# Packets that OVN generates itself: ARP and ND requests, their replies, and reject responses.
 QUESTIONS = frozenset(("arp", "nd_ns"))
 REFUSALS = frozenset(("icmp4", "icmp6", "tcp_reset", "sctp_abort"))
 REFUSAL = re.compile(rf"\n *(?:{'|'.join(REFUSALS)})\n")
@@ -24,7 +24,7 @@ OUTPUT = re.compile(r'/\* output to "(?P<port>.*)", type "(?P<kind>\w*)" \*/')
 # " 6. ls_out_acl_eval (northd.c:7027): reg0[7] == 1 && (tcp), priority 1300, uuid a58ff6a5", or with "no match (implicit drop)".
 FLOW = re.compile(r"^ *\d+\. (?P<stage>\w+)(?: \(\S+\))?: (?P<match>.*?)(?:, priority (?P<priority>\d+), uuid \w+)?$", re.MULTILINE)
 RULES = re.compile(r"ls_(in|out)_acl(_after_lb)?(_eval)?")
-# The stages in which what users write comes to bear.
+# The pipeline stages that apply user configuration.
 DECIDING = re.compile(rf"{RULES.pattern}|ls_in_lb|lr_(in|out)_(ip_routing|policy|[sd]nat)")
 ON_THE_WAY = re.compile(r'^ingress\(dp="([^"]*)"', re.MULTILINE)
 CHANGED = re.compile(r"ct_[sd]nat\w*\(ip|ct_lb\w*\(backends=")
@@ -98,8 +98,8 @@ def read_trace(text: str) -> Trace:
     if not (heading.startswith("# ") and found):
         raise ValueError(" ".join(text.split()) or "no output")
     details, _heading, summary = rest.partition(SUMMARY)
-    details = REFUSAL.split(details, 1)[0]  # what follows is the way of the refusal
-    # In OVN 23.03 a packet waits in ovn-controller for the Ethernet address of the next hop, and is followed no further.
+    details = REFUSAL.split(details, 1)[0]  # the rest of the trace follows the reject response
+    # In OVN 23.03 the trace ends where ovn-controller buffers the packet to resolve the next hop's MAC address.
     delivered = tuple(_outputs(summary))
     outputs = delivered or tuple((port, kind) for port, kind in _outputs(summary, QUESTIONS) if kind == LOCALNET)
     asking = None if outputs else ASKING.search(details)

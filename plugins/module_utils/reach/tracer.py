@@ -20,11 +20,11 @@ from .trace import Trace, odds, read_trace
 PROGRAM = "ovn-trace"
 PLAINLY = ("--no-leader-only", "--no-friendly-names", "-vconsole:off")
 FORMS = ("--detailed", "--summary")
-# What a packet is to connection tracking: the first one of a connection, or an answer.
+# The conntrack states of the first packet of a connection and of a reply.
 FIRST, ANSWER = "new", "est,rpl"
-# The daemon takes one state for each look at connection tracking, and forgets none: so many are given to it, then it starts anew.
+# The ovn-trace daemon consumes one --ct state per conntrack lookup. It starts with this many, and is restarted when they run out.
 STATES = 20000
-# What it says when they are used up.
+# The text that ovn-trace prints when no --ct states are left.
 USED_UP = "use --ct to customize"
 # An outcome with probability 1/N is missed by N * REPEATS runs with a probability of less than 1e-10.
 REPEATS = 24
@@ -85,7 +85,7 @@ class Tracer:
                 self._sweeper = Sweeper("/bin/sh", "-c", f"kill {int(pid.read_text(encoding='ascii'))}")
                 self._transport = Transport(Endpoint("unix", str(socket)), Tls(), time.monotonic() + PATIENCE)
             finally:
-                shutil.rmtree(folder)  # a socket needs its name to be found only
+                shutil.rmtree(folder)  # the socket file is not needed after connecting
         return self._transport
 
     def _stop(self) -> None:
@@ -96,6 +96,6 @@ class Tracer:
             try:
                 self._transport.call("exit", [], time.monotonic() + PATIENCE)
             except (OSError, RpcError):
-                pass  # it is gone already
+                pass  # the daemon has already exited
             self._transport.close()
             self._transport = None

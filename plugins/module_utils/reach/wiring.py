@@ -17,7 +17,7 @@ from ..network.base.addresses import Address, Interface, Prefix
 from ..network.base.memory import recalled
 from .trace import LOCALNET
 
-# What is read of the database: columns by table.
+# The northbound columns to read, by table.
 COLUMNS = {
     "Logical_Switch": ["_uuid", "name", "ports", "load_balancer", "load_balancer_group", "external_ids"],
     "Logical_Switch_Port": ["_uuid", "name", "type", "addresses", "dynamic_addresses", "options", "up", "enabled", "external_ids"],
@@ -66,7 +66,7 @@ class RouterPort:
     name: str
     mac: str
     interfaces: tuple[Interface, ...]
-    # The port of another router that it is joined to.
+    # The peer port on another router.
     peer: str | None = None
 
     def is_on_link(self, address: Address) -> bool:
@@ -132,27 +132,27 @@ class Wiring:
     """The logical topology, indexed by name."""
 
     ports: dict[str, Port]
-    # The networks that switches are, by the switches' names.
+    # Network names, by switch name.
     switches: dict[str, str]
-    # The routers' ports at each switch.
+    # The router ports attached to each switch.
     gateways: dict[str, list[RouterPort]]
     routers: list[Router]
     # The listeners of the load balancers that are attached to each switch.
     balancing: dict[str, list[Listener]] = field(default_factory=dict)
-    # The names of ACLs by what their rows are marked with.
+    # ACL names, by the external_ids value on their rows.
     acls: dict[str, str] = field(default_factory=dict)
-    # What switches and routers are called, by their UUIDs.
+    # Switch and router names, by UUID.
     names: dict[str, str] = field(default_factory=dict)
-    # The entries of a document as JSON, by "network NAME" and "ACL NAME".
+    # Stored resource configurations as JSON, keyed by "network NAME" or "ACL NAME".
     intents: dict[str, str] = field(default_factory=dict)
-    # The ports of each port group, by their names.
+    # Port names, by port group name.
     groups: dict[str, list[str]] = field(default_factory=dict)
-    # The switch's port that each port of a router is joined to, with that, by the name of the router's.
+    # Pairs of a switch port and the router port attached to it, by router port name.
     entrances: dict[str, tuple[Port, RouterPort]] = field(default_factory=dict)
 
     @cached_property
     def members(self) -> dict[str, list[Port]]:
-        """The ports of each switch."""
+        """Return the ports of each switch."""
         found: dict[str, list[Port]] = {switch: [] for switch in self.switches}
         for _name, port in sorted(self.ports.items()):
             found[port.switch].append(port)
@@ -396,6 +396,6 @@ def _routers(tables: Mapping[str, list[dict]], ports: Mapping[str, RouterPort], 
 
 
 def address_and_port(text: str) -> tuple[Address, int | None]:
-    """The address and the port of ADDRESS, ADDRESS:PORT or [ADDRESS]:PORT (ovn-nb(5), Load_Balancer:vips)."""
+    """Parse ADDRESS, ADDRESS:PORT or [ADDRESS]:PORT and return the address and port (ovn-nb(5), Load_Balancer:vips)."""
     address, _colon, port = text.rpartition(":") if text.startswith("[") or text.count(":") == 1 else (text, "", "")
     return ipaddress.ip_address(address.strip("[]")), int(port) if port else None

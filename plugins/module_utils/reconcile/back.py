@@ -29,16 +29,16 @@ class _Back:
         self.gone = {change.uuid: change for change in plan.changes if change.action == "delete"}
         self.made = {change.uuid for change in plan.changes if change.action == "create" and not self._table(change).is_only_row}
         self.described = {change.uuid: change for change in beyond if change.action == "delete"}
-        # What hung at rows that go, which bring it back.
+        # Children of deleted rows, which are restored together with their parents.
         self.hung = {uuid for holder in self.gone for uuids in have.held.get(holder, {}).values() for uuid in uuids}
         self.result: dict[str, list[dict]] = {}
-        # The entries of rows that are there, by their UUIDs.
+        # The rollback entries of existing rows, by UUID.
         self.entries: dict[str, dict] = {}
 
     def topology(self) -> dict[str, list[dict]]:
         for change in (*self.beyond, *self.changes):
             if change.uuid in self.described:
-                continue  # where it was described it will be again
+                continue  # the row is recreated from the configuration that described it
             if change.action == "delete":
                 self._remake(change)
             elif change.uuid in self.made:
@@ -84,11 +84,11 @@ class _Back:
     def _whole(self, change: RowChange) -> dict:
         """Return the entry that recreates a deleted row and its children."""
         table, schema = self._table(change), self.have.schema[change.table]
-        # What a row cannot be made without is given, though it be 0.
+        # Include the options that are required to create the row, even if their value is 0.
         zeros = {option.name: 0 for option in table.options if option.needed and schema.defaults.get(option.target) == 0}
         entry = {"uuid": change.uuid, **zeros, **self._values(change)}
         if "external_ids" in schema.columns:
-            # One that nobody had marked comes without a mark.
+            # A row that had no owner is restored without one.
             entry["external_ids"] = {OWNER_MARK: None, **entry.get("external_ids", {})}
         for column, uuids in self.have.held.get(change.uuid, {}).items():
             hung = [self._whole(self.gone[uuid]) for uuid in sorted(uuids) if uuid in self.gone]

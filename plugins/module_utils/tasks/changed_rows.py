@@ -14,7 +14,7 @@ from .networks_info import ARGUMENTS, run_networks_info
 
 DATABASE = "OVN_Northbound"
 CONNECT = 10
-# How long a database that is never left alone may wait to be looked at: seconds.
+# The maximum delay of a check, in seconds, when writes to the database never pause.
 LONGEST = 60
 
 

@@ -20,12 +20,12 @@ ARGUMENTS = merge(
     CONNECTION,
     OWNER,
 )
-# How many entries that differ are told.
+# The maximum number of differing resources to report.
 MOST = 1000
 
 
 def run_drift_info(params: dict, check_mode: bool) -> dict:
-    """The result of the module."""
+    """Detect configuration drift and return the module result."""
     info = run_networks_info({**params, "names": None, "instances": None, "strangers": True, "document_only": False}, check_mode)
     compared = None if params["document"] is None else _compared(params)
     return {"changed": False, **({"warnings": info["warnings"]} if "warnings" in info else {}), **database_drift(info, compared)}

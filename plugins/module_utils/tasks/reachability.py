@@ -35,13 +35,13 @@ ARGUMENTS = merge(
     },
     CONNECTION,
 )
-# How many connections of one expectation are told of.
+# The maximum number of connections reported per expectation.
 MOST_TOLD = 20
 
 
 @read_only
 def run_reachability(params: dict, connection: Connection) -> dict:
-    """The result of the module."""
+    """Evaluate the expectations and return the module result."""
     survey = Survey.of(connection)
     findings = survey.judge(params["expectations"], ignore_down=params["ignore_down"])
     results = [told(each, survey, details=params["details"]) for each in findings]

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A change, judged and drawn before it is made: on copies of the databases in which it is."""
+"""Simulate a change on database copies, to evaluate expectations and draw the change before applying it."""
 
 from __future__ import annotations
 
@@ -21,13 +21,15 @@ from ..reach.survey import Survey
 from .reachability import sentences, told
 
 FAIL, WARN = "fail", "warn"
-# Where the southbound database of a central host listens.
+# The southbound database socket on a central host.
 SOUTHBOUND = "unix:/var/run/ovn/ovnsb_db.sock"
 
 
 def rehearsed(options: TaskOptions, make: Callable[[TaskOptions], dict], expectations: list[dict], unmet: str, graph: str | None) -> dict:
-    """What a task adds to its result for its expectations, and for a picture in the format C(graph). C(make) makes its change with other
-    options, and returns the result of that. Raises InvalidInput."""
+    """Simulate the change and return the result keys for the expectations and for a diagram in the format C(graph).
+
+    C(make) applies the change with the given options and returns its result. Raises InvalidInput.
+    """
     here = replace(options.connection, sb=options.connection.sb or (SOUTHBOUND,))
     with Shadow(current_endpoints(here.northbound()), current_endpoints(here.southbound()), here.tls) as shadow:
         there = Connection(nb=(shadow.endpoint,), sb=(shadow.endpoint,), timeout=here.timeout)
@@ -48,7 +50,7 @@ def rehearsed(options: TaskOptions, make: Callable[[TaskOptions], dict], expecta
 
 
 def _make(make: Callable[[TaskOptions], dict], options: TaskOptions, copies: Connection) -> dict:
-    """The copies are nobody else's, there are no hosts to wait for, and what is left of them is no matter."""
+    """Apply the change to the disposable database copies and return its result. Waits only for ovn-northd, as there are no chassis."""
     try:
         with PROGRESS.elsewhere("on copies of the databases"):
             return make(replace(options, connection=copies, waiting=Waiting("sb", options.waiting.timeout), check_mode=False))
@@ -62,7 +64,7 @@ def _make(make: Callable[[TaskOptions], dict], options: TaskOptions, copies: Con
 
 
 def _without(before: Finding) -> str:
-    """Whether it is the change that breaks an expectation."""
+    """Return a sentence that says whether the change caused the expectation to fail."""
     if not before.expectation.wanted:
         return "The source or the target does not exist before this change."
     return "This change breaks the expectation." if before.is_met else "The expectation is not met before this change either."

@@ -28,7 +28,7 @@ ARGUMENTS = merge(
 
 @read_only
 def run_topology_graph(params: dict, connection: Connection) -> dict:
-    """The result of the module."""
+    """Draw the topology and return the module result."""
     expectations = params["expectations"] if params["format"] == HTML else []
     if expectations and not connection.sb:
         raise InvalidInput([Fault("expectations", "tracing requires the southbound database. Set sb_connection.")])

@@ -12,7 +12,7 @@ from ..reconcile.state.have import Existing
 from ..reconcile.state.owner import foreign_sign
 
 SHOWN = {OWNER_MARK, *ENTRY_MARKS}
-# Who leaves the signs that foreign_sign() tells, by what is in them.
+# The names of other management systems, by a substring of the evidence that foreign_sign() returns.
 MAKERS = {
     "neutron": "OpenStack", "k8s": "OVN-Kubernetes", "namespace": "Kubernetes", "vendor": "Kube-OVN", "lxd": "LXD", "incus": "Incus",
     "ic-learned": "OVN's interconnection",

@@ -83,7 +83,7 @@ EXAMPLES = r"""
           msg: "{{ event.port }} moved from {{ event.from }} to {{ event.to }}"
 """
 
-# Rulebooks load this file by itself, with nothing that says where collections are.
+# ansible-rulebook loads this file as a script, without the collection path.
 sys.path.append(str(Path(os.path.abspath(__file__)).parents[7]))
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError  # noqa: E402
@@ -111,7 +111,7 @@ async def main(queue: asyncio.Queue, args: dict[str, Any]) -> None:
         watches += [(partial(Answers, period), SOUTHBOUND, southbound),
                     (partial(Questions, period), NORTHBOUND, _endpoints(args["nb_connection"], "nb_connection"))]
     if args.get("nb_connection"):
-        # It needs more of Ansible than the rest.
+        # Imported here because it needs more of ansible-core than the other event types do.
         from ansible_collections.overlay.ovn.plugins.module_utils.tasks.changed_rows import ChangedRows
         watches.append((ChangedRows, NORTHBOUND, _endpoints(args["nb_connection"], "nb_connection")))
     await asyncio.gather(*(follow(queue, kind, database, endpoints, tls) for kind, database, endpoints in watches))

@@ -16,7 +16,7 @@ class After:
         self.have = have
         self.changes = {change.uuid: change for change in plan.changes}
         self.children = _children(plan)
-        # The rows that there are rules or doubts about, and of which enough is known.
+        # The rows that have validation rules or warnings, and enough known columns to evaluate them.
         self.judged = [change for change in plan.changes
                        if change.row and change.matters and change.row.ref.table.has_rules and change.uuid not in plan.partial]
 

@@ -25,9 +25,9 @@ class Early:
         self._database = database
         self._schema = database.schema
         self._tables = tables
-        # What hangs at places.
+        # The child UUIDs in each parent column.
         self.hanging: dict[Link, frozenset] = {}
-        # The rows, by their tables and UUIDs, and which columns of them.
+        # The rows read, by table and UUID, and the columns read from each table.
         self.rows: dict[str, dict[str, Existing]] = {}
         self.columns: dict[str, list[str]] = {}
 

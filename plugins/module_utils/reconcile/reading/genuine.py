@@ -10,7 +10,7 @@ from ...model.table import Option, Table, Tables
 from ...ovsdb.answers import MALFORMED
 from ...ovsdb.schema import Schema
 
-# The schemas of the oldest release that is known here. Newer ones have all that was there then.
+# The schema versions of the oldest known release. Newer schemas contain all of its tables and columns.
 OLDEST = {"OVN_Northbound": (7, 0, 0), "OVN_Southbound": (20, 27, 0), "Open_vSwitch": (8, 3, 1)}
 ATOMS = {"str": "string", "path": "string", "int": "integer", "bool": "boolean"}
 

@@ -100,7 +100,7 @@ class Leftovers:
         lost += [(table, each.uuid) for table, each in self._unwanted() if table.parents]
         near = self._holders_at_hand({uuid for _table, uuid in lost}) if lost and self.finder.optimistic and self.want.closed else {}
         lost = [(table, uuid) for table, uuid in lost if uuid not in near]
-        # Of two places at which one row hangs, the same is taken however they are read.
+        # Sort, so that the parent chosen for a row with two parents does not depend on the read strategy.
         found = sorted([*near.items(), *(self._holders_in_one_pass(lost) if is_many(len(lost)) else self._holders_of_each(lost))])
         holders = {each.uuid: each for each in self.rows.fetch({place[:2] for _uuid, place in found})}
         self.holders = {uuid: (holders[at], column) for uuid, (_table, at, column) in found if at in holders}

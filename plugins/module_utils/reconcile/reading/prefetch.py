@@ -19,7 +19,7 @@ from .early import Early, what_hangs
 from .fetch import marked_by
 from .unchanged import Sieve
 
-# From about so many places it is told whether the task has run before.
+# The approximate number of parent columns sampled to detect whether the task has run before.
 SAMPLE = 5
 
 
@@ -30,7 +30,7 @@ class Prefetch(Early):
         super().__init__(database, tables)
         self._hints = hints
         self._marked = marked_by(owner)
-        # The places that are not in the sample, as they are asked for together.
+        # The parent columns outside the sample, grouped into query batches.
         self._unread: list[list[Link]] = []
         self._requests: list[list[dict]] = []
         self._answers: Iterator[list[list[dict]]] = iter(())
@@ -42,7 +42,7 @@ class Prefetch(Early):
         if not self._requests:
             return want, have
         plain, sieve = {} if want.may_remove else self._plain(want), Sieve(self.hanging)
-        # Made up while the server is still at the first table.
+        # Compute the UUIDs while the server is still answering the query for the first table.
         uuids = {table.name: [(row.ref.uuid, row) for row in rows] for table, rows in plain.items()}
         for places in self._unread:
             self._take_hanging(places, next(self._answers))

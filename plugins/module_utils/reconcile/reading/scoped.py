@@ -19,7 +19,7 @@ from ..state.size import PASSES, is_many
 from .fetch import Rows
 from .find import Finder
 
-# The UUIDs of all rows of a table that bear a mark.
+# The UUIDs of the rows that have an external_ids item, by table and item.
 Bearers = dict[tuple[str, tuple[str, str]], set[str]]
 
 
