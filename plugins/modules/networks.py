@@ -175,6 +175,11 @@ options:
       - The previous uplink addresses of each network's router, by network name. This option is part of the rollback data in RV(previous).
       - A router gets its previous addresses back if they are free and within the uplink's ranges.
     type: dict
+  nic_addresses:
+    description:
+      - The previous IPv4 address of each NIC, by logical switch port name. This option is part of the rollback data in RV(previous).
+      - A NIC gets its previous address back if the address is free and within the network's subnet and DHCP ranges.
+    type: dict
   restore_since:
     aliases: [rollback_since]
     description:

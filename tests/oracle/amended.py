@@ -54,6 +54,13 @@ def _with_eui64(tables: Tables) -> None:
         port["addresses"] = port.get("dynamic_addresses", port["addresses"])
 
 
+def _with_allocated(tables: Tables) -> None:
+    """Replace the keyword dynamic with the addresses that ovn-northd assigned."""
+    for port in tables.get("Logical_Switch_Port", []):
+        if assigned := port.get("dynamic_addresses"):
+            each_member(port, "addresses", lambda each: assigned if each.endswith(DYNAMIC) else each)
+
+
 def _dynamic_ports(tables: Tables, served: tuple[str, ...]) -> Iterator[dict]:
     """The ports whose addresses OVN chooses, and which have DHCP of these families and no others."""
     for port in tables.get("Logical_Switch_Port", []):
@@ -94,7 +101,7 @@ AMENDMENTS = [
         "Logical_Switch_Port, DNS, NAT", "lxd",
         "In a network without DHCP a NIC has no address that OVN would know, as with LXD 6: no name in DNS, and on an l2proxy uplink it "
         "is not shown. The recorded LXD 5.0 lets OVN choose addresses that nobody tells the instance, names them in DNS and translates to "
-        "them. Routes of a NIC, which need its address, still have OVN choose one.",
+        "them. Routes of a NIC, which need its address, still get one allocated.",
         _without_unserved,
     ),
     Amendment(
@@ -109,6 +116,12 @@ AMENDMENTS = [
         "router's to them too.",
         _without_dhcp_at_routers,
     ),
+    *(Amendment(
+        "Logical_Switch_Port", daemon,
+        "The daemon writes `MAC dynamic` and waits for ovn-northd to assign addresses. The collection allocates them by the same rules and "
+        "writes them to `addresses`, so that a port and its DNS record are one transaction and ovn-northd handles the port incrementally.",
+        _with_allocated,
+    ) for daemon in ("lxd", "incus")),
 ]
 
 

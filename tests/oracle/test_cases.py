@@ -64,8 +64,7 @@ def test_each_phase_ends_in_the_rows_that_the_daemon_writes(daemon, case, northb
     replay = replay_of(daemon)
     for phase, recording in case.document["phases"].items():
         play(replay, recording["commands"], lambda: run_change(TaskOptions.of(parameters(northbound), False), replay.change()))
-        for dummy in range(2):  # the second one knows the addresses that OVN assigned
-            _result, compiled = run_change(TaskOptions.of(parameters(northbound), False), replay.change())
+        _result, compiled = run_change(TaskOptions.of(parameters(northbound), False), replay.change())
         theirs = case.northbound(phase)
         groups = {acl.name: acl.group for acl in compiled.document.all("network_acls")}
         found = lazy(unscoped(unhushed(rows(northbound))), replay.acls_in_force(), replay.acls_spoken_of(), groups)

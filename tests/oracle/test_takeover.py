@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions
@@ -65,8 +67,11 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
             replay.run(command)
         if name == phase:
             break
-    northbound.session().commit(insertions(northbound.session().schema, phases[phase]["northbound"]))
+    northbound.session().commit(insertions(northbound.session().schema, _with_real_eui64(phases[phase]["northbound"])))
     before = rows(northbound)
+    for port in before["Logical_Switch_Port"]:
+        if port["dynamic_addresses"]:  # a deviation: exactly the addresses that OVN assigned replace the keyword dynamic
+            port["addresses"] = frozenset([port["dynamic_addresses"]])
     params = {**parameters(northbound), "wait": "none"}
     change = taken_over(replay, daemon, phases[phase]["northbound"]).change()
     planned, _compiled = run_change(TaskOptions.of(params, True), change, adopt=True)
@@ -74,6 +79,16 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
     assert planned["diff"] == done["diff"]
     assert "\n".join(_differences(before, _without_default_targets(unscoped(unhushed(rows(northbound)))))) == ""
     assert not run_change(TaskOptions.of(params, True), change, adopt=True)[0]["changed"]
+
+
+def _with_real_eui64(tables: dict) -> dict:
+    """Replace the placeholder in each dynamic IPv6 address with the interface identifier of the port's MAC address."""
+    text = json.dumps(tables)
+    for port in tables["Logical_Switch_Port"]:
+        if assigned := port.get("dynamic_addresses"):
+            assert assigned.startswith("00:16:3e:00:00:50 ")
+            text = text.replace(assigned.rpartition(":")[2], "216:3eff:fe00:50")
+    return json.loads(text)
 
 
 def _without_default_targets(tables: dict) -> dict:

@@ -13,7 +13,7 @@ from . import bench_kit as kit
 
 SECTIONS = ("topology", "growth", "single", "loop", "leader", "networks", "entries", "shared", "documents", "questions")
 # They measure OVN and not the collection, and run when they are named.
-OF_OVN = ("sizing", "acl_flows")
+OF_OVN = ("sizing", "acl_flows", "recomputes")
 
 
 def main(names: list[str]) -> None:

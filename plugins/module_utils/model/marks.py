@@ -34,6 +34,8 @@ PEER_MARK = "overlay_peer"
 UPLINK_MARK = "overlay_uplink"
 # One of these is on each such row.
 ENTRY_MARKS = frozenset((NETWORK_MARK, NIC_MARK, ACL_MARK, ADDRESS_SET_MARK, FORWARD_MARK, LOAD_BALANCER_MARK, PEER_MARK, UPLINK_MARK))
+# On the port of a NIC without static addresses: the addresses that were allocated to it.
+ADDRESSES_MARK = "overlay_addresses"
 # In which network a row of a NIC, or of an ACL, is.
 NIC_NETWORK_MARK = "overlay_nic_network"
 ACL_NETWORK_MARK = "overlay_acl_network"

@@ -129,8 +129,7 @@ class Row:
     """One row as wanted.
 
     C(columns) holds values, Refs or Edits; what is not named is left as it is. C(state) is present, absent or EXISTING.
-    C(path) says where in the input the row stands, for messages. C(note) is shown in the diff beside the columns, for what
-    OVN will decide and the task writes afterwards: a row with a note counts as changed. C(among) is the set that holds a row
+    C(path) says where in the input the row stands, for messages. C(among) is the set that holds a row
     which lives by itself, if it is there at all under another UUID than its own.
     """
 
@@ -139,7 +138,6 @@ class Row:
     link: Link | None = None
     state: str = "present"
     path: str = ""
-    note: dict = field(default_factory=dict)
     among: Link | None = None
 
     @property

@@ -57,10 +57,8 @@ def _emptied(hole: Hole) -> dict:
 def _entry(change: RowChange, labels: dict[str, Ref | str]) -> dict:
     names = sorted(change.columns)
     after = {} if change.action == "delete" else {name: _plain(change.columns[name].new, labels) for name in names}
-    if change.action != "delete":
-        after.update(change.note)
-        if change.action == "create" and change.wanted.link:
-            after["parent"] = str(change.wanted.link.parent)
+    if change.action == "create" and change.wanted.link:
+        after["parent"] = str(change.wanted.link.parent)
     return {
         "before_header": change.label,
         "after_header": change.label,

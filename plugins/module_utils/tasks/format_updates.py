@@ -14,10 +14,23 @@ from dataclasses import replace
 from itertools import chain
 from typing import Any
 
-from ..model.marks import ACL_LAYOUT, ACL_MARK, FORMAT, FORWARD_MARK, LOAD_BALANCER_MARK, NETWORK_MARK, ORIGIN_MARK, UPLINK_MARK, USES_MARK
+from ..model.marks import (
+    ACL_LAYOUT,
+    ACL_MARK,
+    ADDRESSES_MARK,
+    FORMAT,
+    FORWARD_MARK,
+    LOAD_BALANCER_MARK,
+    NETWORK_MARK,
+    NIC_NETWORK_MARK,
+    ORIGIN_MARK,
+    UPLINK_MARK,
+    USES_MARK,
+)
 from ..network.acl.spoofing import SPOOFING_PRIORITY
 from ..network.base.memory import Remembered
 from ..network.network.baseline import HUSHED_PRIORITY
+from ..network.state.switch_port import DYNAMIC
 from ..reconcile.state.change import ColumnChange, Plan, RowChange
 from ..reconcile.state.have import Have
 
@@ -43,6 +56,14 @@ def _lists_dependencies(keys: Iterable[str]) -> bool:
     return any(key.startswith(USES_MARK) for key in keys)
 
 
+def _records_dynamic_addresses(change: RowChange) -> bool:
+    """Return whether a port only replaces the keyword dynamic, which earlier releases wrote, with the addresses that OVN assigned."""
+    ids, addresses = change.columns.get("external_ids"), change.columns.get("addresses")
+    if ids is None or addresses is None or ADDRESSES_MARK not in ids.new.keys() - ids.old.keys():
+        return False
+    return {entry.replace(DYNAMIC, ids.new[ADDRESSES_MARK]) for entry in addresses.old} == addresses.new
+
+
 class _Formats:
     """Knows which resources have an earlier format, and how their rows differ from the current one."""
 
@@ -62,15 +83,18 @@ class _Formats:
         incus = {each.options["name"] for each in stored if each.kind == "networks" and each.options.get("flavor") == "incus"}
         self.incus_forwards = {each.marks[FORWARD_MARK] for each in old if FORWARD_MARK in each.marks and each.options.get("network") in incus}
         self.default_targets = {change.uuid for change in plan.changes if self._adds_default_target(change)}
+        # Earlier releases wrote an empty DNS row for each NIC with dns_mode none.
+        self.empty_dns = {change.uuid for change in plan.changes if (change.table, change.action) == ("DNS", "delete")
+                          and not self.rows[change.uuid].get("records") and self._ids(change.uuid).get(NIC_NETWORK_MARK) in self.networks}
 
     def manual_part(self, change: RowChange) -> RowChange | None:
         """Return C(change) without its format updates, or None if nothing else remains."""
         if change.action != "update":
-            is_update = self._is_new_row(change) if change.action == "create" else self._is_obsolete_row(change)
+            is_update = self._is_new_row(change) if change.action == "create" else change.uuid in self.empty_dns or self._is_obsolete_row(change)
             return None if is_update else change
         columns = {name: replace(each, old=self._updated(change, name, each)) for name, each in change.columns.items()}
         columns = {name: each for name, each in columns.items() if each.old != each.new}
-        return replace(change, columns=columns) if columns or change.note else None
+        return replace(change, columns=columns) if columns else None
 
     def _ids(self, uuid: str) -> dict[str, str]:
         return self.rows.get(uuid, {}).get("external_ids", {})
@@ -106,11 +130,17 @@ class _Formats:
         """Return the column's current value with only the format updates applied."""
         if name == "external_ids":
             keys = {FORMAT[0], ACL_LAYOUT[0]}
+            if _records_dynamic_addresses(change):
+                keys.add(ADDRESSES_MARK)
             if not _lists_dependencies(column.old):
                 keys |= {key for key in column.new if key.startswith(USES_MARK)}
             if change.table == "HA_Chassis" and column.new.get(NETWORK_MARK) in self.first_networks:
                 keys.add(NETWORK_MARK)
             return {**column.old, **{key: column.new[key] for key in keys & column.new.keys()}}
+        if name == "addresses" and _records_dynamic_addresses(change):
+            return column.new
+        if name == "dns_records":
+            return column.old - self.empty_dns
         if name == "load_balancer":
             return column.old | {uuid for uuid in column.new - column.old if uuid in self.default_targets or self._is_of_peer(uuid, change)}
         return column.new if name == "vips" and change.uuid in self.default_targets else column.old

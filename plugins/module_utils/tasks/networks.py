@@ -12,7 +12,7 @@ from ..apply import TaskOptions
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
 from ..model.purge import PURGE, read_purge_limits
-from ..network.document.compiler import UPLINK_ADDRESSES, Compiled, DocumentChange, Entry
+from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compiled, DocumentChange, Entry
 from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
 from ..network.gateway.turnover import turned_back_twice
@@ -34,6 +34,7 @@ ARGUMENTS = merge(
         "adopt": {"type": "bool", "default": False},
         "force": {"type": "bool", "default": False},
         UPLINK_ADDRESSES: {"type": "dict"},
+        NIC_ADDRESSES: {"type": "dict"},
         "restore_since": {"type": "bool", "default": False, "aliases": ["rollback_since"]},
         "origin": {"type": "str"},
         "prune": {"type": "dict", "options": {
@@ -90,8 +91,10 @@ def _taking_back(params: dict) -> dict:
     addresses: dict[str, list[str]] = {}
     for name, some in (item for each in kept for item in each["document"].get(UPLINK_ADDRESSES, {}).items()):
         addresses.setdefault(name, []).extend(some)
+    of_nics = {port: address for each in kept for port, address in each["document"].get(NIC_ADDRESSES, {}).items()}
     entries = {kind: _earliest(kind, kept) for kind in ENTRIES}
-    return {**params, "owner": owners[0], "state": "present", "purge": False, "prune": None, UPLINK_ADDRESSES: addresses, **entries}
+    return {**params, "owner": owners[0], "state": "present", "purge": False, "prune": None, UPLINK_ADDRESSES: addresses,
+            NIC_ADDRESSES: of_nics, **entries}
 
 
 def _earliest(kind: str, kept: list[dict]) -> list[dict]:
@@ -133,6 +136,7 @@ def _change(params: dict) -> DocumentChange:
         prune=_prune_scope(params),
         limits=read_purge_limits(params),
         in_place=bool(params["restore"]),
+        nic_addresses={port: _nic_address(port, text) for port, text in (params.get(NIC_ADDRESSES) or {}).items()},
         uplink_addresses={name: _addresses(name, texts) for name, texts in (params.get(UPLINK_ADDRESSES) or {}).items()},
     )
 
@@ -154,6 +158,14 @@ def _addresses(network_name: str, texts: list) -> list:
         return [ipaddress.ip_address(str(text)) for text in texts]
     except (TypeError, ValueError):
         raise InvalidInput([Fault(f"{UPLINK_ADDRESSES}.{network_name}", f"{texts!r} is not a list of IP addresses.")]) from None
+
+
+def _nic_address(port: str, text: object) -> ipaddress.IPv4Address:
+    """Return a validated value of the option C(nic_addresses)."""
+    try:
+        return ipaddress.IPv4Address(str(text))
+    except ValueError:
+        raise InvalidInput([Fault(f"{NIC_ADDRESSES}.{port}", f"{text!r} is not an IPv4 address.")]) from None
 
 
 def _entries(params: dict) -> tuple[list[Entry], list[Entry]]:

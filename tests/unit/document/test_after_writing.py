@@ -15,9 +15,9 @@ NIC = {"networks": [{"name": "n1", "ipv4_address": "10.0.0.1/24"}], "network_nic
 
 
 @pytest.mark.parametrize("work, arguments, options", [
-    (networks.run_networks, networks.ARGUMENTS, NIC),
+    (networks.run_networks, networks.ARGUMENTS, {**NIC, "wait": "sb", "wait_timeout": 1}),
     (connection.run_nb_connection, connection.NB_TASK.argument_spec, {"target": "ptcp:6641:127.0.0.1"}),
-], ids=["waiting for an address", "looking whether it listens"])
+], ids=["waiting for ovn-northd", "looking whether it listens"])
 def test_a_server_that_dies_afterwards_has_the_rows(database, monkeypatch, work, arguments, options):
     commit = Session.commit
 
@@ -27,6 +27,6 @@ def test_a_server_that_dies_afterwards_has_the_rows(database, monkeypatch, work,
         return reply
 
     monkeypatch.setattr(Session, "commit", last)
-    with pytest.raises(OvnError, match="cannot reach .* committed") as raised:
+    with pytest.raises(OvnError, match="was committed") as raised:
         work(database.params(arguments, options), False)
     assert "Nothing was changed" not in str(raised.value)

@@ -58,7 +58,7 @@ VALUES = [
     ("network_address_sets", {"addresses": ["10.0.0.1/8"]}, "addresses[0]", "'10.0.0.1/8'"),
     ("network_acls", {"ingress": [{**RULE, "destination_port": "80"}]}, "ingress[0].destination_port", "80 requires protocol tcp or udp"),
     ("network_acls", {"ingress": [{**RULE, "protocol": "tcp", "destination_port": "\u0668\u0660"}]}, "ingress[0].destination_port",
-     "'\u0668\u0660' is neither a port nor a range of ports"),
+     "'\u0668\u0660' is not a port or port range"),
     ("network_peers", {"target_network": "net1"}, "target_network", "net1 cannot be peered"),
     ("network_nics", {"ipv4_address": "10.10.2.11"}, "ipv4_address", "10.10.2.11 is outside the network's subnet 10.10.1.0/24"),
     ("network_forwards", {"target_address": "10.10.9.1"}, "target_address", "10.10.9.1 is outside 10.10.1.0/24"),

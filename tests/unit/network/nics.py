@@ -11,9 +11,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.edits import Edi
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.combine import combine
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import KINDS, references_of
+from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.allocate import allocate_nics
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.check import check_nic
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.rows import nic_rows
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Document, Network, Observed
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.switch_port import SwitchPort
 
 UPLINK = {
     "name": "UPLINK",
@@ -49,12 +51,21 @@ def make_world(*nics: dict, network: dict | None = None, uplink: dict | None = N
             reading = Reading(options)
             things[name][kind.identity(options)] = kind.read(reading, things)
             assert not reading.faults, reading.faults
-    world = Document(things, observed=Observed(dynamic=dynamic or {}), references_of=references_of)
+    ports = {name: SwitchPort({"_uuid": name, "name": name, "addresses": {"dynamic"}, "dynamic_addresses": text, "external_ids": {}})
+             for name, text in (dynamic or {}).items()}
+    world = Document(things, observed=Observed(switch_ports=ports), references_of=references_of)
     for (name,), settings in things["networks"].items():
         outer = {each: ipaddress.ip_interface(f"{side.gateway.ip + 99}/24") for each, side in settings.uplink.sides.items()
                  if side.gateway} if settings.uplink else {}
         world.networks[name] = Network(settings, outer)
+    _allocate(world, Reading({}))
     return world
+
+
+def _allocate(world: Document, reading: Reading) -> None:
+    """Allocate addresses to all NICs, and record errors in C(reading)."""
+    readings = {("network_nics", identity): reading for identity in world.entries["network_nics"]}
+    allocate_nics(world, readings, readings, {})
 
 
 def faults(options: dict, world: Document) -> dict[str, str]:
@@ -65,6 +76,7 @@ def faults(options: dict, world: Document) -> dict[str, str]:
     if not reading.faults:
         nics = {**world.entries["network_nics"], kind.identity(options): found}
         whole = Document({**world.entries, "network_nics": nics}, observed=world.observed, networks=world.networks, references_of=references_of)
+        _allocate(whole, reading)
         check_nic(found, whole, reading)
     return {fault.path: fault.message for fault in reading.faults}
 

@@ -1,18 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The NIC task against a real database. OVN's own part, assigning addresses, is written by the tests where it is needed;
-the scenarios on hosts see the real one."""
+"""The NIC task against a real database."""
 
 from __future__ import annotations
 
-import threading
-import time
-
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, NotReached
-from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 
 pytestmark = pytest.mark.any_release
 FIXED = {"ipv4_address": "10.10.1.50", "hwaddr": "00:16:3e:00:00:50"}
@@ -25,20 +20,6 @@ def network(tasks):
 
 def port(tasks, name: str = "overlay-net1-instance-c1-eth0") -> dict:
     return next(row for row in tasks.rows("Logical_Switch_Port") if row["name"] == name)
-
-
-def assign(tasks, text: str) -> None:
-    where = [["name", "==", "overlay-net1-instance-c1-eth0"]]
-    tasks.write([op.update("Logical_Switch_Port", where, {"dynamic_addresses": text})])
-
-
-def assign_soon(tasks, text: str) -> None:
-    def work():
-        while not any(row["name"].endswith("c1-eth0") for row in tasks.rows("Logical_Switch_Port")):
-            time.sleep(0.02)
-        assign(tasks, text)
-
-    threading.Thread(target=work, daemon=True).start()
 
 
 def test_a_fixed_nic_is_planned_exactly_and_done_once(tasks, four_steps):
@@ -59,25 +40,6 @@ def test_a_nic_is_in_its_networks_groups(tasks):
     tasks.nic(**FIXED)
     assert port(tasks)["_uuid"] in tasks.rows("Port_Group")[0]["ports"]
     assert port(tasks)["dhcpv4_options"] and port(tasks)["dhcpv6_options"]
-
-
-def test_what_ovn_assigns_goes_to_dns_and_the_plan_says_so(tasks):
-    planned = tasks.nic(check=True, hwaddr="00:16:3e:00:00:51")
-    assign_soon(tasks, "00:16:3e:00:00:51 10.10.1.2 fd42:10:1:0:216:3eff:fe00:51")
-    done = tasks.nic(hwaddr="00:16:3e:00:00:51")
-    assert done["diff"] == planned["diff"]
-    assert done["ipv4_address"] == "10.10.1.2"
-    assert tasks.rows("DNS")[0]["records"]["c1.ovn"] == "10.10.1.2 fd42:10:1:0:216:3eff:fe00:51"
-    assert not tasks.nic(hwaddr="00:16:3e:00:00:51")["changed"]
-
-
-def test_a_run_that_failed_while_it_waited_can_be_run_again(tasks):
-    with pytest.raises(NotReached, match="ovn-northd is not running"):
-        tasks.nic(hwaddr="00:16:3e:00:00:51", wait_timeout=0.3)
-    assert tasks.nic(check=True, hwaddr="00:16:3e:00:00:51")["changed"]
-    assign(tasks, "00:16:3e:00:00:51 10.10.1.2 fd42:10:1:0:216:3eff:fe00:51")
-    assert tasks.nic(hwaddr="00:16:3e:00:00:51")["changed"]
-    assert not tasks.nic(hwaddr="00:16:3e:00:00:51")["changed"]
 
 
 def test_a_network_in_use_is_not_removed_unless_forced(tasks):

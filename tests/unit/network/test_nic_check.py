@@ -202,9 +202,9 @@ def test_what_can_be_had_may_be_asked_for(options, network):
     ({"ipv4_address": "10.10.1.9", "ipv6_routes": ["fd42:20::/64"]}, LONG, "ipv6_routes", ["Set ipv6_address"]),
     ({"ipv4_address": "10.10.1.9", "ipv6_routes": ["fd42:20::/64"]}, {"flavor": "incus", "ipv6_dhcp": False}, "ipv6_routes", ["Set ipv6_address"]),
     ({"ipv6_address": "fd42:10:1::"}, {**STATEFUL, "ipv4_address": "none"}, "ipv6_address", ["is the router, network"]),
-    ({}, {"ipv4_address": "10.10.1.0/31"}, "ipv4_address", ["10.10.1.0/31 has 0 assignable"]),
-    ({}, {"ipv4_address": "10.10.1.2/30"}, "ipv4_address", ["10.10.1.0/30 has 0 assignable"]),
-    ({}, {"ipv4_dhcp_ranges": ["10.10.1.0-10.10.1.1"]}, "ipv4_address", ["10.10.1.0-10.10.1.1 has 0 assignable"]),
+    ({}, {"ipv4_address": "10.10.1.0/31"}, "ipv4_address", ["10.10.1.0/31"]),
+    ({}, {"ipv4_address": "10.10.1.2/30"}, "ipv4_address", ["10.10.1.0/30"]),
+    ({}, {"ipv4_dhcp_ranges": ["10.10.1.0-10.10.1.1"]}, "ipv4_address", ["10.10.1.0-10.10.1.1"]),
 ])
 def test_what_cannot_be_had_is_refused(options, network, path, words):
     expect(faults(nic(**options), make_world(network=network)), path, *words)
@@ -222,7 +222,7 @@ def test_nics_are_as_many_as_ovn_has_addresses(network, places):
     nics = [nic(instance=f"d{number}", hwaddr=f"00:16:3e:00:01:{number:02x}") for number in range(places - 1)]
     fixed = nic(instance="fixed", hwaddr="00:16:3e:00:02:01", ipv4_address="10.10.1.2")
     assert faults(nic(), make_world(*nics, network=network)) == {}
-    assert "no dynamic IPv4 address" in faults(nic(), make_world(*nics, fixed, network=network))["ipv4_address"]
+    assert "no free IPv4 address" in faults(nic(), make_world(*nics, fixed, network=network))["ipv4_address"]
     assert faults(nic(ipv4_address="10.10.1.4"), make_world(*nics[1:], fixed, network=network)) == {}
 
 

@@ -93,16 +93,6 @@ def test_the_domain_is_the_networks_or_its_own(options, network, name):
     assert name in row(make_world(nic(**FIXED, **options), network=network), "DNS")["records"]
 
 
-def test_a_network_without_names_has_an_empty_row():
-    assert row(make_world(nic(**FIXED), network={"dns_mode": "none"}), "DNS")["records"] == {}
-
-
-def test_what_is_not_assigned_yet_is_said():
-    world = make_world(nic())
-    notes = [each.note for each in nic_rows(world.nics[0], world) if each.note]
-    assert notes == [{"records": {"c1.ovn": "the addresses that OVN assigns"}}]
-
-
 # What is behind it
 
 def test_routes_lead_to_the_nics_own_address():
@@ -113,9 +103,8 @@ def test_routes_lead_to_the_nics_own_address():
     assert [str(each) for each in addressing(world.nics[0], world).prefixes] == ["10.20.0.0/24", "fd42:20::/64"]
 
 
-def test_routes_wait_for_the_address_that_ovn_assigns():
+def test_routes_use_the_allocated_address():
     options = {"ipv4_routes": ["10.20.0.0/24"]}
-    assert not keys(make_world(nic(**options)), "Logical_Router_Static_Route")
     assert keys(make_world(nic(**options), dynamic=ASSIGNED), "Logical_Router_Static_Route") == [("10.20.0.0/24", "10.10.1.2", None, None)]
 
 

@@ -55,9 +55,9 @@ def inside(command: str) -> str:
 @pytest.fixture
 def nested() -> Iterator[dict[int, str]]:
     """The addresses of the NIC inside a2's. a2 makes it, as it would make a VLAN, for a container of its own."""
-    (row,) = rows("ovn-nbctl", "logical_switch_port", "dynamic_addresses", "tag", where="name=overlay-app-instance-a2-vlan5")
+    (row,) = rows("ovn-nbctl", "logical_switch_port", "addresses", "tag", where="name=overlay-app-instance-a2-vlan5")
     assert row["tag"] == "5"
-    mac, four, six = row["dynamic_addresses"].split()
+    mac, four, six = row["addresses"].split()
     with running("a2", "vlan.py eth0 5 vlan5", "vlan-a2"):
         place("a2").check_output(f"ip netns add {INNER} && ip -n a2 link set vlan5 netns {INNER}")
         try:

@@ -35,7 +35,7 @@ def _are_members(rows: list[Row]) -> bool:
     """Whether all say nothing but who is in one and the same set, as the NICs of a network do."""
     column = next(iter(rows[0].columns), "")
     return all(len(row.columns) == 1 and isinstance(row.columns.get(column), Members) and row.state == "present"
-               and not (row.link or row.path or row.note) for row in rows)
+               and not (row.link or row.path) for row in rows)
 
 
 def _united(rows: list[Row]) -> Row:
@@ -50,7 +50,7 @@ def _both(one: Row, two: Row) -> Row:
     columns = dict(one.columns)
     for name, value in two.columns.items():
         columns[name] = _values(one.ref, name, columns[name], value) if name in columns else value
-    return Row(one.ref, columns, one.link or two.link, one.state, one.path or two.path, {**one.note, **two.note})
+    return Row(one.ref, columns, one.link or two.link, one.state, one.path or two.path)
 
 
 def _values(ref: Ref, column: str, one, two):

@@ -21,6 +21,7 @@ from ...model.rows import Guard, Row, Scope, Want
 from ..acl.members import outdated_acls
 from ..acl.rows import check_anchors
 from ..acl.takeover import superseded
+from ..base.addresses import Address as IpAddress
 from ..base.memory import Remembered, text
 from ..base.names import PREFIX
 from ..base.reading import Reading
@@ -30,6 +31,7 @@ from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
 from ..network.options import ISOLATED, PASSING, read_network
+from ..nic.allocate import allocate_nics, released_addresses
 from ..state.document import Document, Network, Observed
 from ..state.known import Known, Missing
 from ..state.looks import WHOLE, Entries, Looks
@@ -66,6 +68,7 @@ Entry = tuple[str, dict, str]
 
 # Of a way back, beside its entries.
 UPLINK_ADDRESSES = "uplink_addresses"
+NIC_ADDRESSES = "nic_addresses"
 
 
 @dataclass
@@ -84,6 +87,8 @@ class DocumentChange:
     in_place: bool = False
     # The addresses that routers had on their uplinks, by network.
     uplink_addresses: dict[str, list] = field(default_factory=dict)
+    # The IPv4 addresses that a rollback gives back to NICs, by port name.
+    nic_addresses: dict[str, IpAddress] = field(default_factory=dict)
     limits: PurgeLimits = PurgeLimits()
     # The origin to record for each resource, by its path in the task's input.
     origins: dict[str, str | None] = field(default_factory=dict)
@@ -142,6 +147,7 @@ class _Compiler:
         self.removed: dict[Address, Reading] = {}
         self.given: dict[Address, str] = {}
         self.orphans: list[Orphan] = []
+        self.address_guards: list[Guard] = []
         # The configuration that each resource stores after this change, as JSON.
         self.written: dict[Address, str] = {}
 
@@ -170,7 +176,7 @@ class _Compiler:
             self.looks.require()
         guards = Guards(document, former, self.homes, touched, self.looks).all() + self._pools() + origin_guards(self.orphans, self.homes)
         self.looks.require()
-        want = Want(self._adopted(rows), scopes, guards=guards, closed=True)
+        want = Want(self._adopted(rows), scopes, guards=list(dict.fromkeys(guards + self.address_guards)), closed=True)
         effective = {address: self._effective(address, document, former) for address in self.given}
         want.entries = entry_changes(effective, self.removed, self.homes)
         if warnings := [each for address in self.given for each in self.readings[address].warnings]:
@@ -193,7 +199,7 @@ class _Compiler:
         return Reading(options, reading.path)
 
     def _way_back(self, effective: dict[Address, Reading], document: Document, former: Document, touched: list[Address]) -> dict:
-        """With the addresses that routers lose, which no entry has."""
+        """With the addresses that routers and NICs lose, which no entry has."""
         back: dict = way_back(effective, self.removed, self.homes, self.renames, partial(self._gateways_back, document, former))
         for kind, identity in (*touched, *self.removed):
             if kind == "networks" and (settings := document.former_network(identity)):
@@ -201,6 +207,8 @@ class _Compiler:
                 lost = [str(each.ip) for each in present_addresses(settings, self.observed).values() if each not in has]
                 if lost:
                     back.setdefault(UPLINK_ADDRESSES, {})[identity[0]] = lost
+        if released := released_addresses(document, (*touched, *self.removed)):
+            back[NIC_ADDRESSES] = released
         return back
 
     def _gateways_back(self, document: Document, former: Document, name: str) -> dict:
@@ -237,6 +245,7 @@ class _Compiler:
         touched = self._touched(document, former)
         self._raise(touched)
         self._allocate(document, touched)
+        self.address_guards = allocate_nics(document, touched, self.readings, self.change.nic_addresses)
         # The server has each of these names once.
         with self.looks.aside():
             look_at_names(touched, document, former)
@@ -442,7 +451,7 @@ class _Compiler:
         return [address for address, homes in self.homes.items() if self.renames and homes[0].text != text(homes[0].options)]
 
     def _is_news(self, address: Address) -> bool:
-        """Whether anything can follow from an entry that is given. What is in a network may still wait for its addresses."""
+        """Whether anything can follow from an entry that is given."""
         homes = self.homes.get(address)
         return not homes or address[0] not in SHARED or homes[0].text != self.readings[address].text
 

@@ -23,7 +23,7 @@ from functools import cached_property
 from itertools import chain
 
 from ...errors import sure
-from ...model.marks import CONFIG_MARK, KIND_MARK
+from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, KIND_MARK
 from ...model.rows import Guard
 from ..base.memory import Remembered
 from ..base.uses import Address, use_mark
@@ -144,5 +144,7 @@ def _marked_alike(table: str, marks: tuple, rows: dict[str, dict[str, str]]) -> 
 
 
 def _unchanged(home: Remembered) -> Guard:
-    where = (("_uuid", "==", ("uuid", home.uuid)), ("external_ids", "includes", ("map", ((CONFIG_MARK, home.text),))))
+    # A NIC that is deleted and created again has the same UUID and configuration, but may have another address.
+    allocated = [(ADDRESSES_MARK, home.marks[ADDRESSES_MARK])] if ADDRESSES_MARK in home.marks else []
+    where = (("_uuid", "==", ("uuid", home.uuid)), ("external_ids", "includes", ("map", ((CONFIG_MARK, home.text), *allocated))))
     return Guard(home.table, where, frozenset([home.uuid]))

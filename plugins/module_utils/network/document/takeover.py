@@ -64,7 +64,7 @@ def _row(row: Row, adopted: dict[Ref, Ref]) -> Row:
     columns = {name: _value(value, adopted) for name, value in row.columns.items()}
     if row.ref in adopted and isinstance(marks := columns.get("external_ids"), Merge):
         columns["external_ids"] = Merge({**marks.items, NAME_KEY: row.ref.key[0]})
-    return Row(adopted.get(row.ref, row.ref), columns, row.link, row.state, row.path, row.note)
+    return Row(adopted.get(row.ref, row.ref), columns, row.link, row.state, row.path)
 
 
 def _value(value, adopted: dict[Ref, Ref]):

@@ -163,8 +163,7 @@ def _of_network(zone: Zone, network: Network, document: Document) -> Iterator[Re
     """The instances' names, and the router's: C(NETWORK.gw)."""
     settings = network.settings
     named = [(f"{network.name}.gw", [side.router for side in settings.sides.values() if side.router])]
-    if settings.dns_mode != "none":
-        named += [(nic.instance, addressing(nic, document).known) for nic in document.nics_of(network.name)]
+    named += [(nic.instance, addressing(nic, document).known) for nic in document.nics_of(network.name)]
     for name, addresses in named:
         for address in addresses:
             record = _record(zone, network, escape_name(name.lower()), address)

@@ -191,6 +191,17 @@ def check_load_balancer(balancer: LoadBalancer, document: Document, reading: Rea
     if balancer.is_probed and probe_source(network, balancer.address.version, document) is None:
         subnet = network.settings.sides[balancer.address.version].subnet
         reading.fault("healthcheck", f"{subnet} has no free source address for health checks. Use a larger subnet, or disable healthcheck.")
+    elif balancer.is_probed and not reading.is_remembered:
+        _check_source_unallocated(balancer, network, document, reading)
+
+
+def _check_source_unallocated(balancer: LoadBalancer, network: Network, document: Document, reading: Reading) -> None:
+    """Record an error if the source address of health checks is allocated to a NIC."""
+    source = probe_source(network, balancer.address.version, document)
+    for nic in document.nics_of(network.name):
+        if not nic.fixed and source in addressing(nic, document).known:
+            reading.fault("healthcheck", f"health checks are sent from {source}, which is allocated to NIC {nic.instance} {nic.device}. "
+                                         "Set another ipv4_address on that NIC, or use a larger subnet.")
 
 
 def _check_instances(balancer: LoadBalancer, document: Document, reading: Reading) -> None:

@@ -12,7 +12,7 @@ from ..acl.acl import check_acls
 from ..base.addresses import Prefix, is_host
 from ..base.reading import Reading
 from ..listener.uplink_use import uses
-from ..nic.capacity import check_capacity_of, check_kept
+from ..nic.allocate import check_kept
 from ..state.document import Document, Network
 from ..state.settings import Settings, Side
 from .options import check_addresses, require_ipv6_mtu, require_own_addresses
@@ -21,7 +21,6 @@ from .options import check_addresses, require_ipv6_mtu, require_own_addresses
 def check_network(settings: Settings, document: Document, reading: Reading) -> None:
     """Note every rule that a network breaks beside the others."""
     check_addresses(settings, reading)
-    check_capacity_of(settings, document, reading)
     check_kept(settings, document, reading)
     reading.warn_unless("ipv6_dhcp", require_own_addresses, settings)
     reading.warn_unless("bridge_mtu" if reading.get("bridge_mtu") else "encap_mtu", require_ipv6_mtu, settings)

@@ -16,7 +16,6 @@ from ..state.document import Document
 from ..state.nic import Nic
 from ..state.nic_addresses import unserved
 from ..state.settings import Settings
-from .capacity import check_capacity_for
 from .neighbours import Neighbours, neighbours
 
 VERSIONS = (4, 6)
@@ -40,7 +39,6 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
         reading.checked(f"ipv{version}_address", _fixed, nic, version, address, document)
     _check_families(nic, network.settings, reading)
     _check_unserved(nic, network.settings, reading)
-    check_capacity_for(nic, document, reading)
     _check_nesting(nic, others, reading)
     _check_routes(nic, network.settings, others, document, reading)
     _check_external(nic, network.settings, document, reading)
@@ -87,7 +85,7 @@ def _check_denied(nic: Nic, settings: Settings, reading: Reading) -> None:
         if version in _left_open(nic, settings):
             reading.fault(f"ipv{version}_address", (
                 "must be none or a static address when the other IP version is none. "
-                "OVN cannot assign a dynamic address for only one IP version."
+                "A dynamic address cannot be allocated for only one IP version."
             ))
         for option in BEHIND if version in nic.denied else ():
             if reading.get(option.format(version)):
@@ -108,7 +106,7 @@ def _check_unserved(nic: Nic, settings: Settings, reading: Reading) -> None:
         for option in BEHIND if settings.sides[version].subnet else ():
             if reading.get(option.format(version)):
                 reading.fault(option.format(version), (
-                    f"needs an IPv{version} address on the NIC, but OVN assigns no dynamic addresses in {settings.sides[version].subnet}. "
+                    f"needs an IPv{version} address on the NIC, but no dynamic addresses are allocated in {settings.sides[version].subnet}. "
                     f"Set ipv{version}_address, or remove this option."
                 ))
 
@@ -140,7 +138,7 @@ def _check_families(nic: Nic, settings: Settings, reading: Reading) -> None:
     if 6 in nic.fixed and 4 not in {*nic.fixed, *nic.denied} and settings.sides[4].subnet:
         reading.fault("ipv6_address", (
             f"{nic.fixed[6]} needs ipv4_address to be a static address or none. "
-            "OVN cannot combine a static IPv6 address with a dynamic IPv4 address."
+            "A static IPv6 address cannot be combined with a dynamic IPv4 address."
         ))
 
 

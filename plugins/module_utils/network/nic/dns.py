@@ -16,20 +16,14 @@ from ..state.nic import Nic
 from ..state.nic_addressing import Addressing
 from ..state.settings import Settings
 
-TO_COME = "the addresses that OVN assigns"
-
 
 def dns_rows(here: Addressing, refs: Refs, *, is_new: bool) -> list[Row]:
-    """The NIC's records, and their place at the switch. While OVN has not assigned the addresses the diff says so."""
+    """Return the NIC's DNS row and its reference from the switch. Even an empty row makes ovn-northd recompute, so dns_mode none has no row."""
     nic, settings = here.nic, here.settings
-    name = dns_name(nic, settings)
-    marks = nic_marks(nic.names, nic.port)
-    named = nic.is_known and settings.dns_mode != "none"
-    if named and here.addresses is None and not here.is_refused:
-        records = row(nb.DNS, (nic.port,), {"external_ids": marks}, note={"records": {name: TO_COME}})
-    else:
-        found = _records(name, here.known if named else [])
-        records = row(nb.DNS, (nic.port,), {"records": Replace(found), "external_ids": marks})
+    if settings.dns_mode == "none":
+        return [row(nb.DNS, (nic.port,), state="absent", among=refs.records)]
+    found = _records(dns_name(nic, settings), here.known if nic.is_known else [])
+    records = row(nb.DNS, (nic.port,), {"records": Replace(found), "external_ids": nic_marks(nic.names, nic.port)})
     # What was taken over has other UUIDs, and outlives a switch that is removed by hand.
     records.among = refs.records if is_new and nic.names.base.startswith(PREFIX) else None
     return [records, Row(refs.internal_switch, {"dns_records": Members(add=frozenset([records.ref]))})]

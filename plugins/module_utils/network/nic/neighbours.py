@@ -32,8 +32,7 @@ class Neighbours:
             self._enter(nic, document)
 
     def _enter(self, nic: Nic, document: Document) -> None:
-        assigned = document.dynamic.get(nic.port, "").split()[1:]
-        for address in {*map(spelt, nic.fixed.values()), *assigned}:
+        for address in map(spelt, addressing(nic, document).known):
             self.addresses.setdefault(address, []).append(nic)
         for prefix in nic.all_routes:
             self.routes.setdefault(prefix, []).append(nic)

@@ -9,15 +9,16 @@ from collections.abc import Iterable
 
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
-from ...model.marks import CONFIG_MARK, KIND_MARK, NIC_MARK
+from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, KIND_MARK, NIC_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ...model.table import Table
+from ...model.values import spelt
 from ..acl.rows import nic_default_rows, nic_group_rows
 from ..base.addresses import Prefix
 from ..base.refs import NIC_TABLES, Refs, nic_marks, refs_of
 from ..state.document import Document, Network
 from ..state.nic import KIND, Bandwidth, Nic
-from ..state.nic_addresses import port_addresses
+from ..state.nic_addresses import is_dynamic, port_addresses
 from ..state.nic_addressing import Addressing, addressing, former_addressing
 from ..state.settings import served
 from .bandwidth import limit_rows
@@ -30,7 +31,7 @@ UNLIMITED = Bandwidth()
 
 
 def nic_rows(nic: Nic, document: Document) -> list[Row]:
-    """The rows of a NIC. What needs addresses that OVN has not assigned yet is made when it has."""
+    """The rows of a NIC."""
     network = document.networks[nic.network]
     refs, here, before = refs_of(nic.names), addressing(nic, document), former_addressing(nic, document)
     port = _port(nic, here, refs, document)
@@ -48,8 +49,9 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
 def _port(nic: Nic, here: Addressing, refs: Refs, document: Document) -> Row:
     families = served(here.settings)
     parent = document.entries[KIND].get((nic.network, nic.instance, nic.nested)) if nic.nested else None
+    allocated = " ".join(map(spelt, here.known)) if here.known and is_dynamic(nic, here.settings) else None
     return row(nb.LOGICAL_SWITCH_PORT, (nic.port,), {
-        "addresses": port_addresses(nic, here.settings),
+        "addresses": port_addresses(nic, here.addresses),
         "dhcpv4_options": refs.dhcp[4] if 4 in families else None,
         "dhcpv6_options": refs.dhcp[6] if 6 in families else None,
         "parent_name": parent.port if parent else None,
@@ -57,7 +59,7 @@ def _port(nic: Nic, here: Addressing, refs: Refs, document: Document) -> Row:
         # LXD leaves the column unset, which means the same as true.
         "enabled": None if nic.enabled and not nic.is_incus else nic.enabled,
         "options": Merge({"requested-chassis": nic.chassis}),
-        "external_ids": Merge({**nic_marks(nic.names, nic.port).items, KIND_MARK: KIND, CONFIG_MARK: nic.text}),
+        "external_ids": Merge({**nic_marks(nic.names, nic.port).items, KIND_MARK: KIND, CONFIG_MARK: nic.text, ADDRESSES_MARK: allocated}),
     }, parent=refs.internal_switch)
 
 

@@ -12,6 +12,7 @@ from typing import Any, TypeVar
 
 from ...model import northbound as nb
 from ...model.rows import Guard, Ref
+from ..base.addresses import Address as IpAddress
 from ..base.addresses import Interface
 from ..base.memory import Remembered
 from ..base.names import Names
@@ -23,6 +24,7 @@ from .looks import ByName, Looks
 from .nic import Nic
 from .peer import Peer
 from .settings import Settings
+from .switch_port import SwitchPort
 
 Some = TypeVar("Some", bound=Listener)
 # Up to so many NICs are read and proven one by one: the pass takes as long as some hundred questions, in a cloud of 50,000.
@@ -85,8 +87,9 @@ class Observed:
     notes: Notes | None = None
     # The chassis that were taken out of their groups, and what of each.
     evacuated: dict[str, Left] = field(default_factory=dict)
-    # What OVN assigned to a switch port: its text, by the port's name.
-    dynamic: dict[str, str] = field(default_factory=dict)
+    # The internal switches and their ports, each by the name of its row.
+    internal_switches: dict[str, Switch] = field(default_factory=dict)
+    switch_ports: dict[str, SwitchPort] = field(default_factory=dict)
     # The release of ovn-northd, as it says itself: empty when none ever ran.
     northd: str = ""
     # Home rows that say of an entry what cannot be read.
@@ -95,6 +98,15 @@ class Observed:
     adopted: dict[Ref, Ref] = field(default_factory=dict)
     # All rules, where ACLs of LXD or Incus may be taken over.
     rules: list[dict] = field(default_factory=list)
+
+    def ipv4_address(self, port: str) -> IpAddress | None:
+        """Return the IPv4 address of a switch port, if the port exists and has one."""
+        return self.switch_ports[port].ipv4_address if port in self.switch_ports else None
+
+    @cached_property
+    def switch_ports_by_uuid(self) -> dict[str, SwitchPort]:
+        """Return the switch ports by UUID."""
+        return {port.row["_uuid"]: port for port in self.switch_ports.values()}
 
     @cached_property
     def ports_with(self) -> dict[str, list[str]]:
@@ -149,6 +161,8 @@ class Document:
     force: bool = False
     # The stored ACLs that have no member groups yet (acl/members.py).
     outdated_acls: frozenset[str] = frozenset()
+    # The IPv4 addresses that this task allocates, by port name; None if the range is exhausted (nic/allocate.py).
+    allocated: dict[str, IpAddress | None] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         self._users: dict[str, dict[Address, list[tuple]]] = {}
@@ -192,9 +206,10 @@ class Document:
                 index.setdefault(address, []).append(identity)
         return index
 
-    @property
-    def dynamic(self) -> dict[str, str]:
-        return self.observed.dynamic
+    @cached_property
+    def former_nic_ports(self) -> set[str]:
+        """Return the port names of the stored NICs that were read."""
+        return {nic.port for nic in dict.values(self.former.get("network_nics", {}))}
 
     @property
     def acls(self) -> ByName[Acl]:

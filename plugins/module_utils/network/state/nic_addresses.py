@@ -1,47 +1,42 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The addresses of a NIC: what its port asks of OVN, and what it has got."""
+"""The addresses of a NIC: static, allocated, or derived from its MAC address."""
 
 from __future__ import annotations
 
 from ...model import values
-from ..base.addresses import Address, Prefix, eui64, last_usable
+from ..base.addresses import Address, Prefix, eui64, is_host, last_usable
 from .nic import Nic
 from .settings import Settings, served
+from .switch_port import DYNAMIC
 
-DYNAMIC = "dynamic"
 UNKNOWN = "unknown"
 
 
-def port_addresses(nic: Nic, settings: Settings) -> list[str]:
-    """The column addresses of a NIC's port."""
-    chosen = _requested(nic, settings)
+def port_addresses(nic: Nic, chosen: list[Address] | None) -> list[str]:
+    """Return the column addresses of a NIC's port. A port that an earlier release left without an address stays dynamic until one is free."""
     words = [DYNAMIC] if chosen is None else map(values.spelt, chosen)
     entries = [] if nic.unaddressed else [" ".join([nic.mac, *words])]
     return [*entries, UNKNOWN] if nic.promiscuous else entries
 
 
 def is_dynamic(nic: Nic, settings: Settings) -> bool:
-    """Whether OVN chooses the NIC's addresses."""
+    """Return whether the NIC's addresses are allocated automatically."""
     return not nic.unaddressed and _requested(nic, settings) is None
 
 
-def assigned(nic: Nic, settings: Settings, dynamic: str | None) -> list[Address] | None:
-    """The NIC's addresses; None while OVN still has to assign them. C(dynamic) is what OVN wrote of the port."""
+def assigned(nic: Nic, settings: Settings, allocated: Address | None) -> list[Address] | None:
+    """Return the NIC's addresses, or None if it needs an IPv4 address and C(allocated) is not a usable one."""
     if nic.unaddressed:
         return []
     requested = _requested(nic, settings)
     if requested is not None:
         return requested
-    found = _written(nic, dynamic)
-    return found if found is not None and _are_current(found, settings) and not _lacking(found, settings) else None
-
-
-def is_refused(nic: Nic, settings: Settings, dynamic: str | None) -> bool:
-    """Whether OVN has come to the port and found no IPv4 address left for it: it writes what it has, if it is the MAC alone."""
-    found = _written(nic, dynamic)
-    return found is not None and _are_current(found, settings) and [each.version for each in _lacking(found, settings)] == [4]
+    derived = [eui64(nic.mac, pool) for pool in pools(settings) if pool.version == 6]
+    if not settings.sides[4].subnet:
+        return derived
+    return [allocated, *derived] if allocated and is_assignable(allocated, settings) else None
 
 
 def unserved(nic: Nic, settings: Settings) -> set[int]:
@@ -57,7 +52,7 @@ def pools(settings: Settings) -> list[Prefix]:
 
 
 def _requested(nic: Nic, settings: Settings) -> list[Address] | None:
-    """What follows the MAC; None where OVN shall choose. OVN cannot assign one family and leave the other fixed, nor assign IPv6
+    """What follows the MAC; None where addresses are allocated. As in LXD, we do not assign one family and leave the other fixed, nor assign IPv6
     alone where there is IPv4; the address that SLAAC gives the NIC takes the place of an assigned one then."""
     if len(nic.fixed) == 2:
         return [nic.fixed[4], nic.fixed[6]]
@@ -89,28 +84,11 @@ def _needed(nic: Nic, settings: Settings) -> set[int]:
     return {version for version in (*served(settings), *demanded) if settings.sides[version].subnet}
 
 
-def _written(nic: Nic, dynamic: str | None) -> list[Address] | None:
-    """The addresses that OVN wrote; None when it has not yet, or for another Ethernet address."""
-    mac, *words = (dynamic or "").split() or [""]
-    try:
-        return [values.address(word) for word in words] if mac == nic.mac else None
-    except ValueError:
-        return None
-
-
-def _lacking(found: list[Address], settings: Settings) -> list[Prefix]:
-    """The subnets that OVN chooses addresses in and of which none is among those found."""
-    return [pool for pool in pools(settings) if not any(address in pool for address in found)]
-
-
-def _are_current(found: list[Address], settings: Settings) -> bool:
-    """Whether all are out of the subnets that the network has now, and none is one that OVN will take back."""
-    return all(any(address in pool for pool in pools(settings)) and is_free(address, settings) for address in found)
-
-
-def is_free(address: Address, settings: Settings) -> bool:
-    """Whether OVN may give an address to NICs."""
+def is_assignable(address: Address, settings: Settings) -> bool:
+    """Return whether a network's settings allow allocating an address to a NIC."""
     side = settings.sides[address.version]
-    if settings.is_incus and side.subnet and address == last_usable(side.subnet):
+    if side.subnet is None or address not in side.subnet or not is_host(address, side.subnet):
+        return False
+    if settings.is_incus and address == last_usable(side.subnet):
         return False
     return address != side.router and (not side.ranges or any(address in each for each in side.ranges))

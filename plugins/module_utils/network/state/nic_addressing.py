@@ -12,27 +12,22 @@ from functools import cached_property
 from ..base.addresses import Address, Prefix
 from .document import Document
 from .nic import Nic
-from .nic_addresses import assigned, is_refused
+from .nic_addresses import assigned
 from .settings import Settings
 
 
 @dataclass(frozen=True)
 class Addressing:
-    """C(dynamic) is what OVN wrote of the NIC's port."""
+    """C(allocated) is the IPv4 address to use if the NIC has no static one."""
 
     nic: Nic
     settings: Settings
-    dynamic: str | None = None
+    allocated: Address | None = None
 
     @cached_property
     def addresses(self) -> list[Address] | None:
-        """None while OVN still has to assign them."""
-        return assigned(self.nic, self.settings, self.dynamic)
-
-    @property
-    def is_refused(self) -> bool:
-        """Whether OVN has none left."""
-        return self.addresses is None and is_refused(self.nic, self.settings, self.dynamic)
+        """None if the NIC needs an IPv4 address and has none."""
+        return assigned(self.nic, self.settings, self.allocated)
 
     @property
     def known(self) -> list[Address]:
@@ -57,7 +52,7 @@ class Addressing:
 
 def addressing(nic: Nic, document: Document) -> Addressing:
     """Where the NIC is now."""
-    return _known(nic, document.networks[nic.network].settings, document)
+    return _known(nic, document.networks[nic.network].settings, document, is_allocated=nic.port in document.allocated)
 
 
 def former_addressing(nic: Nic, document: Document) -> Addressing | None:
@@ -67,10 +62,11 @@ def former_addressing(nic: Nic, document: Document) -> Addressing | None:
     return _known(former, settings, document) if former and settings else None
 
 
-def _known(nic: Nic, settings: Settings, document: Document) -> Addressing:
+def _known(nic: Nic, settings: Settings, document: Document, *, is_allocated: bool = False) -> Addressing:
     """The same each time, for it is asked often; and the same before and after, where nothing changes."""
-    key = "addressing", id(nic), id(settings)
+    key = "addressing", id(nic), id(settings), is_allocated
     known = document.cache.get(key)
     if known is None:
-        known = document.cache[key] = Addressing(nic, settings, document.dynamic.get(nic.port))
+        address = document.allocated[nic.port] if is_allocated else document.observed.ipv4_address(nic.port)
+        known = document.cache[key] = Addressing(nic, settings, address)
     return known

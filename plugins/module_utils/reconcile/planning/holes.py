@@ -180,7 +180,7 @@ class _Mender:
     def _drop(self, change: RowChange, column: str) -> None:
         """Emptying it was all that was planned."""
         del change.columns[column]
-        if not change.columns and not change.note:
+        if not change.columns:
             self.plan.changes.remove(change)
             del self.updated[change.uuid]
 

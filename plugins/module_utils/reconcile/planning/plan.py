@@ -155,7 +155,7 @@ class _Planner:
             if new != old:
                 changes[name] = ColumnChange(old, new)
         self._check_complete(row, schema, changes)
-        return [RowChange("create", schema.name, row.ref.uuid, row.ref, changes, place, note=row.note, row=row)]
+        return [RowChange("create", schema.name, row.ref.uuid, row.ref, changes, place, row=row)]
 
     def _derived(self, row: Row, schema: TableSchema) -> dict:
         parent, holder = row.place.parent, self.have.holder_of(row)
@@ -196,13 +196,13 @@ class _Planner:
                         f"cannot be changed once the row exists (the current value is {old!r}). Delete the row first, or keep the value."
                     ))
                 changes[name] = ColumnChange(old, new, value if isinstance(value, Members) else None)
-        if not (changes or row.note):
+        if not changes:
             return []
         refusal = self.owner.refusal(row, existing, self.have.holder_of(row), "change")
         if refusal:
             self.faults.append(refusal)
             return []
-        return [RowChange("update", existing.table, existing.uuid, existing.called(row.ref), changes, note=row.note, row=row)]
+        return [RowChange("update", existing.table, existing.uuid, existing.called(row.ref), changes, row=row)]
 
     def _in_place(self, row: Row, existing: Existing) -> bool:
         """The row hangs where it is wanted, and it still has the name it was made with."""

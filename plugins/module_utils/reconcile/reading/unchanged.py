@@ -22,7 +22,7 @@ from ..state.have import Existing, Have
 def may_be_plain(row: Row) -> bool:
     """Return whether the row can be compared without considering other rows."""
     ref = row.ref
-    return row.state == "present" and not (ref.table.ambiguous or ref.table.conflicts or ref.pinned or row.note)
+    return row.state == "present" and not (ref.table.ambiguous or ref.table.conflicts or ref.pinned)
 
 
 class Sieve:

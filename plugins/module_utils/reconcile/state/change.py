@@ -43,7 +43,6 @@ class RowChange:
     holder: Place | None = None
     implied: bool = False
     row: Row | None = None
-    note: dict = field(default_factory=dict)
 
     @property
     def wanted(self) -> Row:

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from itertools import chain, count
 
-from ...apply import TaskOptions, after_writing, apply_northbound
+from ...apply import TaskOptions, apply_northbound
 from ...errors import InvalidInput, Unreachable
 from ...model import northbound as nb
 from ...model.marks import MARKED
@@ -20,7 +20,6 @@ from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...run import uncollected
 from .alone import judge_alone
-from .assigned import await_addresses, prepare_wait
 from .foreseen import foreseen, is_foreseeable
 from .occupied import occupied_networks
 from .recollection import compiled
@@ -34,8 +33,7 @@ NARROW_ATTEMPTS = 3
 def run_change(
     options: TaskOptions, change: DocumentChange, *, adopt: bool = False, landed: Callable[[Compiled], None] = lambda compiled: None,
 ) -> tuple[dict, Compiled]:
-    """Apply a change, then what follows from the addresses that OVN assigned. Returns the task's result and the last state. C(landed) is told
-    of a change that is written, whatever is still waited for.
+    """Apply a change in one transaction, and return the task's result and the compiled state. C(landed) is called if a change was written.
 
     Raises InvalidInput when it is at fault, as far as that can be told where no database can be reached, and Unreachable then.
     """
@@ -50,14 +48,7 @@ def run_change(
         return result, last
     if result["changed"]:
         landed(last)
-    with after_writing(result["changed"]):
-        arrival = await_addresses(options.connection, options.waiting.timeout, last)
-        if arrival.is_news:
-            again, latest = _apply(options, change, adopt)
-            last = replace(latest, orphans=last.orphans)
-            result["changed"] |= again["changed"]
-    arrival.require()
-    warnings = [*result.get("warnings", ()), *arrival.warnings(), *forget_stale(options.connection, last)]
+    warnings = [*result.get("warnings", ()), *forget_stale(options.connection, last)]
     return {**result, **({"warnings": warnings} if warnings else {})}, last
 
 
@@ -77,8 +68,6 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool) -> tuple[d
         seen["last"] = compiled(database, change, adopt, whole=next(attempts) > NARROW_ATTEMPTS)
         if change.prune and (occupied := occupied_networks(database, seen["last"])):
             seen["last"] = compiled(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
-        if not options.check_mode:
-            prepare_wait(seen["last"])
         return seen["last"].want
 
     def beside(plan):

@@ -13,6 +13,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from functools import partial
 
 from ...errors import sure
@@ -33,6 +34,7 @@ from ...model.marks import (
 from ...model.rows import Ref
 from ...model.table import Table
 from ...network.base.memory import Remembered, recalled
+from ...network.base.names import Names, base_name
 from ...network.base.reading import Reading
 from ...network.base.uses import Address, use_mark
 from ...network.document.compiler import Compiled, DocumentChange, compile_change
@@ -44,6 +46,7 @@ from ...network.network.options import uplink_of
 from ...network.state.document import Notes, Observed, Switch
 from ...network.state.evacuation import evacuated
 from ...network.state.known import Known, Missing, Needs
+from ...network.state.switch_port import SwitchPort
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...reconcile.state.size import is_large
@@ -57,7 +60,7 @@ LARGE = 200
 ROUNDS = 30
 NETWORKS, NICS, SETS = "networks", "network_nics", "network_address_sets"
 HOME = ("_uuid", "external_ids")
-COLUMNS = {NETWORKS: (*HOME, "ports"), NICS: (*HOME, "name", "dynamic_addresses")}
+COLUMNS = {NETWORKS: (*HOME, "name", "ports"), NICS: (*HOME, "name", "addresses", "dynamic_addresses")}
 Choose = Callable[[Remembered], bool]
 
 
@@ -69,13 +72,17 @@ def compiled(database: Database, change: DocumentChange, adopt: bool = False, *,
     memory = Recollection(database, change)
     if whole or adopt or not memory.is_marked or memory.is_most():
         memory = read_whole(database, adopt, in_pieces=True)
+        memory.load_other_ports(change, adopt)
     made = Made()
     for dummy in range(ROUNDS):
         try:
             return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)
         except Missing as exc:
             memory.load(exc.needs)
+            if NICS in memory.known.kinds:
+                memory.load_other_ports(change, adopt)
     memory = read_whole(database, in_pieces=True)
+    memory.load_other_ports(change, adopt)
     return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)
 
 
@@ -112,7 +119,8 @@ class Recollection:
         self._found: set[tuple[str, Address | None]] = set()
         # Entries that are not where they would be found at once.
         self._unfound: dict[str, set[tuple]] = {}
-        self._dynamic: dict[str, str] = {}
+        self._internal_switches: dict[str, Switch] = {}
+        self._ports: dict[str, SwitchPort] = {}
         self._settings: dict | None = None
         self._adopted: dict = {}
         self.questions.ask(nb.NB_GLOBAL, [], ["_uuid", "options", "external_ids"], self._take_settings)
@@ -142,7 +150,8 @@ class Recollection:
         return Observed(
             notes=Notes(settings["_uuid"], tuple(sorted(settings["external_ids"].items()))) if settings else None,
             evacuated=evacuated(settings["external_ids"]) if settings else {},
-            dynamic=self._dynamic,
+            internal_switches=self._internal_switches,
+            switch_ports=self._ports,
             switches=self._switches,
             census=self._census,
             northd=settings["options"].get("northd_internal_version", "") if settings else "",
@@ -198,6 +207,28 @@ class Recollection:
         for kind in KINDS.values():
             yield from sorted(self._homes[kind.plural].values(), key=lambda each: (each.table != kind.home.name, not _is_usual(each), each.uuid))
 
+    def load_other_ports(self, change: DocumentChange, adopt: bool) -> None:
+        """After all NICs were read, read the ports of internal switches that are not NICs, because their addresses cannot be allocated."""
+        for kind, options, _path in change.present if adopt else ():
+            if kind == NETWORKS:
+                with suppress(ValueError):  # the compiler reports an invalid name
+                    name = Names(base_name(options["name"], options.get("base_name"))).internal_switch
+                    if name not in self._internal_switches:
+                        self.questions.ask_named(nb.LOGICAL_SWITCH, name, COLUMNS[NETWORKS], self._take_switches)
+        self._run()
+        known = {port.row["_uuid"] for port in self._ports.values()}
+        for switch in self._internal_switches.values():
+            for uuid in switch.ports - known:
+                self.questions.ask(nb.LOGICAL_SWITCH_PORT, [op.by_uuid(uuid)], COLUMNS[NICS], self._take_ports)
+        self._run()
+
+    def _take_switches(self, rows: list[dict]) -> None:
+        for row in rows:
+            self._internal_switches.setdefault(row["name"], Switch(row["_uuid"], row["ports"]))
+
+    def _take_ports(self, rows: list[dict]) -> None:
+        self._ports.update((row["name"], SwitchPort(row)) for row in rows)
+
     def _take_settings(self, rows: list[dict]) -> None:
         self._settings = rows[0] if rows else None
 
@@ -213,6 +244,8 @@ class Recollection:
 
     def _take_homes(self, kind: str, table: Table, rows: Iterable[dict], chosen: Choose) -> None:
         for row in rows:
+            if kind == NICS:
+                self._take_ports([row])
             home = _remembered(kind, table.name, row) if row["external_ids"].get(KIND_MARK) == kind else None
             if home and chosen(home):
                 self._homes[kind][home.uuid] = home
@@ -222,8 +255,8 @@ class Recollection:
 
     def _take_beside(self, home: Remembered, row: dict) -> None:
         """What else the row says, and what belongs to its entry."""
-        if home.kind == NICS and row["dynamic_addresses"]:
-            self._dynamic[row["name"]] = row["dynamic_addresses"]
+        if home.kind == NETWORKS:
+            self._take_switches([row])
         address = _address(home)
         if self.known.whole or address is None:
             return

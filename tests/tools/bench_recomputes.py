@@ -1,0 +1,50 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Count the full recomputes of ovn-northd for each new NIC. The targets apply to OVN 26.03 (LAB_SUITE=sid)."""
+
+from __future__ import annotations
+
+import subprocess
+from contextlib import ExitStack
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from ..support.northd import Northd
+from ..support.servers import Server, schema_roots
+from . import bench_cloud as cloud
+from . import bench_kit as kit
+
+NICS = 5
+NODES = ("northd", "lflow")
+MAX_RECOMPUTES = {"none": 0, "managed": 2}
+
+
+def run(report: kit.Report) -> None:
+    """Report the recomputes for each dns_mode, in a dual-stack network with NAT and an ACL."""
+    report.head(f"Recomputes per new NIC with allocated addresses (most of {NICS})", *NODES)
+    with cloud.server() as northbound, TemporaryDirectory(prefix="b") as folder, ExitStack() as stack:
+        stack.callback(Northd(northbound, Path(folder), schema_roots()[0]).stop)
+        networks = [{**cloud.network(number), "dns_mode": mode} for number, mode in enumerate(MAX_RECOMPUTES)]
+        cloud.apply(northbound, {**cloud.document(len(networks)), "networks": networks})
+        for network, (mode, limit) in zip(networks, MAX_RECOMPUTES.items()):
+            counts = [_add_nic(northbound, folder, {"network": network["name"], "instance": f"new{number}"}) for number in range(NICS)]
+            most = [max(each) for each in zip(*counts)]
+            report.line(f"dns_mode: {mode}", *most)
+            report.target(f"new NIC with dns_mode: {mode} (OVN 26.03)", max(most), limit, "recomputes")
+
+
+def _add_nic(northbound: Server, folder: str, nic: dict[str, str]) -> list[int]:
+    """Create a NIC and return the number of recomputes of each engine node."""
+    appctl = ["ovs-appctl", "-t", f"{folder}/northd.ctl"]
+    _settle(northbound)
+    subprocess.check_output([*appctl, "inc-engine/clear-stats"])
+    cloud.apply(northbound, {"network_nics": [nic]})
+    _settle(northbound)
+    return [int(subprocess.check_output([*appctl, "inc-engine/show-stats", node, "recompute"])) for node in NODES]
+
+
+def _settle(northbound: Server) -> None:
+    """Wait until ovn-northd has processed the last change, and then its own writes."""
+    for _round in range(2):
+        subprocess.check_output(["ovn-nbctl", f"--db={northbound.endpoint}", "--timeout=60", "--wait=sb", "sync"])
