@@ -6,48 +6,48 @@
 from __future__ import annotations
 
 MARK_PREFIX = "overlay_"
-# Replacing a map spares these.
+# Keys with these prefixes are preserved when a map is replaced.
 OUR_KEYS = (MARK_PREFIX,)
 
 # On any row.
 
-# Whose it is: the option owner.
+# The value of the owner option.
 OWNER_MARK = "overlay_owner"
 # The owner of the Connection rows that the central role creates.
 CENTRAL_OWNER = "overlay.ovn.central"
-# What a user calls a row that is found by what it holds: the option id.
+# The value of the id option, which names a row that is otherwise identified by its contents.
 ID_MARK = "overlay_id"
-# The name of a row in a table that has no column for one, as the key of a declaration says it.
+# The row's name in tables without a name column, in the column:key form that table declarations use.
 NAME_MARK = "external_ids:overlay_name"
 
-# On the rows of a document of networks: of which entry each is.
+# On rows generated from the network configuration: the resource that each row belongs to.
 
 NETWORK_MARK = "overlay_network"
-# Also on the port of a host that was made for the NIC. The name of the logical port.
+# The name of the logical port. Also set on the NIC's Open vSwitch port.
 NIC_MARK = "overlay_nic"
 ACL_MARK = "overlay_acl"
 ADDRESS_SET_MARK = "overlay_address_set"
 FORWARD_MARK = "overlay_forward"
 LOAD_BALANCER_MARK = "overlay_load_balancer"
 PEER_MARK = "overlay_peer"
-# Also on bridges and ports of a host that were made for the uplink.
+# Also set on the Open vSwitch bridges and ports created for the uplink.
 UPLINK_MARK = "overlay_uplink"
-# One of these is on each such row.
+# Every generated row has one of these keys.
 ENTRY_MARKS = frozenset((NETWORK_MARK, NIC_MARK, ACL_MARK, ADDRESS_SET_MARK, FORWARD_MARK, LOAD_BALANCER_MARK, PEER_MARK, UPLINK_MARK))
 # On the port of a NIC without static addresses: the addresses that were allocated to it.
 ADDRESSES_MARK = "overlay_addresses"
-# In which network a row of a NIC, or of an ACL, is.
+# The network that a NIC's or an ACL's row belongs to.
 NIC_NETWORK_MARK = "overlay_nic_network"
 ACL_NETWORK_MARK = "overlay_acl_network"
-# The uplink, or the network, that a listen address is taken on, and the address.
+# The uplink or network on which a listen address is allocated, followed by the address.
 LISTENER_MARK = "overlay_listener"
 
-# On the home row of an entry.
+# On the row that stores a resource's configuration.
 
-# Its list in the document, and its options as JSON.
+# The resource type, and the resource's options as JSON.
 KIND_MARK = "overlay_kind"
 CONFIG_MARK = "overlay_config"
-# Before each entry that it speaks of.
+# Key prefix, followed by each resource that this one references.
 USES_MARK = "overlay_uses_"
 # On resources of these types whose rows have the current format (tasks/format_updates.py).
 FORMAT = ("overlay_format", "3")
@@ -59,20 +59,20 @@ ACL_LAYOUT = ("overlay_acl_layout", "2")
 
 # On NB_Global.
 
-# All home rows bear USES_MARK. Rows of an older release do not, until they are written again; the value changes with what they must bear.
+# Set when all stored resources have USES_MARK, which older rows lack until rewritten. The value is the version of the required keys.
 MARKED = ("overlay_memory", "2")
-# Before the name of a chassis that was evacuated: what it left.
+# Key prefix, followed by the name of an evacuated chassis. The value records its former gateway memberships.
 EVACUATED_MARK = "overlay_evacuated_"
 
 # In a host's Open_vSwitch database.
 
-# Where the chassis may still be that this host was, while it could not be removed there.
+# Records where this host's former chassis may still be registered, until it can be deleted from the southbound database.
 LEFT_MARK = "overlay_left"
-# Before the name of a link: what it was like before it became an uplink.
+# Key prefix, followed by an interface name. The value records the interface's settings before it became an uplink.
 BEFORE_MARK = "overlay_before:"
 # The first release stored the same settings on the interface's port.
 PORT_BEFORE_MARK = "overlay_before"
-# The uplinks that were mapped to bridges of others, as mappings are written.
+# The uplinks that are mapped to unmanaged bridges, in ovn-bridge-mappings format.
 MAPPED_MARK = "overlay_uplinks"
-# On the port of an interface that is closed: the type that it shall have again.
+# On the port of a temporarily closed interface: the interface type to restore.
 TYPE_MARK = "overlay_type"

@@ -33,7 +33,7 @@ class Sieve:
         self._found: dict[Ref, list[Existing]] = {}
         self._unchanged: dict[str, Row] = {}
         self._named: dict[str, Ref] = {}
-        # What the row names that is being looked at.
+        # The references of the row being compared.
         self._naming: dict[str, Ref] = {}
 
     def look(self, row: Row, existing: Existing) -> None:

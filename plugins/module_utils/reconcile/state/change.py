@@ -14,9 +14,9 @@ from ...model.edits import Members
 from ...model.rows import Guard, Ref, Row
 from ...slotted import SLOTS
 
-# A column that rows hang in: its table, the UUID of its row, and its name.
+# A parent column that holds child rows: table, parent UUID and column name.
 Place = tuple[str, str, str]
-# The UUIDs of rows that come to hang at a place, and of those that leave it.
+# The UUIDs of the children added to a parent column, and of those removed from it.
 Moves = tuple[list[str], list[str]]
 
 
@@ -36,10 +36,10 @@ class RowChange:
     action: str
     table: str
     uuid: str
-    # Its Ref, or what it is called.
+    # The row's Ref, or its label.
     who: Ref | str
     columns: dict[str, ColumnChange] = field(default_factory=dict)
-    # Where it comes to hang, or leaves.
+    # The parent column that the row is added to or removed from.
     holder: Place | None = None
     implied: bool = False
     row: Row | None = None
@@ -79,15 +79,15 @@ class Plan:
 
     changes: list[RowChange] = field(default_factory=list)
     guards: list[Guard] = field(default_factory=list)
-    # What may be meant, and mostly is not: a warning each, and where a task is strict a fault.
+    # Valid but probably unintended input. Reported as warnings, or as errors in strict mode.
     doubts: list[Fault] = field(default_factory=list)
-    # What a check run takes for made by earlier tasks, as these have changed nothing; None in a real one.
+    # Missing rows that check mode assumes earlier tasks would create. None outside check mode.
     foreseen: list[Fault] | None = None
-    # What those are called, by UUID.
+    # The labels of the assumed rows, by UUID.
     labels: dict[str, str] = field(default_factory=dict)
-    # Rows of that kind of which a part is known only: no rule can judge them.
+    # Assumed rows that are only partly known, and therefore cannot be validated.
     partial: set[str] = field(default_factory=set)
-    # What has to be emptied before the rows are made that would fill it.
+    # Dangling references that must be cleared before creating the rows that they would point to.
     holes: list[Hole] = field(default_factory=list)
 
     def __bool__(self) -> bool:
