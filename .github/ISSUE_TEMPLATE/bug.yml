@@ -1,24 +1,24 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-name: Bug
-description: Something does not do what its documentation says. For what an attacker could use, see SECURITY.md.
+name: Bug report
+description: Report behavior that differs from the documentation. To report a vulnerability, follow SECURITY.md instead.
 body:
   - type: textarea
     attributes:
-      label: What you ran
-      description: The shortest task or inventory that shows it, and the command.
+      label: Steps to reproduce
+      description: Provide a minimal task or inventory that reproduces the problem, and the command that you ran.
     validations:
       required: true
   - type: textarea
     attributes:
-      label: What happened, and what should have
-      description: The output with -vv. The playbook overlay.ovn.support makes an archive of a site, without secrets.
+      label: Expected and actual results
+      description: Include the Ansible output with -vv. You can collect a redacted support bundle with the overlay.ovn.support playbook.
     validations:
       required: true
   - type: textarea
     attributes:
       label: Versions
-      description: Of the collection, ansible-core, OVN, and the distribution of the hosts.
+      description: List the versions of the collection, ansible-core, OVN and the hosts' Linux distribution.
     validations:
       required: true

@@ -1,18 +1,18 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-name: Feature
-description: Something that the collection cannot do yet.
+name: Feature request
+description: Suggest a new feature for the collection.
 body:
   - type: textarea
     attributes:
-      label: What you want to do
-      description: The operation, and how you would like to write it in a task or an inventory.
+      label: Use case
+      description: Describe what you want to do, with an example of the task or inventory that you would like to write.
     validations:
       required: true
   - type: textarea
     attributes:
-      label: How it is done today
-      description: The commands of ovn-nbctl, ovs-vsctl or lxc, if there are any.
+      label: Current workaround
+      description: List the ovn-nbctl, ovs-vsctl or lxc commands that you use instead, if any.
     validations:
       required: true

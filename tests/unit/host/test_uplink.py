@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import subprocess
+
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import HalfDone, InvalidInput
@@ -210,6 +212,10 @@ def test_what_is_wrong_on_any_host(wired, options, match):
 
 
 def test_a_kernel_without_vlans_says_what_is_missing_and_nothing_is_changed(wired):
+    probe = ["ip", "link", "add", "link", "eth1", "name", "probe", "type", "vlan", "id", "9"]
+    if subprocess.run(probe, check=False, capture_output=True).returncode == 0:
+        ip("link", "delete", "probe")
+        pytest.skip("this kernel supports VLAN interfaces")
     refused = r"the kernel refused 'ip link add link eth1 name eth1.100 type vlan id 100': .*not supported. .*modprobe 8021q"
     with pytest.raises(HalfDone, match=f"{refused}.*not updated"):
         wired.run("uplink", **PHYSICAL, vlan=100)

@@ -1,0 +1,58 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    name: make ${{ matrix.target }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - target: lint
+            options: --init
+          # The unit tests create network namespaces and mounts, and need an init process to reap the daemons that they stop.
+          - target: unit
+            options: --init --privileged
+    # The test tools require Debian and root.
+    container:
+      image: debian:12
+      options: ${{ matrix.options }}
+    steps:
+      # Without Git, the checkout action downloads an archive, in which the tools cannot run git ls-files.
+      - name: Install Git, Make and Python
+        run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends ca-certificates git make procps python3 python3-venv
+        env:
+          DEBIAN_FRONTEND: noninteractive
+
+      - name: Check out the repository
+        uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+
+      - name: Allow root to use the runner's Git checkout
+        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+
+      - name: Run make ${{ matrix.target }}
+        run: make ${{ matrix.target }}
+
+      - name: Print the logs of failed test steps
+        if: failure()
+        run: tail --verbose --lines=+1 .cache/log/step.*
