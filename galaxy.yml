@@ -7,7 +7,7 @@ version: 0.1.0
 readme: README.md
 authors:
   - overlay.ovn contributors
-description: OVN networks for any cluster of Linux hosts, with routers, switches, DHCP, NAT, uplinks and NICs.
+description: Deploy OVN on Linux hosts and manage overlay networks with DHCP, NAT, ACLs and load balancers for containers and VMs.
 license:
   - GPL-3.0-or-later
 tags:
@@ -23,8 +23,6 @@ tags:
   - lxd
 dependencies: {}
 repository: https://github.com/overlay-ovn/overlay.ovn
-documentation: https://github.com/overlay-ovn/overlay.ovn/tree/main/docs
-homepage: https://github.com/overlay-ovn/overlay.ovn
 issues: https://github.com/overlay-ovn/overlay.ovn/issues
 build_ignore:
   - .ansible

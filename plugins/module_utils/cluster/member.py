@@ -80,7 +80,7 @@ def _found(place: Places, new: Path, params: dict) -> None:
         contents = new.with_name("rows")
         tool("convert", place.file, place.schema, contents, left=STOPPED)
     tool(f"--election-timer={params['election_timer']}", "create-cluster", new, contents, params["address"], left=STOPPED)
-    # Clients refuse a cluster whose log is shorter than one that they have seen: docs/decisions/log-index.md.
+    # Clients refuse a cluster whose log is shorter than one that they have seen: guide_decisions.rst.
     start, (header, *entries) = time.time_ns() // 1_000_000, read_log(new)
     write_log(new, [{**header, "prev_index": start}, *({**entry, "index": index} for index, entry in enumerate(entries, start + 1))])
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The order of the folders: what may import what stands in docs/architecture.md, and holds for every file."""
+"""The order of the folders: what may import what stands in guide_architecture.rst, and holds for every file."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ pytestmark = pytest.mark.once
 
 ROOT = Path(__file__).parents[3]
 UTILS = ROOT / "plugins" / "module_utils"
-PAGE = ROOT / "docs" / "architecture.md"
-LINE = re.compile(r"^\* `(?P<place>[\w/]+)`: .*?(May import (?P<allowed>.*?)|Imports nothing of ours)\.$", re.MULTILINE | re.DOTALL)
+PAGE = ROOT / "docs/docsite/rst/guide_architecture.rst"
+LINE = re.compile(r"^\* ``(?P<place>[\w/]+)``: .*?(May\s+import\s+(?P<allowed>.*?)|No\s+internal\s+imports)\.$", re.MULTILINE | re.DOTALL)
 RULES = {line["place"]: re.findall(r"`([\w/]+)`", line["allowed"] or "") for line in LINE.finditer(PAGE.read_text())}
 # Each file by its place, without the ending: network/nic/rows.
 FILES = {path.relative_to(UTILS).with_suffix("").as_posix(): path for path in UTILS.rglob("*.py") if path.name != "__init__.py"}
@@ -50,11 +50,11 @@ def test_what_imports_what():
     for place in sorted(FILES):
         rule = rule_of(place)
         if not rule:
-            wrong.append(f"{place}.py has no line in docs/architecture.md. Say there what it is, and what it may import.")
+            wrong.append(f"{place}.py has no line in guide_architecture.rst. Say there what it is, and what it may import.")
             continue
         for line, other in imports(place):
             if rule_of(other) != rule and not any(is_in(other, allowed) for allowed in RULES[rule]):
-                wrong.append(f"{place}.py:{line} imports {other}: by docs/architecture.md, {rule} may import "
+                wrong.append(f"{place}.py:{line} imports {other}: by guide_architecture.rst, {rule} may import "
                              f"{', '.join(RULES[rule]) or 'nothing'} only. Move what is needed to where both may have it.")
     assert not wrong, "\n".join(wrong)
 
@@ -76,7 +76,7 @@ def test_no_import_runs_in_a_circle():
     """Each file can be read, and tried, with those below it alone."""
     imported = {place: {other for _line, other in imports(place)} & FILES.keys() for place in FILES}
     circle = min(filter(None, (way_back(place, imported) for place in FILES)), key=len, default=[])
-    assert not circle, f"{'.py imports '.join(circle)}.py. Move what both need below both (docs/architecture.md)."
+    assert not circle, f"{'.py imports '.join(circle)}.py. Move what both need below both (guide_architecture.rst)."
 
 
 def test_plugins_rest_on_module_utils_alone():

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which way rows are looked for and read is chosen here, by how many they are and how large their tables are: docs/decisions/reading.md."""
+"""Which way rows are looked for and read is chosen here, by how many they are and how large their tables are: guide_decisions.rst."""
 
 from __future__ import annotations
 
