@@ -93,33 +93,34 @@ def _without_dhcp_at_routers(tables: Tables) -> None:
 AMENDMENTS = [
     Amendment(
         "Logical_Switch_Port", "lxd",
-        "In a network with DHCPv6 and without DHCPv4 the address of a NIC that follows from its Ethernet address is written, as with LXD 6; "
-        "the recorded LXD 5.0 lets OVN choose it, which comes to the same one.",
+        "In a network with DHCPv6 but no DHCPv4, the collection writes the EUI-64 address of a NIC explicitly, like LXD 6. LXD 5.0 lets "
+        "OVN derive the same address.",
         _with_eui64,
     ),
     Amendment(
         "Logical_Switch_Port, DNS, NAT", "lxd",
-        "In a network without DHCP a NIC has no address that OVN would know, as with LXD 6: no name in DNS, and on an l2proxy uplink it "
-        "is not shown. The recorded LXD 5.0 lets OVN choose addresses that nobody tells the instance, names them in DNS and translates to "
-        "them. Routes of a NIC, which need its address, still get one allocated.",
+        "In a network without DHCP, the collection allocates an address to a NIC only if the NIC has routes. As in LXD 6, a NIC without "
+        "an address has no DNS record and is not published on an `l2proxy` uplink. LXD 5.0 creates DNS records and NAT rules for "
+        "addresses that the instance never learns.",
         _without_unserved,
     ),
     Amendment(
         "Address_Set", "incus",
-        "A subnet that a network no longer has is no source that its router lets pass. Incus forgets to take it out of the set of "
-        "addresses when a family goes or another change comes with it.",
+        "The collection removes a network's former subnet from the source addresses that the router accepts. Incus keeps the old subnet "
+        "if an IP version is disabled or another setting changes at the same time.",
         _without_left_prefixes,
     ),
     Amendment(
         "Logical_Switch_Port", "incus",
-        "Ports of routers ask for no addresses. Where Incus points the ports of a switch to other options of DHCP, it points the "
-        "router's to them too.",
+        "The collection sets no DHCP options on switch ports of type `router`, because routers do not use DHCP. Incus sets them when it "
+        "updates the DHCP options of a switch's ports.",
         _without_dhcp_at_routers,
     ),
     *(Amendment(
         "Logical_Switch_Port", daemon,
-        "The daemon writes `MAC dynamic` and waits for ovn-northd to assign addresses. The collection allocates them by the same rules and "
-        "writes them to `addresses`, so that a port and its DNS record are one transaction and ovn-northd handles the port incrementally.",
+        "LXD and Incus write `MAC dynamic` and wait for ovn-northd to assign addresses. The collection allocates addresses by the same "
+        "rules and writes them to `addresses`, so that a port and its DNS record need only one transaction and ovn-northd handles the "
+        "port incrementally.",
         _with_allocated,
     ) for daemon in ("lxd", "incus")),
 ]

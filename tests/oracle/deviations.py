@@ -113,36 +113,37 @@ def _track_default(row: dict) -> None:
 DEVIATIONS = [
     Deviation(
         None,
-        "Every row we make carries marks, so that purge and removal know it; the daemons mark some rows, in their own words.",
+        "The collection adds `overlay_*` keys to `external_ids` to identify the rows that it may purge or delete. LXD and Incus add "
+        "their own keys to some rows.",
         _without_keys("external_ids", lambda key: key.startswith((OUR_MARKS, *THEIR_MARKS))),
     ),
     Deviation(
         "Logical_Router",
-        "LXD 6 and Incus set these two on every router, the recorded LXD 5.0 did not yet: without them a router learns, and "
-        "keeps, every neighbour that it overhears.",
+        "The collection sets `always_learn_from_arp_request` and `dynamic_neigh_routers` on every router, like LXD 6 and Incus but "
+        "unlike LXD 5.0. Without those options, a router stores every neighbor whose ARP requests it receives.",
         _without_keys("options", lambda key: key in ("always_learn_from_arp_request", "dynamic_neigh_routers")),
     ),
     Deviation(
         "Logical_Switch",
-        "LXD 5.0 and Incus add the fixed addresses of NICs to those that are not handed out. LXD 6 does not: ovn-northd knows the "
-        "ports' addresses itself, and NICs that come and go need not take turns in writing one text.",
+        "LXD 5.0 and Incus add static NIC addresses to `exclude_ips`. The collection and LXD 6 omit them, because the ports already "
+        "record their addresses and concurrent NIC changes would conflict on that one value.",
         _without_fixed,
     ),
     Deviation(
         None,
-        "The daemons leave references to rows that are gone, of load balancers that are written anew, of ports and names that go. Ours "
-        "lead somewhere: what changes is changed in place, and what goes is taken out where it is named.",
+        "LXD and Incus leave dangling references to deleted load balancers, ports and DNS rows. The collection updates rows in place and "
+        "removes all references to a row that it deletes.",
         _without_dangling,
     ),
     Deviation(
         None,
-        "A network of one address is written as that address, as ovn-nbctl and LXD do; Incus writes 203.0.113.10/32.",
+        "The collection writes a single-address prefix without its length, like ovn-nbctl and LXD. Incus appends `/32` or `/128`.",
         _without_host_lengths,
     ),
     Deviation(
         "Load_Balancer",
-        "A forward without any port makes no load balancer where its target is a translation (Incus), or where it has none yet. We "
-        "keep an empty one, attached to nothing, which remembers the forward.",
+        "The collection keeps an empty, unattached load balancer to store the configuration of a forward without ports. LXD and Incus "
+        "create no load balancer for a forward that has no target or, in Incus, only a default target.",
         lambda row: "vips" not in row,
     ),
     Deviation(
@@ -154,51 +155,54 @@ DEVIATIONS = [
     ),
     Deviation(
         "Copp",
-        "The northbound database is the only place that remembers an uplink: each has a row for that, a protection without any meters, which "
-        "nothing refers to and OVN makes nothing of. The daemons have a database of their own.",
+        "The collection stores each uplink's configuration in an unreferenced `Copp` row without meters, which OVN ignores. LXD and "
+        "Incus store uplinks in their own database.",
         lambda row: row["name"].startswith("overlay-uplink-") and "meters" not in row,
     ),
     Deviation(
         "Load_Balancer",
-        "Routers of an l2proxy uplink answer on its wire for every listen address, also for one outside of the uplink's subnet, for "
-        "which OVN would answer nobody (canonical/lxd#12814).",
+        # Upstream report: canonical/lxd#12814
+        "On an `l2proxy` uplink, the collection sets `neighbor_responder` so that the router answers ARP and neighbor solicitations for "
+        "every listen address. By default, OVN does not answer for addresses outside the uplink's subnet.",
         _without_keys("options", lambda key: key == "neighbor_responder"),
     ),
     Deviation(
         "Port_Group",
-        "The daemons take an address among the subjects of a rule for the name of an ACL that they do not know, and make groups for "
-        "it under the number 0. Nothing refers to them.",
+        "LXD and Incus mistake an IP address in an ACL rule for an unknown ACL name and create unused port groups such as `lxd_acl0`. "
+        "The collection does not create those groups.",
         lambda row: STRAY.fullmatch(row["name"]),
     ),
     Deviation(
         "ACL",
-        "Where the default of a NIC is to allow, what answers is allowed with it. LXD writes a rule that does not track connections "
-        "if no other one does, and the answers meet the default of the other direction (lxc/incus#2851).",
+        # Upstream report: lxc/incus#2851
+        "If the default action of a NIC is `allow`, the collection writes `allow-related` so that replies are allowed too. LXD's default "
+        "rule is stateless unless another rule is stateful, so the default action of the opposite direction can block replies.",
         _track_default,
     ),
     Deviation(
         "ACL",
-        "LXD's rules know the NICs of an ACL or a network by their ports. Rules are tested where a packet arrives, and of a group each "
-        "chassis knows its own ports only, so LXD's miss senders on other chassis (lxc/incus#1423); and one that names an ACL without "
-        "a NIC in the same network is no rule. Ours name their addresses, too, as Incus 7 does.",
+        # Upstream report: lxc/incus#1423
+        "The collection matches the NICs of an ACL or network by IP address, like Incus 7. LXD matches by port group, which misses "
+        "senders on other chassis because each chassis knows only its local members. An LXD rule also has no effect if it names an ACL "
+        "that has no NIC in the same network.",
         lambda row: row.update(match=by_ports(row["match"])),
     ),
     Deviation(
         None,
-        "The name of an instance is found by its addresses too, as with LXD 6 and Incus; the recorded LXD 5.0 did not yet do that.",
+        "The collection creates reverse DNS (PTR) records for instances, like LXD 6 and Incus but unlike LXD 5.0.",
         _without_pointers,
         "lxd",
     ),
     Deviation(
         "Logical_Switch_Port",
-        "The port of an instance that does not run stays, as with LXD 6 and Incus, so that the instance keeps its addresses, and its row "
-        "remembers the NIC; the recorded LXD 5.0 removed it.",
+        "The collection keeps the port of a stopped instance, like LXD 6 and Incus, to preserve the NIC's addresses and configuration. "
+        "LXD 5.0 deletes the port.",
         _is_stopped,
         "lxd",
     ),
     Deviation(
         "Logical_Switch",
-        "The row of the names of an instance stays at its switch when the instance stops, without any name; LXD 5.0 left it elsewhere.",
+        "The collection leaves the empty DNS row of a stopped instance attached to the switch. LXD 5.0 detaches the row.",
         _without_empty_records,
         "lxd",
     ),

@@ -26,9 +26,11 @@ def _without_type(row: dict) -> None:
 
 
 HOST_DEVIATIONS = [
-    Deviation(None, "Bridges and ports of an uplink carry a mark with its name, and a port what its link was like before: so they are known "
-                    "as ours, and the link gets back what it had, which the daemons forget.", _without_marks),
+    Deviation(None, "The collection records the uplink name and the original interface settings in `external_ids` of "
+              "the uplink's bridges and ports. Unlike in LXD and Incus, deleting the uplink restores those interface "
+              "settings.", _without_marks),
     Deviation("Bridge", "No deviation: patches are ovn-controller's.", _one_is_no_list),
-    Deviation("Interface", "A bridge's local port is of type internal, as ovs-vsctl and LXD make it; Incus leaves the type empty.",
+    Deviation("Interface", "The collection gives a bridge's local interface the type `internal`, like ovs-vsctl and "
+              "LXD. Incus leaves the type empty.",
               _without_type, "incus"),
 ]
