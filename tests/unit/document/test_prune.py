@@ -93,11 +93,13 @@ def test_a_renamed_network_is_not_an_orphan(site):
 
 
 def test_a_resource_that_is_taken_over_concurrently_survives(site, monkeypatch):
-    def take_over(_compiled):
+    def take_over(*args, **options):
         monkeypatch.undo()
+        outdated = change.compiled(*args, **options)
         site.apply({"network_forwards": WHOLE["network_forwards"]}, origin="other")
+        return outdated
 
-    monkeypatch.setattr(change, "prepare_wait", take_over)
+    monkeypatch.setattr(change, "compiled", take_over)
     assert not site.apply({**WHOLE, "network_forwards": []}, **PRUNE)["changed"]
 
 
