@@ -61,7 +61,7 @@ ovn_network_acls:
       - {action: allow, protocol: tcp, destination_port: "80,443"}
       - {action: allow, source: $admins}
     egress:
-      - {action: allow}
+      - {action: allow, destination: "@external"}
 ovn_network_address_sets:
   - {name: admins, addresses: [198.18.9.0/24]}
 # Forwards (floating IPs) and load balancers expose instances on an address that is routed to the uplink or belongs to the network.
