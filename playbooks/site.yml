@@ -248,7 +248,9 @@
     - name: Publish the change summary as the workflow artifact ovn_plan
       ansible.builtin.set_stats:
         data:
-          ovn_plan: "{{ hostvars | overlay.ovn.run_plan(ansible_play_hosts_all, hostvars.localhost.__survey_plan.networks_unchanged) }}"
+          ovn_plan: >-
+            {{ hostvars
+               | overlay.ovn.run_plan(ansible_play_hosts_all, hostvars.localhost.__survey_plan.networks_unchanged | default(false)) }}
       register: handed
       run_once: true
 

@@ -134,7 +134,10 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
     work.update({stage: list(scope["hosts"][stage]) for stage in invalid})
 
     moves = nics.nics_that_moved(networks.nics, nics.attached_nics(variables, scope["hosts"]["instance_nic"]), networks.nic_places)
-    nic_work = any((work["instance_nic"], moves["moving"], moves["left"], *moves["hosts"].values(), *moves["busy"].values()))
+    # The host that a NIC leaves must check again, immediately before the move, that no instance is using the NIC.
+    leaving = [host for host in scope["hosts"]["instance_nic"] if moves["hosts"][host] or moves["busy"][host]]
+    work["instance_nic"] = list(dict.fromkeys([*work["instance_nic"], *leaving]))
+    nic_work = any((work["instance_nic"], moves["moving"], moves["left"]))
     host_work = nic_work or any(work[stage] for stage in ("central", "chassis", "uplink"))
     gateways = uplinks.wired_gateways(variables, [host for host in networks.gateway_hosts if host in variables])
     network_work = networks.differ or networks.required or gateways != networks.assumed_gateways

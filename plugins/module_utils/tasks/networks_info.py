@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from ..arguments import CONNECTION, endpoints, merge
 from ..connect import Connection, read_only
-from ..errors import Fault, InvalidInput
+from ..errors import Fault, InvalidInput, Unreachable
 from ..model.northbound import TABLES
 from ..model.rows import Want
 from ..network.base.memory import Remembered

@@ -31,6 +31,9 @@
   ansible.builtin.set_fact:
     __common_remembered: "{{ __common_remembered }}"
     __common_evacuated: "{{ __common_evacuated }}"
+    # Results of an earlier import of the site playbook do not apply to this run.
+    __network_made: {}  # noqa: var-naming[no-role-prefix]
+    __network_pruned_nics: []  # noqa: var-naming[no-role-prefix]
   loop: "{{ groups.ovn_touched }}"
   delegate_to: "{{ item }}"
   delegate_facts: true

@@ -12,7 +12,9 @@
     sb_connection: "{{ __common_southbound if common_membership | default(false) else omit }}"
     timeout: "{{ common_patience | default(omit) }}"
   register: __common_remembered
-  failed_when: __common_remembered is failed and common_patience is not defined
+  failed_when:
+    - __common_remembered is failed or common_membership | default(false) and __common_remembered.membership is not defined
+    - common_patience is not defined
   run_once: true
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"

@@ -47,7 +47,10 @@
 # common_needs_root: false for playbooks that only connect to the databases. common_offline: true if no host may be contacted.
 - name: Detect the configuration of an existing site
   ansible.builtin.include_tasks: detect_site.yml
-  when: not common_offline | default(false) and (common_root or not __common_external)
+  when:
+    - not common_offline | default(false) and (common_root or not __common_external)
+    # Other tags belong to an importing playbook and may select none of our plays. If they select one, its roles detect the site.
+    - __common_run_tags | intersect(['all'] + common_tags | default([])) | length > 0
   run_once: true
   vars:
     common_root: "{{ common_needs_root | default(true) }}"

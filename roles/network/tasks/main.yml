@@ -17,6 +17,7 @@
     - not __common_northbound_missing
     # Whether there are NICs is known where this was judged before.
     - __common_assigned is not defined or __common_assigned.nics | length > 0 or ovn_state | default('present') == 'absent'
+      or __common_remembered.document is not defined
   run_once: true
 
 - name: Group instance NICs by host

@@ -22,19 +22,35 @@
   vars:
     __network_assumed_gateways: "{{ __survey_gateways }}"
 
+# A central host does this, because settings such as ovn_rbac and ovn_pki_host may be defined only for its group.
+- name: Compare the database cluster and the CAs with the inventory
+  ansible.builtin.set_fact:
+    __survey_control_plane:
+      members: "{{ __survey_members }}"
+      cluster_plan: "{{ __survey_members | overlay.ovn.cluster_plan(**__central_plan_arguments) if __survey_members else {} }}"
+      pki_plan: "{{ __survey_ca_hosts | overlay.ovn.pki_plan(*__pki_plan_arguments) if __survey_ca_hosts else {} }}"
+      firewall: "{{ __central_guarded }}"
+      tls: "{{ __common_tls }}"
+  when: inventory_hostname == __survey_planning_host
+
 # The variables belong to the surveyed roles, whose desired state is derived from them.
 - name: Derive the desired cluster, CA and NIC state  # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     __central_looked:
-      results: "{{ __survey_members }}"
-    __central_plan: "{{ __survey_members | overlay.ovn.cluster_plan(**__central_plan_arguments) if __survey_members else {} }}"
-    __pki_plan: "{{ __survey_ca_hosts | overlay.ovn.pki_plan(*__pki_plan_arguments) if __survey_ca_hosts else {} }}"
+      results: "{{ __survey_control.members }}"
+    __central_plan: "{{ __survey_control.cluster_plan }}"
+    __pki_plan: "{{ __survey_control.pki_plan }}"
     __instance_nic_wanted: "{{ __common_assigned.nics | overlay.ovn.nics_to_attach(__network_validated.network_nics | default([]), false) }}"
   run_once: true
 
 - name: Select the checks for each host
   ansible.builtin.set_fact:
-    __survey_scope: "{{ __survey_site | overlay.ovn._survey_scope }}"
+    __survey_scope: "{{ __survey_site | combine(__survey_control) | overlay.ovn._survey_scope }}"
+  run_once: true
+
+- name: Discard the results of an earlier import of this playbook
+  ansible.builtin.include_tasks: reset.yml
+  when: hostvars.localhost.__survey_plan is defined
   run_once: true
 
 - name: Compare packages, services, files, certificates and interfaces with the inventory
@@ -62,7 +78,8 @@
 - name: Plan which roles must run on which hosts
   ansible.builtin.set_fact:
     __survey_plan: "{{ hostvars | overlay.ovn._site_plan(__survey_scope, __survey_networks) }}"
-  delegate_to: localhost
+  # The inventory may call the controller 127.0.0.1.
+  delegate_to: "{{ hostvars.localhost.inventory_hostname }}"
   delegate_facts: true
   become: false
   run_once: true

@@ -70,6 +70,24 @@ def test_the_survey_covers_every_host_task_and_only_hosts_with_work_run_them(clo
     assert not host_modules(edited) and "change ACL web" in edited.text and edited.text.count("changed: [") == 1
 
 
+@pytest.mark.long
+def test_settings_of_the_central_group_are_compared(cloud):
+    cloud.strangers = ["127.0.0.1"]
+    cloud.variables |= {"ovn_tls": True, "scale_tls": True, "scale_converged": ["central", *cloud.hosts]}
+    assert "The central role" not in site(cloud, "--check", "--tags", "central").text
+    cloud.centrals["central"]["ovn_rbac"] = False
+    assert "The central role" in site(cloud, "--check", "--tags", "central").text
+
+
+@pytest.mark.long
+def test_a_second_import_reports_only_its_own_changes(cloud):
+    cloud.variables["scale_converged"] = ["central", *cloud.hosts]
+    imported = {"ansible.builtin.import_playbook": "overlay.ovn.site"}
+    earlier = {"hosts": "all", "gather_facts": False, "tasks": [{"ansible.builtin.set_fact": {"__central_options": {"changed": True}}}]}
+    run = cloud.play([imported, earlier, imported])
+    assert run.status == 0 and run.text.count("Networks: No changes.") == 1 and "Databases:" not in run.text, run.text
+
+
 def check(kind, **arguments):
     return {"type": kind, "args": arguments, "stage": None, "item": None}
 

@@ -5,8 +5,10 @@
 
 __survey_members: "{{ hostvars | overlay.ovn._central_results(__common_central_hosts, 'cluster_info') }}"
 __survey_ca_hosts: "{{ hostvars | overlay.ovn._central_results(__pki_keepers, 'pki_info') }}"
+__survey_planning_host: "{{ __common_central_hosts | select('in', ansible_play_hosts) | first | default(ansible_play_hosts[0]) }}"
+__survey_control: "{{ hostvars[__survey_planning_host].__survey_control_plane }}"
 
-# The fields of Site in plugins/plugin_utils/site_plan.py.
+# With __survey_control, the fields of Site in plugins/plugin_utils/site_plan.py.
 __survey_site:
   tags: "{{ __common_run_tags }}"
   hosts: "{{ ansible_play_hosts }}"
@@ -16,12 +18,7 @@ __survey_site:
        else [] }}
   chassis: "{{ __common_chassis_hosts }}"
   evacuated: "{{ __common_evacuated_hosts }}"
-  tls: "{{ __common_tls }}"
-  pki_plan: "{{ __pki_plan }}"
-  cluster_plan: "{{ __central_plan }}"
-  members: "{{ __central_looked.results }}"
-  firewall: "{{ __central_guarded }}"
-  northbound_read: "{{ __common_remembered.document is defined and __network_validated.network_nics is defined }}"
+  northbound_read: "{{ __common_remembered.membership is defined and __network_validated.network_nics is defined }}"
 
 # The stages that are surveyed on this host.
 __survey_stages: "{{ __survey_scope.stages[inventory_hostname] if ovn_state | default('present') == 'present' else [] }}"

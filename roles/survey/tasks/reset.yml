@@ -1,0 +1,22 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# A role that is skipped does not overwrite what it registered earlier, which the summary and later tasks would then read.
+- name: Clear the results that the roles registered earlier  # noqa: var-naming[no-role-prefix]
+  ansible.builtin.set_fact:
+    __central_options: {}
+    __central_joined: {}
+    __central_rules: {}
+    __chassis_ssl: {}
+    __chassis_bridges: {}
+    __chassis_bonds: {}
+    __chassis_patches: {}
+    __chassis_managers: {}
+    __uplink_left: {}
+    __instance_nic_made: {}
+    __instance_nic_rebound: {}
+    __instance_nic_forgotten: {}
+    __instance_nic_gone: {}
+    __instance_nic_let_go: {}
+    __network_pruned_nics: []
+  run_once: true
