@@ -65,6 +65,7 @@ class ActionModule(normal.ActionModule):
             # These steps use private members of ansible-core, which may change. They write nothing, so the module can take over.
             obstacle, run_here = f"{INCOMPATIBLE} ({exc})", None
         if run_here:
+            self._display.vvv(f"{self._task.action} runs in the controller's process", host=self._play_context.remote_addr)
             try:
                 return run_here()
             except MissingLibrary:  # nothing is written yet, and the module's Python may have the library
@@ -116,7 +117,6 @@ class ActionModule(normal.ActionModule):
         with surroundings():
             validation = ModuleArgumentSpecValidator(task.argument_spec, **task.rules).validate(given)
         params, refusal = validation.validated_parameters, self._refusal(validation)
-        self._display.vvv(f"{self._task.action} runs in the controller's process", host=self._play_context.remote_addr)
 
         def run_here() -> dict:
             with surroundings():

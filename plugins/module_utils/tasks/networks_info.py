@@ -52,7 +52,10 @@ ARGUMENTS = merge(
 def run_networks_info(params: dict, connection: Connection) -> dict:
     """The result of the module."""
     result = _stored(params, connection) if params["document_only"] else _all(params, connection)
-    return {**result, "membership": read_membership(connection)} if params.get("membership") else result
+    try:
+        return {**result, "membership": read_membership(connection)} if params.get("membership") else result
+    except Unreachable as exc:
+        return {**result, "warnings": [*result.get("warnings", ()), f"Cannot read the state of the chassis: {exc.reason}"]}
 
 
 def _stored(params: dict, connection: Connection) -> dict:

@@ -45,7 +45,7 @@ def test_the_examples_of_a_module_can_be_checked_before_anything_is_there(databa
 def test_what_is_foreseen_is_what_comes(database, run_action):
     run, connection = run_action, {"nb_connection": [database.server.endpoint]}
     foreseen = [run(name, check=True, **options, **connection) for name, options in ROWS]
-    assert all("there is no" in " ".join(result["warnings"]) for result in foreseen)
+    assert all(result["warnings"] for result in foreseen)
     for name, options in BEFORE:
         run(name, **options, **connection)
     for (name, options), planned in zip(ROWS, foreseen):

@@ -159,6 +159,8 @@ def test_no_host_goes_through_all_instances_for_itself():
 @pytest.mark.parametrize("name", ["site", "teardown"])
 def test_lists_of_all_instances_are_checked_by_one_host(name):
     plays = yaml.safe_load((PLACE / "playbooks" / f"{name}.yml").read_text())
+    if name == "site":
+        plays.append({"tasks": yaml.safe_load((PLACE / "roles/survey/tasks/main.yml").read_text())})
     tasks = [task for play in plays for task in play.get("tasks", []) if "ansible.builtin.import_role" in task]
     roles = [(task["ansible.builtin.import_role"], task.get("run_once")) for task in tasks]
     heavy = [(role, once) for role, once in roles if role["name"] in ("overlay.ovn.network", "overlay.ovn.instance_nic")
