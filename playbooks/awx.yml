@@ -116,7 +116,7 @@
       loop_control:
         label: "{{ item.playbook }}"
 
-    - name: Create the change approval workflow
+    - name: Create the AWX workflow that applies changes after approval
       awx.awx.workflow_job_template:
         name: OVN change
         description: Preview changes in check mode, wait for approval, apply the changes, and check for drift
@@ -124,7 +124,7 @@
         ask_variables_on_launch: true
 
     # Given approval_node and success_nodes together, the module also tries to link the approval template, and fails with HTTP 404.
-    - name: Create the approval nodes of the workflow
+    - name: Create the approval nodes of the AWX workflow
       awx.awx.workflow_job_template_node:
         workflow_job_template: OVN change
         organization: "{{ organization }}"
@@ -134,7 +134,7 @@
       loop_control:
         label: "{{ item.identifier }}"
 
-    - name: Create the job nodes of the workflow and link all nodes
+    - name: Create the job nodes of the AWX workflow and link all its nodes
       awx.awx.workflow_job_template_node:
         workflow_job_template: OVN change
         organization: "{{ organization }}"

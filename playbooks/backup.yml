@@ -5,7 +5,7 @@
 #   -e ovn_central_backup_name=NAME   create a named backup, which is never deleted automatically
 #   -e ovn_central_compact=true       compact the databases afterwards
 # To restore a backup, run central_restore.yml.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false

@@ -4,7 +4,7 @@
 # Recover from quorum loss, when half or more of the RAFT members are permanently lost. First delete those hosts from ovn_central, and
 # keep them powered off. The playbook shows whose data it would use and what may be lost.
 # To recover, add -e ovn_central_confirm=true. Afterwards run site.yml.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false
@@ -21,12 +21,12 @@
   gather_facts: true
   gather_subset: ["!all", min, network]
 
-- name: Plan the quorum recovery
+- name: Plan the recovery of database clusters that lost their quorum
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Select the members with the most recent data
+    - name: Select the database cluster members with the most recent data
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: recover
@@ -47,7 +47,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Rebuild the clusters from the selected members
+    - name: Rebuild the database clusters from the members with the most recent data
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: rebuild

@@ -5,7 +5,7 @@
 # is no longer in the inventory. A reachable host's databases are deleted; the remaining members keep all data.
 # Afterwards delete the host from ovn_central and run site.yml, which also joins a replacement host.
 # A host that is also a chassis remains one until you run decommission.yml.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false

@@ -4,7 +4,7 @@
 # Restore both databases from a backup created by backup.yml: -e ovn_restore_backup=NAME (or last). Without a name, it lists the backups.
 # The playbook shows which rows would be deleted, recreated or reverted. To restore, add -e ovn_central_confirm=true.
 # Rows keep their UUIDs, and traffic keeps flowing. The central hosts may be newly installed. Repeat an interrupted run.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false

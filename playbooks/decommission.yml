@@ -9,7 +9,7 @@
 #   -e ovn_evacuate_force=true         continue even if a network loses its last gateway
 # A chassis in gateway groups that this collection did not create is removed only if you list them in ovn_evacuate_ha_chassis_groups or
 # ovn_evacuate_router_ports.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false
@@ -23,7 +23,7 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   tasks:
-    - name: Validate ovn_hosts
+    - name: Validate the host names in the variable ovn_hosts
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: select_hosts
@@ -35,7 +35,7 @@
   gather_facts: true
   gather_subset: ["!all", min, network]
 
-- name: Fail over the gateways of the selected hosts
+- name: Move the gateways off the hosts that are being decommissioned
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   any_errors_fatal: true

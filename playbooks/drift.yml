@@ -63,7 +63,7 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
   tasks:
-    - name: List the differences
+    - name: List the differences between the inventory and the deployment
       ansible.builtin.import_role:
         name: overlay.ovn.diagnostics
         tasks_from: drift

@@ -10,7 +10,7 @@
 # ovn_evacuate_ha_chassis_groups and ovn_evacuate_router_ports.
 # To move an instance, change its host in ovn_instances and run site.yml first.
 # site.yml skips evacuated hosts until you run return_to_service.yml.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false
@@ -26,12 +26,12 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   tasks:
-    - name: Select the hosts in ovn_hosts
+    - name: Select the hosts listed in the variable ovn_hosts
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: select_hosts
 
-    - name: Validate ovn_evacuate_nics and ovn_evacuate_services
+    - name: Validate the variables ovn_evacuate_nics and ovn_evacuate_services
       ansible.builtin.assert:
         that:
           - ovn_evacuate_nics | default('keep') in ['keep', 'stop']

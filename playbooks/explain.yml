@@ -20,7 +20,7 @@
   gather_facts: true
   gather_subset: ["!all", min, network]
 
-- name: Explain a connection
+- name: Explain why traffic between two endpoints is allowed or blocked
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
   tasks:

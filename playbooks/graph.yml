@@ -23,7 +23,7 @@
   vars:
     common_offline: *offline
   tasks:
-    - name: Create the graph file
+    - name: Write the network topology diagram to a file
       ansible.builtin.import_role:
         name: overlay.ovn.diagnostics
         tasks_from: graph

@@ -4,7 +4,7 @@
 # Apply only the NICs of selected instances, which is faster than site.yml: -e ovn_only=c17 (or c17,c18)
 # The NICs are attached, updated, moved or (with state: absent in ovn_instances) deleted. Their networks, ACLs and chassis must
 # already exist. Other inventory changes are not applied until site.yml runs.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false
@@ -18,7 +18,7 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   tasks:
-    - name: Gather facts if the inventory does not give all addresses
+    - name: Gather facts from central hosts whose addresses are not in the inventory
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: central_facts
@@ -33,7 +33,7 @@
         name: overlay.ovn.preflight
       run_once: true
 
-    - name: Select the instances in ovn_only and their hosts
+    - name: Limit the run to the instances in the variable ovn_only and their hosts
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: only

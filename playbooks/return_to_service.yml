@@ -5,7 +5,7 @@
 # The playbook starts their services, attaches their uplinks, and adds them to their previous HA chassis groups and to those of networks
 # created since. It waits until each host is the active gateway wherever it has the highest priority, then reattaches instance NICs.
 # A host whose services or uplinks fail does not become a gateway.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false
@@ -19,7 +19,7 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   tasks:
-    - name: Select the hosts in ovn_hosts
+    - name: Select the hosts listed in the variable ovn_hosts
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: select_hosts
@@ -46,7 +46,7 @@
     - role: overlay.ovn.chassis
     - role: overlay.ovn.uplink
 
-- name: Restore gateway memberships
+- name: Add the evacuated gateways back to their HA chassis groups
   hosts: ovn_chosen
   gather_facts: false
   tasks:

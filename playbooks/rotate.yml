@@ -3,7 +3,7 @@
 ---
 # Replace the keys and certificates of all hosts without dropping connections. Repeat an interrupted run.
 # After a host was compromised, add -e ovn_rotate=authorities to replace the CAs too, which invalidates all previous certificates.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false
@@ -20,7 +20,7 @@
   gather_facts: true
   gather_subset: ["!all", min, network]
 
-- name: Check the databases
+- name: Check the health of the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   any_errors_fatal: true

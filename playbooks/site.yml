@@ -12,7 +12,7 @@
 # A change that would disconnect chassis from the databases is rejected. To apply it anyway: -e ovn_central_force=true
 # To update chassis and uplinks in batches, for changes that interrupt traffic: -e ovn_serial=1 (or 20%)
 # To use other group names: -e ovn_central_group=NAME -e ovn_chassis_group=NAME -e ovn_gateways_group=NAME
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false
@@ -26,7 +26,7 @@
         common_limit: true
 
 # The chassis come first, so that the resource lists are read from the same host as in the plays that apply them.
-- name: Validate the inventory and survey the hosts
+- name: Validate the inventory and read the current state of the hosts
   vars:
     __common_origin: "{{ ovn_origin | default('inventory', true) }}"
   hosts: &certified >-
@@ -113,7 +113,7 @@
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
 
-    - name: Configure the chassis that need changes
+    - name: Configure the chassis that differ from the inventory
       ansible.builtin.include_role:
         name: overlay.ovn.chassis
       when: inventory_hostname in hostvars.localhost.__survey_plan.hosts.chassis
@@ -128,7 +128,7 @@
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
 
-    - name: Configure the gateways that need changes
+    - name: Configure the gateway hosts that differ from the inventory
       ansible.builtin.include_role:
         name: overlay.ovn.uplink
       when: inventory_hostname in hostvars.localhost.__survey_plan.hosts.uplink
@@ -145,7 +145,7 @@
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
 
-    - name: Find the NICs to be pruned
+    - name: Find NICs to delete because they are no longer in the inventory
       ansible.builtin.include_role:
         name: overlay.ovn.network
         tasks_from: plan_prune
@@ -199,11 +199,11 @@
   tags: [uplinks, networks]
   gather_facts: false
   tasks:
-    - name: Skip evacuated hosts, and runs with only one of the tags uplinks and networks
+    - name: Skip the cleanup if the host is evacuated or the tags exclude uplinks or networks
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated or __common_run_tags | intersect(['uplinks', 'networks']) | length == 1
 
-    - name: Remove obsolete gateway memberships and uplinks
+    - name: Remove former gateways from HA chassis groups and delete obsolete uplinks
       block:
         - name: Remove former gateways and deleted uplinks from the northbound database
           ansible.builtin.import_role:
@@ -245,7 +245,7 @@
   gather_facts: false
   tags: [central, chassis, uplinks, networks, nics]
   tasks:
-    - name: Publish the change summary as the workflow artifact ovn_plan
+    - name: Publish the summary of changes to AWX as the artifact ovn_plan
       ansible.builtin.set_stats:
         data:
           ovn_plan: >-

@@ -7,7 +7,7 @@
 # The Open vSwitch bonds, patch ports, managers and TLS settings in the inventory are also deleted. Packages, the inventory's Open vSwitch
 # bridges and Open vSwitch configuration that site.yml did not create are kept.
 # The central services and the remaining database contents are kept unless you pass -e ovn_teardown_central=true.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false

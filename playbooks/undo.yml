@@ -6,7 +6,7 @@
 #   -e ovn_undo_confirm=true   apply the rollback; by default only the diff is shown
 # A rollback is recorded in the history, so it can be rolled back too.
 # Revert the change in the inventory as well, or the next run of site.yml applies it again.
-- name: Validate the playbook invocation
+- name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
   gather_facts: false
@@ -21,7 +21,7 @@
   gather_facts: true
   gather_subset: ["!all", min, network]
   tasks:
-    - name: Roll back the network change selected by ovn_undo
+    - name: Roll back the network change named in the variable ovn_undo
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: undo

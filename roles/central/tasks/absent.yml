@@ -21,7 +21,7 @@
     label: "{{ item.name }}"
   when: not __common_central_lacks and (__central_unit.stat.exists or not __central_adds_units)
 
-- name: Delete the database files, their options and the central certificate
+- name: Delete the database files, the ovn-ctl options and the central host's certificate
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
@@ -40,12 +40,12 @@
     authorities_folder: "{{ __common_authorities }}"
   register: __central_kept
 
-- name: Delete generated CAs unless this host is ovn_pki_host
+- name: Delete generated CAs unless this host is the configured CA host (ovn_pki_host)
   ansible.builtin.file:
     path: "{{ __common_authorities }}/{{ item }}"
     state: absent
   loop: "{{ __central_kept.authorities | dict2items | rejectattr('value.given') | map(attribute='key') }}"
   when: ovn_pki_host | default('') != inventory_hostname
 
-- name: Remove the cluster firewall
+- name: Remove the firewall rules for the database cluster ports
   ansible.builtin.import_tasks: firewall_absent.yml

@@ -9,7 +9,7 @@
       Set ovn_central_address for it. Nothing was changed on this host.
     quiet: true
 
-- name: Validate the values for systemd units and firewall rules
+- name: Validate the variables used in systemd units and firewall rules
   ansible.builtin.fail:
     msg: "{{ __central_template_errors }}"
   when: __central_template_errors | length > 0
@@ -19,7 +19,7 @@
           'ovn_central_options_file': ovn_central_options_file | default(''),
           'ovn_central_options_variable': ovn_central_options_variable | default('')} | overlay.ovn._template_errors }}
 
-- name: Validate ovn_central_options
+- name: Validate the ovn-ctl options in the variable ovn_central_options
   ansible.builtin.assert:
     that: __central_faults | length == 0
     fail_msg: "ovn_central_options: {{ __central_faults | join('; ') }}. Nothing was changed on this host."

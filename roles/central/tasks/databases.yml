@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Configure the cluster firewall
+- name: Configure the firewall rules for the database cluster ports
   ansible.builtin.include_tasks: firewall.yml
   when: __central_guarded
 
@@ -25,14 +25,14 @@
   when: __common_central.admin.northbound | length > 0
 
 # After the options: with those of a member, ovn-ctl would put such a database aside.
-- name: Convert the last RAFT member to standalone databases
+- name: Convert the databases to standalone mode when only one cluster member remains
   overlay.ovn.cluster_member:
     name: "{{ item }}"
     state: standalone
   loop: "{{ __central_steps | selectattr('action', 'equalto', 'alone') | map(attribute='name') }}"
 
 # Their old options may be why, and the cluster loses nothing by it.
-- name: Restart disconnected RAFT members whose options changed
+- name: Restart disconnected RAFT members whose ovn-ctl options changed
   ansible.builtin.systemd_service:
     name: "{{ __central_units[item] }}.service"
     state: restarted
@@ -52,18 +52,18 @@
   vars:
     common_services: "{{ __central_services }}"
 
-- name: Restart ovn-northd under its changed systemd unit  # noqa: no-handler
+- name: Restart ovn-northd if its systemd unit changed  # noqa: no-handler
   ansible.builtin.systemd_service:
     name: ovn-northd.service
     state: restarted
   throttle: 1
   when: __central_written | default({}) is changed
 
-- name: Wait for the central services
+- name: Wait until the databases and ovn-northd are ready
   ansible.builtin.include_tasks: settle.yml
   when: not ansible_check_mode
 
-- name: Restart central services whose options changed
+- name: Restart central services whose ovn-ctl options changed
   ansible.builtin.include_tasks: restart.yml
   when: __central_plan.restarts | length > 0
 
@@ -79,11 +79,11 @@
     label: "{{ central_turn.host }}"
   run_once: true
 
-- name: Remove the cluster firewall if it is no longer needed
+- name: Remove the firewall rules for the cluster ports if they are no longer needed
   ansible.builtin.include_tasks: firewall_absent.yml
   when: not __central_guarded and __central_here.guarded is not none
 
-- name: Report databases whose default listener is disabled
+- name: Warn if ovn_central_options disables the default listener of a database
   ansible.builtin.debug:
     msg: >-
       ovn_central_options disables the default listener of a database. Create a listener with overlay.ovn.nb_connection or

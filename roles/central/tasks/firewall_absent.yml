@@ -1,12 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check for the cluster firewall rules file
+- name: Check whether the file with the cluster firewall rules exists
   ansible.builtin.stat:
     path: "{{ __central_firewall }}"
   register: __central_guard
 
-- name: Remove the cluster firewall
+- name: Remove the firewall rules for the database cluster ports
   when: __central_guard.stat.exists
   block:
     - name: Delete the systemd drop-ins that load the firewall rules

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Bootstrap the RAFT clusters from the existing data
+- name: Bootstrap the RAFT clusters from the existing databases
   overlay.ovn.cluster_member:
     name: "{{ item.name }}"
     address: "{{ item.address }}"

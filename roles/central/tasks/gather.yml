@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # central_wait_for: what the hosts of this run have been started for, and is worth a minute. central_logs: whether logs are read.
-- name: Require databases that this collection manages
+- name: Check that this collection manages the OVN database services
   ansible.builtin.fail:
     msg: >-
       The databases on {{ inventory_hostname }} are managed externally (ovn_manage_services is false). Use the tool that manages them.

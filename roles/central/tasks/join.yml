@@ -14,7 +14,7 @@
     central_wait_for: members
   when: not ansible_check_mode
 
-- name: Remove stale RAFT members at the address of this host
+- name: Remove stale RAFT members that have the same address as this host
   overlay.ovn.cluster_member:
     name: "{{ item.0.name }}"
     server_id: "{{ item.1 }}"

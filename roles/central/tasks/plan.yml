@@ -4,7 +4,7 @@
 - name: Read the database state
   ansible.builtin.import_tasks: gather.yml
 
-- name: Plan the cluster changes for each central host
+- name: Determine which database cluster changes each central host needs
   ansible.builtin.set_fact:
     __central_plan: "{{ __central_looked.results | overlay.ovn.cluster_plan(**__central_plan_arguments) }}"
   run_once: true

@@ -6,7 +6,7 @@
   overlay.ovn.cluster_info:
   register: __central_seen
 
-- name: Check that no chassis would be disconnected
+- name: Check that no chassis would lose its southbound database connection
   ansible.builtin.include_tasks: left.yml
   when: __central_lost | length > 0
   vars:

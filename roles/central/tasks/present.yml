@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Detect the configuration of an existing site
+- name: Detect whether OVN is already deployed and whether it uses TLS
   ansible.builtin.import_role:
     name: overlay.ovn.common
   vars:
@@ -10,7 +10,7 @@
 - name: Validate the listen address and ovn-ctl options
   ansible.builtin.import_tasks: check.yml
 
-- name: Plan the cluster changes
+- name: Determine which changes the database clusters need
   ansible.builtin.include_tasks: plan.yml
 
 - name: Warn about an even number of central hosts

@@ -10,7 +10,7 @@
     common_packages: "{{ __central_packages }}"
     common_start: false
 
-- name: Verify the source data before stopping the databases
+- name: Verify the backup or RAFT log to restore from before stopping the databases
   ansible.builtin.import_tasks: source.yml
   vars:
     central_trying: true
@@ -42,7 +42,7 @@
   loop: "{{ __central_rebuild.sources | rejectattr('host', 'equalto', inventory_hostname) | map(attribute='name') }}"
 
 # Should the run end here, and the host start anew: with them ovn-ctl would put the rows aside, and look for the old cluster.
-- name: Clear the ovn-ctl options on the source host
+- name: Clear the ovn-ctl options on the host where the databases are rebuilt
   ansible.builtin.copy:
     content: |
       # The role overlay.ovn.central is rebuilding the databases, and reads the next line if it is interrupted.
@@ -51,7 +51,7 @@
     mode: "0644"
   when: inventory_hostname in __central_rebuild.sources | map(attribute='host')
 
-- name: Create standalone databases from the source data
+- name: Create standalone databases from the backup or the most recent RAFT log
   ansible.builtin.import_tasks: source.yml
   vars:
     central_trying: false

@@ -7,10 +7,10 @@
   vars:
     central_logs: true
 
-- name: Select the member with the most recent RAFT log
+- name: Select the cluster member with the most recent RAFT log
   ansible.builtin.set_fact:
     __central_rebuild: "{{ __central_looked.results | overlay.ovn.cluster_rebuild }}"
   run_once: true
 
-- name: Require confirmation of the recovery
+- name: Require the user to confirm the database cluster recovery
   ansible.builtin.import_tasks: confirm.yml

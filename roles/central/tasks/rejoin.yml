@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # central_turn: a host, and how its databases join. Where the run ends in between, the next one finds a host without a file.
-- name: Switch the transport of one RAFT member
+- name: Switch one RAFT member between TCP and TLS
   run_once: true
   delegate_to: "{{ central_turn.host }}"
   block:
@@ -12,7 +12,7 @@
         state: left
       loop: "{{ central_turn.daemons }}"
 
-    - name: Rejoin the RAFT cluster with the new transport
+    - name: Rejoin the RAFT cluster with the new protocol (TCP or TLS)
       overlay.ovn.cluster_member:
         name: "{{ item.name }}"
         address: "{{ item.address }}"
@@ -22,5 +22,5 @@
       loop_control:
         label: "{{ item.name }}"
 
-- name: Start the rejoined member
+- name: Start the central services on the host that rejoined the cluster
   ansible.builtin.import_tasks: turn.yml

@@ -10,7 +10,7 @@
     __central_removal: "{{ __central_looked.results | overlay.ovn.cluster_removal(__common_central.places, __common_asked) }}"
   run_once: true
 
-- name: Fail if the removal would lose data or the quorum
+- name: Fail if removing the cluster members would cause data loss or loss of quorum
   ansible.builtin.fail:
     msg: "{{ __central_removal.faults }}"
   when: __central_removal.faults | length > 0
@@ -31,7 +31,7 @@
   ansible.builtin.include_tasks: absent.yml
   when: inventory_hostname in __central_removal.answering
 
-- name: Show the remaining manual steps
+- name: Show the manual steps that complete the removal of the central hosts
   ansible.builtin.debug:
     msg: >-
       Delete {{ __central_removal.hosts | join(', ') }} from the group {{ ovn_central_group }}; otherwise the

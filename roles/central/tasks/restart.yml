@@ -11,7 +11,7 @@
     quiet: true
   run_once: true
 
-- name: Restart the central hosts' services one host at a time, followers first
+- name: Restart the central services one host at a time, starting with RAFT followers
   ansible.builtin.include_tasks: turn.yml
   loop: "{{ __central_plan.restarts }}"
   loop_control:
@@ -19,7 +19,7 @@
     label: "{{ central_turn.host }}"
   run_once: true
 
-- name: Refresh the cluster state after the restarts
+- name: Read the cluster state again after restarting the central services
   ansible.builtin.include_tasks: settle.yml
   when:
     - __central_plan.listeners | length > 0

@@ -23,5 +23,5 @@
   vars:
     sources: "{{ ansible_play_hosts | intersect([ovn_restore_host]) if ovn_restore_host is defined else ansible_play_hosts }}"
 
-- name: Require confirmation of the restore
+- name: Require the user to confirm the database restore
   ansible.builtin.import_tasks: confirm.yml

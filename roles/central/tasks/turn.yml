@@ -6,13 +6,13 @@
   run_once: true
   delegate_to: "{{ central_turn.host }}"
   block:
-    - name: Restart the affected central services
+    - name: Restart the central services that need a restart
       ansible.builtin.systemd_service:
         name: "{{ __central_units[item] }}.service"
         state: restarted
       loop: "{{ central_turn.daemons }}"
 
-    - name: Wait for the restarted services
+    - name: Wait until the restarted central services are ready
       overlay.ovn.cluster_info:
         wait_for: all
         wait_timeout: "{{ 0 if ansible_check_mode else 60 }}"

@@ -5,7 +5,7 @@
 - name: Read the database state
   ansible.builtin.import_tasks: plan.yml
 
-- name: Require healthy databases that use TLS
+- name: Check that the databases are healthy and use TLS
   ansible.builtin.assert:
     that: __common_tls and __central_plan.serving and not (__central_plan.moves or __central_plan.failing or __central_plan.rejoins)
     fail_msg: >-

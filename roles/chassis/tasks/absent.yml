@@ -6,7 +6,7 @@
     name: overlay.ovn.common
     tasks_from: package_facts
 
-- name: Report that the unmanaged ovn-controller keeps running
+- name: Report that ovn-controller keeps running because this role does not manage it
   ansible.builtin.debug:
     msg: ovn_manage_services is false, so ovn-controller on {{ inventory_hostname }} keeps running with its settings until you stop it.
   when: not __common_manages_services

@@ -15,7 +15,7 @@
         name: "{{ __common_controller_services | last }}.service"
         state: restarted
 
-- name: Request a manual restart of ovn-controller
+- name: Ask the user to restart ovn-controller manually
   ansible.builtin.debug:
     msg: Restart ovn-controller on {{ inventory_hostname }} now, so that it connects with the new chassis name. The playbook waits for it.
   when: __chassis_registered.replaced | length > 0 and not __common_manages_services

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The network change is already applied, so a host that cannot store the history must not fail the run. It catches up with the next change.
-- name: Replicate the undo history to all central hosts
+- name: Copy the history of network changes to all central hosts
   run_once: true
   ignore_unreachable: true
   ignore_errors: true  # noqa: ignore-errors
@@ -10,14 +10,14 @@
   vars:
     __common_replicas: "{{ __common_central_hosts | reject('in', __common_lost + [__common_northbound_host]) | list }}"
   block:
-    - name: Export the undo history from the host that applied the change
+    - name: Export the history of network changes from the host that applied the last change
       overlay.ovn.undo_history:
         path: "{{ __common_undo_dir }}"
         export: true
       delegate_to: "{{ __common_northbound_host }}"
       register: __common_history
 
-    - name: Copy the undo history to the other central hosts
+    - name: Copy the history of network changes to the other central hosts
       overlay.ovn.undo_history:
         path: "{{ __common_undo_dir }}"
         keep: "{{ __common_undo_keep }}"
@@ -27,7 +27,7 @@
       delegate_to: "{{ item }}"
       register: __common_history_copies
 
-    - name: Distribute undo records that only some central hosts have
+    - name: Copy missing entries of the network change history between central hosts
       overlay.ovn.undo_history:
         path: "{{ __common_undo_dir }}"
         keep: "{{ __common_undo_keep }}"

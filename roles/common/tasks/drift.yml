@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Kept for playbooks that use this entry point.
-- name: Run the drift tasks of the diagnostics role
+- name: Report differences between the inventory and the deployment
   ansible.builtin.import_role:
     name: overlay.ovn.diagnostics
     tasks_from: drift

@@ -3,10 +3,10 @@
 ---
 # To be run once for all hosts. Sets __common_evacuated: those that playbooks/evacuate.yml took out of service.
 # After preflight.yml, it runs on every host and sets a boolean instead.
-- name: Detect the configuration of an existing site
+- name: Detect whether OVN is already deployed and whether it uses TLS
   ansible.builtin.import_tasks: main.yml
 
-- name: Read the gateway memberships
+- name: Read which chassis are gateways and which are evacuated
   ansible.builtin.include_tasks: membership.yml
   when: not __common_northbound_missing
 

@@ -2,18 +2,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # To be run by one host for all: to skip it would take each of them a turn, in every run.
-- name: Parse ovn_extra
+- name: Parse the additional resources defined in the variable ovn_extra
   ansible.builtin.set_fact:
     __common_extra: "{{ hostvars | overlay.ovn.extra_lists(__common_some_chassis, ovn_extra) }}"
 
-- name: Validate ovn_extra
+- name: Validate the additional resources defined in the variable ovn_extra
   ansible.builtin.assert:
     that: __common_extra.faults == ''
     fail_msg: "{{ __common_extra.faults }}"
     quiet: true
 
 # The names are those of the roles' lists: the filter lets no others through.
-- name: Merge ovn_extra into the inventory variables
+- name: Merge the resources from the variable ovn_extra into the inventory variables
   ansible.builtin.set_fact:
     "{{ item[1] }}": "{{ (hostvars | overlay.ovn.extra_lists(item[0], ovn_extra, item[1])).lists[item[1]] }}"  # noqa: var-naming[no-jinja]
   loop: "{{ ansible_play_hosts_all | product(__common_extra.lists | default([]) | reject('eq', 'ovn_instances')) | list }}"
@@ -21,12 +21,12 @@
   delegate_facts: true
 
 # The name is that of the roles' list. One host reads it for all: a copy for each would cost hosts times instances.
-- name: Merge the instances from ovn_extra into ovn_instances
+- name: Add the instances from the variable ovn_extra to ovn_instances
   ansible.builtin.set_fact:
     ovn_instances: "{{ __common_extra.lists.ovn_instances }}"  # noqa: var-naming[no-role-prefix]
   when: __common_extra.lists.ovn_instances is defined
 
-- name: Check that no extra variable overrides ovn_extra
+- name: Check that no variable is set both with --extra-vars and inside ovn_extra
   ansible.builtin.assert:
     that: hostvars[__common_some_chassis][item] == __common_extra.lists[item]
     fail_msg: "{{ item }} is set with -e, which overrides its items in ovn_extra. Set it in only one of the two. Nothing was changed."

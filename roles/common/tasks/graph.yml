@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Kept for playbooks that use this entry point.
-- name: Run the graph tasks of the diagnostics role
+- name: Draw a diagram of the network topology
   ansible.builtin.import_role:
     name: overlay.ovn.diagnostics
     tasks_from: graph

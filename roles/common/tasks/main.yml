@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Every role depends on this one, so playbooks that only list roles detect the site too.
-- name: Detect the configuration of an existing site
+- name: Detect whether OVN is already deployed and whether it uses TLS
   ansible.builtin.include_tasks: detect_site.yml
   when:
     - not __common_site

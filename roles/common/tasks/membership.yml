@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Read the gateway memberships and evacuation state of all chassis
+- name: Read which chassis are gateways and which are evacuated
   overlay.ovn.chassis_membership_info:
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"

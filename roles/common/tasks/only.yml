@@ -3,7 +3,7 @@
 ---
 # To be run on the central hosts. Puts the hosts into the group ovn_touched that have NICs of the instances ovn_only, or are to have them,
 # for the plays that follow.
-- name: Check that ovn_only lists known instances
+- name: Check that every instance named in the variable ovn_only is defined
   ansible.builtin.assert:
     that:
       - __common_only | length > 0
@@ -17,17 +17,17 @@
   vars:
     __common_unknown: "{{ __common_only | difference(__common_input_instances | map(attribute='name')) }}"
 
-- name: Read the current location of the selected NICs
+- name: Read which hosts the NICs of the selected instances are attached to
   ansible.builtin.import_tasks: read_site.yml
 
-- name: Select the hosts of the instances listed in ovn_only
+- name: Select the hosts that run the instances named in the variable ovn_only
   ansible.builtin.add_host:
     name: "{{ item }}"
     groups: ovn_touched
   loop: "{{ __common_assigned.nics | overlay.ovn.hosts_of_nics(__common_nic_places, __common_identities) }}"
   changed_when: false
 
-- name: Pass the stored network configuration to the selected hosts
+- name: Share the network configuration read from the database with the selected hosts
   ansible.builtin.set_fact:
     __common_remembered: "{{ __common_remembered }}"
     __common_evacuated: "{{ __common_evacuated }}"

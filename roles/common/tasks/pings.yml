@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Kept for playbooks that use this entry point.
-- name: Run the pings tasks of the diagnostics role
+- name: Test connectivity between instances with ping
   ansible.builtin.import_role:
     name: overlay.ovn.diagnostics
     tasks_from: pings

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # For playbooks that list the chassis or dns_zone role without the pki role.
-- name: Detect the configuration of an existing site
+- name: Detect whether OVN is already deployed and whether it uses TLS
   ansible.builtin.import_tasks: main.yml
   vars:
     common_configures_hosts: true

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Sets the variables of read_document.yml, evacuated.yml and assigned.yml with a single module run.
-- name: Read the stored network configuration and the gateway memberships
+- name: Read the network configuration and the gateway chassis from the database
   ansible.builtin.import_tasks: read_document.yml
   vars:
     common_membership: true

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Copy the undo history if there are other central hosts
+- name: Copy the history of network changes to the other central hosts, if any
   ansible.builtin.include_tasks: copy_history.yml
   when: __common_central_hosts | length > 1 and __common_northbound_host in __common_central_hosts
   run_once: true

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Facts may come from a cache, so they only select the hosts to check. No module runs if all hosts were gathered as root.
-- name: Check the effective user on chassis that were not accessed as root
+- name: Check whether tasks run as root on the chassis hosts
   ansible.builtin.command:
     argv: [id, -u]
   loop: >-

@@ -3,7 +3,7 @@
 ---
 # Puts the hosts that ovn_hosts names into the group ovn_chosen, for the plays that follow.
 # common_strangers_too: also names that are not in the inventory are meant.
-- name: Check that ovn_hosts lists known chassis hosts
+- name: Check that every host named in the variable ovn_hosts is a known chassis
   ansible.builtin.assert:
     that:
       - __common_asked | length > 0
@@ -15,7 +15,7 @@
     quiet: true
   run_once: true
 
-- name: Select the hosts listed in ovn_hosts
+- name: Select the hosts listed in the variable ovn_hosts
   ansible.builtin.add_host:
     name: "{{ item }}"
     groups: ovn_chosen

@@ -36,7 +36,7 @@
   run_once: true
   no_log: true
 
-- name: Add the resources from ovn_extra
+- name: Add the resources defined in the variable ovn_extra to this run
   ansible.builtin.include_tasks:
     file: extra.yml
     apply:
@@ -45,7 +45,7 @@
   run_once: true
 
 # common_needs_root: false for playbooks that only connect to the databases. common_offline: true if no host may be contacted.
-- name: Detect the configuration of an existing site
+- name: Detect whether OVN is already deployed and whether it uses TLS
   ansible.builtin.include_tasks: detect_site.yml
   when:
     - not common_offline | default(false) and (common_root or not __common_external)

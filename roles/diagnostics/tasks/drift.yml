@@ -6,17 +6,17 @@
   vars:
     __diagnostics_told: "{{ __common_status | overlay.ovn.drift(__network_compared, hostvars, __common_system_ids) }}"
   block:
-    - name: Store the differences in ovn_drift
+    - name: Store the detected configuration drift in the variable ovn_drift
       ansible.builtin.set_fact:
         ovn_drift: "{{ __diagnostics_told.differences }}"  # noqa: var-naming[no-role-prefix]
 
-    - name: Publish the differences for AWX workflows
+    - name: Publish the detected configuration drift for AWX workflows
       ansible.builtin.set_stats:
         data:
           ovn_differences: "{{ ovn_drift }}"
         aggregate: false
 
-    - name: Show rows that other systems added to managed networks
+    - name: Show database rows that other systems added to this collection's networks
       ansible.builtin.debug:
         msg: "{{ __diagnostics_told.others }}"
       when: __diagnostics_told.others | length > 0

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Require the source and target of the connection
+- name: Check that the source and target of the connection to trace are set
   ansible.builtin.assert:
     that: ovn_from | string | length > 0 and ovn_to | string | length > 0
     fail_msg: >-
@@ -41,7 +41,7 @@
   vars:
     ports: "{{ __diagnostics_followed.expectations[0].connections[0].ports | default([]) }}"
 
-- name: Read recent changes from the undo history
+- name: Read the most recent entries in the history of network changes
   ansible.builtin.include_tasks: last_changes.yml
   when: inventory_hostname in __common_central_hosts
 

@@ -1,18 +1,18 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Validate ovn_graph_source
+- name: Validate the variable ovn_graph_source
   ansible.builtin.assert:
     that: ovn_graph_source in ['databases', 'inventory']
     fail_msg: "ovn_graph_source: {{ ovn_graph_source }} is not valid. Use databases or inventory. Nothing was changed."
     quiet: true
   run_once: true
 
-- name: Build the graph from the OVN databases
+- name: Build the topology diagram from the OVN databases
   ansible.builtin.include_tasks: graph_databases.yml
   when: ovn_graph_source == 'databases'
 
-- name: Write the graph file on the controller
+- name: Write the topology diagram to a file on the Ansible controller
   ansible.builtin.copy:
     content: "{{ __diagnostics_drawn.graph if ovn_graph_source == 'databases' else __diagnostics_inventory_graph }}"
     dest: "{{ __diagnostics_graph }}"

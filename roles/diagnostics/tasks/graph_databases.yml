@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Draw the networks and their hosts
+- name: Draw a diagram of the networks and their hosts
   overlay.ovn.topology_graph:
     format: "{{ __diagnostics_graph_format }}"
     view: "{{ ovn_graph_view }}"

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Evaluate ovn_expectations against the logical flows
+- name: Check the reachability rules in ovn_expectations against OVN's logical flows
   overlay.ovn.reachability:
     expectations: "{{ ovn_expectations }}"
     nb_connection: "{{ __common_northbound }}"

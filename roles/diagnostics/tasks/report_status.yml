@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check whether policy blocks the unanswered pings
+- name: Check whether the network configuration blocks the test pings that got no reply
   ansible.builtin.include_tasks: trace_pings.yml
   when: __diagnostics_failed_pings | length > 0
 
@@ -14,7 +14,7 @@
     __diagnostics_unmet: "{{ [__diagnostics_reached.msg] if (__diagnostics_reached | default({})).msg is defined else [] }}"
     __diagnostics_wrong: "{{ __diagnostics_told.faults + __diagnostics_unmet }}"
   block:
-    - name: Show chassis, networks, NICs and pings
+    - name: Show the status of chassis, networks and NICs, and the ping results
       ansible.builtin.debug:
         msg: "{{ __diagnostics_told.lines }}"
 

@@ -25,11 +25,11 @@
   vars:
     __common_lost: "{{ __diagnostics_lost }}"
 
-- name: Check the reachability expectations
+- name: Check the reachability rules in the variable ovn_expectations
   ansible.builtin.include_tasks: reached.yml
   when: ovn_expectations | default([], true) | length > 0 and 'networks' in __diagnostics_status
 
-- name: Plan the test pings for all hosts
+- name: Determine which test pings each host sends
   ansible.builtin.set_fact:
     __diagnostics_planned_pings: >-
       {{ __diagnostics_status | overlay.ovn.status_pings(__common_input_instances, ovn_status_outside | overlay.ovn.names) }}

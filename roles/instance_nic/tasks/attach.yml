@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Compute the NIC interfaces required on each host
+- name: Determine which instance interfaces each host must have
   ansible.builtin.import_tasks: wanted.yml
   vars:
     instance_nic_made: "{{ __instance_nic_ports }}"
@@ -32,7 +32,7 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Complete NIC moves and verify the attachments
+- name: Finish moving NICs between hosts or networks and verify that they are attached
   block:
     - name: Detach NICs that moved to another host and wait for local NICs to come up
       overlay.ovn.nics:
@@ -47,7 +47,7 @@
         - __instance_nic_moved | length > 0 or __instance_nic_awaited
         - not __common_host_missing
 
-    - name: Delete the old logical ports of NICs that changed network
+    - name: Delete the old logical ports of NICs that moved to another network
       overlay.ovn.networks:
         network_nics: "{{ __instance_nic_settled.left }}"
         nb_connection: "{{ __common_northbound }}"

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Report the steps skipped because OVN is not set up yet
+- name: Report that tasks are skipped because OVN is not set up yet
   ansible.builtin.debug:
     msg: "{{ __instance_nic_missing }}, so this run skips the affected NICs."
   when:
@@ -9,7 +9,7 @@
     - __common_northbound_missing or __common_host_missing or __instance_nic_bridge_coming
 
 # Where the role "network" was run before, it looked, and made the ports together with the networks.
-- name: Read the stored network configuration and NIC locations
+- name: Read the network configuration and the host of each NIC from the database
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: read_document
@@ -24,16 +24,16 @@
     name: overlay.ovn.common
     tasks_from: assigned
 
-- name: Simulate the NIC change if ovn_simulate requires it
+- name: Simulate the NIC changes on copies of the databases if simulation is enabled
   ansible.builtin.include_tasks: rehearse.yml
   when: __common_rehearsal_owed and not __instance_nic_by_network and not __common_northbound_missing
   run_once: true
 
-- name: Detach the NICs that are marked absent
+- name: Detach the NICs whose state is set to absent
   ansible.builtin.include_tasks: absent.yml
   when: not __instance_nic_by_network
 
-- name: Apply the logical switch ports of the NICs
+- name: Configure the logical switch ports of the NICs
   ansible.builtin.include_tasks: ports.yml
   when:
     - not __instance_nic_by_network

@@ -20,7 +20,7 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Replicate the undo history to all central hosts
+- name: Copy the history of network changes to all central hosts
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: replicate_history

@@ -49,7 +49,7 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Read the remaining gateway memberships of the chassis
+- name: Read which HA chassis groups still contain the chassis
   overlay.ovn.chassis_membership_info:
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
@@ -57,7 +57,7 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Verify that the chassis is not in an unmanaged HA chassis group
+- name: Verify that the chassis is not in an HA chassis group that another system manages
   ansible.builtin.assert:
     that: item.member_of | length == 0
     fail_msg: >-

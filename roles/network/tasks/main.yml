@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Report the steps skipped because OVN is not set up yet
+- name: Report that tasks are skipped because OVN is not set up yet
   ansible.builtin.debug:
     msg: The northbound database on {{ __common_working_central }} is not set up yet, so this run skips the networks.
   when: __common_northbound_missing
   run_once: true
 
-- name: Read the stored network configuration and NIC locations
+- name: Read the network configuration and the host of each NIC from the database
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: read_document
@@ -30,7 +30,7 @@
   when: not __common_northbound_missing
   run_once: true
 
-- name: Replicate the undo history to all central hosts
+- name: Copy the history of network changes to all central hosts
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: replicate_history

@@ -1,12 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Determine which resources this run may prune
+- name: Determine which resources may be deleted if they are no longer in the inventory
   ansible.builtin.set_fact:
     __network_prune: "{{ hostvars | overlay.ovn._prune_scope(__network_run) if __network_finds_orphans else {} }}"
   run_once: true
 
-- name: Reconcile networks, ACLs, forwards, load balancers, peerings and NIC ports
+- name: Create, update or delete networks, ACLs, forwards, load balancers, peerings and NIC ports
   overlay.ovn.networks:
     uplinks: >-
       {{ (__network_uplinks if ovn_state | default('present') == 'present' else __network_free_uplinks)

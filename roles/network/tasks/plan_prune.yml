@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Hosts detach pruned NICs before the logical ports are deleted, so that an interrupted run can still find them in the database.
-- name: Plan the network changes without applying them
+- name: Compute the network changes without applying them
   ansible.builtin.include_tasks: main.yml
   run_once: true
   vars:
@@ -10,7 +10,7 @@
     __network_planning_prune: true
     __network_rehearsed: false
 
-- name: Record the NICs to be pruned
+- name: Record the NICs to delete because they are no longer in the inventory
   ansible.builtin.set_fact:
     __network_pruned_nics: >-
       {{ __network_made.orphans | default([]) | selectattr('status', 'eq', 'deleted') | selectattr('chassis', 'defined')

@@ -15,7 +15,7 @@
   vars:
     turned: "{{ __network_made.expectations | default([]) | map(attribute='changes') | flatten }}"
 
-- name: Save the diagram of the planned change on the controller
+- name: Save a diagram of the planned network change on the Ansible controller
   ansible.builtin.copy:
     content: "{{ __network_made.graph }}"
     dest: "{{ ['.' | realpath, ovn_plan_graph] | path_join }}"

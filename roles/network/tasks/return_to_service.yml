@@ -10,7 +10,7 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Restore the gateway memberships of the chassis
+- name: Add the evacuated chassis back to its HA chassis groups
   vars:
     __network_system_id: "{{ __common_system_id }}"
     # Those of the uplinks that it was just wired to: with the ones that came while it was away.
@@ -23,7 +23,7 @@
       {{ __common_input_networks | selectattr('network', 'defined') | rejectattr('network', 'in', __network_uplinks)
       | map(attribute='name') }}
   block:
-    - name: Drop gateway memberships for uplinks that the host no longer has
+    - name: Remove the host as a gateway for uplinks that it no longer has
       overlay.ovn.chassis_membership:
         name: "{{ __network_system_id }}"
         state: absent

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # What is on a host is what the database says: the inventory may be ahead of it.
-- name: Read the stored network configuration and NIC locations
+- name: Read the network configuration and the host of each NIC from the database
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: read_document

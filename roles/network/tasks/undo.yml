@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Every central host has a copy of the history, but one that was down lacks the changes made since.
-- name: List the undo history on each central host
+- name: List the network changes recorded on each central host
   overlay.ovn.undo_history:
     path: "{{ __common_undo_dir }}"
   register: __network_kept
 
-- name: Require all central hosts to be reachable for ovn_undo=last
+- name: Check that all central hosts are reachable before rolling back the latest change
   ansible.builtin.assert:
     that: ovn_undo | default('') != 'last' or ovn_northbound_host is defined or __network_silent | length == 0
     fail_msg: >-
@@ -19,14 +19,14 @@
   vars:
     __network_silent: "{{ __common_central_hosts | difference(ansible_play_hosts) }}"
 
-- name: Show undo records that have not been replicated yet
+- name: Show recorded network changes that are not yet copied to all central hosts
   ansible.builtin.debug:
     msg: "{{ __network_unreplicated | sort(reverse=true) }}"
   when:
     - ovn_undo is not defined
     - __network_unreplicated | length > 0
 
-- name: Verify that one host has the undo records of all later changes
+- name: Verify that one central host has a record of every network change to roll back
   ansible.builtin.assert:
     that: __network_unreplicated | select('gt', ovn_undo | basename) | length == 0
     fail_msg: >-
@@ -39,7 +39,7 @@
     - ovn_undo is defined and inventory_hostname != __network_keeper
 
 # Without a second word it is only shown.
-- name: Roll back the network change selected by ovn_undo
+- name: Roll back the network change named in the variable ovn_undo
   overlay.ovn.networks:
     # Whoever does not say which one is shown all.
     rollback: "{{ ovn_undo | default('?', true) }}"
@@ -59,7 +59,7 @@
   environment: "{{ __common_credentials }}"
   register: __network_undone
 
-- name: Replicate the undo history to all central hosts
+- name: Copy the history of network changes to all central hosts
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: replicate_history

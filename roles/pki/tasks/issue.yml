@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Require a reachable CA host
+- name: Check that the host that stores the CA is reachable
   ansible.builtin.assert:
     that: __pki_plan.keeper | length > 0 or __pki_looked.results | selectattr('reason') | length == 0
     fail_msg: >-
@@ -11,7 +11,7 @@
     quiet: true
 
 # With the certificate of a name that the role chassis then refuses, ovn-controller could write nothing.
-- name: Reject an unconfirmed change of the chassis system ID
+- name: Fail if the chassis system ID would change without the user's confirmation
   ansible.builtin.assert:
     that: former | length == 0 or ovn_chassis_force | default(false) | bool
     fail_msg: >-

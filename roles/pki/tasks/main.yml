@@ -19,7 +19,7 @@
   ansible.builtin.include_tasks: issue.yml
   when: __pki_looked.results | selectattr('differs') | length > 0
 
-- name: Report that previous CAs are still trusted
+- name: Report that the hosts still trust CAs that were replaced
   ansible.builtin.debug:
     msg: >-
       The CAs on {{ __pki_plan.keeper }} now issue certificates, but the databases still accept certificates from the previous CAs. To

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Read the stored and trusted CA certificates
+- name: Read which CA certificates each host stores and trusts
   overlay.ovn.pki_info:
     authorities_folder: "{{ __common_authorities }}"
   loop: "{{ __pki_keepers }}"
@@ -12,7 +12,7 @@
   ignore_errors: true  # noqa: ignore-errors
   register: __pki_seen
 
-- name: Select the CA host
+- name: Select the host that stores the CA and signs certificates
   ansible.builtin.set_fact:
     __pki_plan: "{{ __pki_seen.results | overlay.ovn.pki_plan(*__pki_plan_arguments) }}"
   run_once: true

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Certificates of the user's own may still be of a former one.
-- name: Check that no host certificate depends on a previous CA
+- name: Check that no host still uses a certificate signed by an old CA
   ansible.builtin.import_tasks: certificates.yml
   vars:
     pki_round: verify them against the new CAs
@@ -13,7 +13,7 @@
   vars:
     pki_round: stop trusting the previous CAs
 
-- name: Delete the CA files from previous CA hosts
+- name: Delete the CA files from hosts that no longer act as the CA
   ansible.builtin.file:
     path: "{{ __common_authorities }}/{{ item.1 }}"
     state: absent

@@ -14,7 +14,7 @@
 - name: Find the certificate authorities (CAs)
   ansible.builtin.import_tasks: plan.yml
 
-- name: Require a reachable CA host
+- name: Check that the host that stores the CA is reachable
   ansible.builtin.assert:
     that: __pki_plan.keeper | length > 0 and not __pki_plan.missing
     fail_msg: >-
@@ -22,7 +22,7 @@
     quiet: true
   run_once: true
 
-- name: Require a replacement for a user-provided CA
+- name: Check that the user supplied a new CA before rotating a user-provided CA
   ansible.builtin.assert:
     that: ovn_rotate | default('') != 'authorities' or not __pki_plan.given or __pki_plan.trusted != __pki_plan.signing
     fail_msg: >-
@@ -48,14 +48,14 @@
   vars:
     pki_renew: true
 
-- name: Wait until the databases present the new certificates
+- name: Wait until the database servers use the new TLS certificates
   overlay.ovn.pki_info:
     endpoints: ["ssl:{{ place }}:6641", "ssl:{{ place }}:6642"]
   when: inventory_hostname in __common_central_hosts
   vars:
     place: "{{ __common_central.places[inventory_hostname] }}"
 
-- name: Retire the previous CAs
+- name: Stop trusting the old CAs after the rotation
   ansible.builtin.include_tasks: retire.yml
   when:
     - ovn_rotate | default('') == 'authorities'

@@ -3,7 +3,7 @@
 ---
 # Nothing here modifies a host or a database. The central hosts come first, because the desired certificates and firewall rules of
 # all hosts depend on their state.
-- name: Read the cluster and CA state of the central hosts
+- name: Read the state of the database cluster and the CAs from the central hosts
   overlay.ovn.survey:
     checks: >-
       {{ ([{'authorities_folder': __common_authorities}] if __common_tls else []) | overlay.ovn._checks('pki_info')
@@ -34,7 +34,7 @@
   when: inventory_hostname == __survey_planning_host
 
 # The variables belong to the surveyed roles, whose desired state is derived from them.
-- name: Derive the desired cluster, CA and NIC state  # noqa: var-naming[no-role-prefix]
+- name: Compute the desired state of the database cluster, the CAs and the NICs  # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     __central_looked:
       results: "{{ __survey_control.members }}"
@@ -43,12 +43,12 @@
     __instance_nic_wanted: "{{ __common_assigned.nics | overlay.ovn.nics_to_attach(__network_validated.network_nics | default([]), false) }}"
   run_once: true
 
-- name: Select the checks for each host
+- name: Select which settings to compare with the inventory on each host
   ansible.builtin.set_fact:
     __survey_scope: "{{ __survey_site | combine(__survey_control) | overlay.ovn._survey_scope }}"
   run_once: true
 
-- name: Discard the results of an earlier import of this playbook
+- name: Discard old results if this playbook already ran in the same Ansible run
   ansible.builtin.include_tasks: reset.yml
   when: hostvars.localhost.__survey_plan is defined
   run_once: true
@@ -62,7 +62,7 @@
   when: __survey_stages | length > 0
 
 # Later tasks read what the roles register. For a role that this host skips, they get the same results from the survey.
-- name: Record the survey results of the host  # noqa: var-naming[no-role-prefix]
+- name: Record how the host differs from the inventory  # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     __survey_state: "{{ __survey_found | dict2items | rejectattr('key', 'eq', 'results') | items2dict }}"
     __pki_looked:
@@ -75,7 +75,7 @@
     __survey_found: "{{ __survey_host | overlay.ovn._host_state(__survey_stages) }}"
 
 # The host pattern of a play can read only the variables of a fixed host.
-- name: Plan which roles must run on which hosts
+- name: Determine which roles must run on which hosts
   ansible.builtin.set_fact:
     __survey_plan: "{{ hostvars | overlay.ovn._site_plan(__survey_scope, __survey_networks) }}"
   # The inventory may call the controller 127.0.0.1.

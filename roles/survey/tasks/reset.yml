@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # A role that is skipped does not overwrite what it registered earlier, which the summary and later tasks would then read.
-- name: Clear the results that the roles registered earlier  # noqa: var-naming[no-role-prefix]
+- name: Clear the variables registered by an earlier run of the OVN roles  # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     __central_options: {}
     __central_joined: {}

@@ -2,5 +2,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Former name of warm_neighbours.
-- name: Warm up the neighbour caches of the routers
+- name: Populate the neighbour (ARP and NDP) caches of the logical routers
   ansible.builtin.import_tasks: warm_neighbours.yml

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Report the steps skipped because OVN is not set up yet
+- name: Report that tasks are skipped because OVN is not set up yet
   ansible.builtin.debug:
     msg: Open vSwitch is not installed on {{ inventory_hostname }} yet, so this run skips its uplinks.
   when: __common_host_missing
