@@ -13,7 +13,7 @@ options:
     description:
       - Whether to add the items of list options, such as ports or addresses, to the existing items instead of replacing them.
       - By default, existing items that the task does not list are removed.
-      - Concurrent tasks can safely append to the same list.
+      - Tasks that run at the same time can safely append to the same list.
     type: bool
     default: false
 """

@@ -11,7 +11,7 @@ class ModuleDocFragment:
 options:
   expectations:
     description:
-      - The connectivity expectations to verify. Each item states that a connection must be possible or must be blocked.
+      - The connections to verify. Each item names sources and targets, and states whether traffic between them must be allowed or blocked.
     type: list
     elements: dict
     suboptions:
@@ -29,7 +29,7 @@ options:
         description:
           - The targets of the connection. Each item is an IP address, V(outside), or the name of an instance, logical port, network, ACL or
             port group.
-          - The listen address of a forward or load balancer counts as reachable if all of its backends are reachable.
+          - The listen address of a port forward or load balancer counts as reachable if all of its backends are reachable.
         type: list
         elements: str
         required: true
@@ -44,7 +44,8 @@ options:
           - icmp
       port:
         description:
-          - The destination port. If the target is a NIC, this is the port on the NIC, after any port mapping of a forward or load balancer.
+          - The destination port of the connection.
+          - If the target is a NIC behind a port forward or load balancer, specify the port that the NIC receives the traffic on.
         type: int
       reachable:
         description:
@@ -54,14 +55,14 @@ options:
         default: true
       only:
         description:
-          - Whether to also require that no instance other than the listed sources can reach the targets.
+          - Whether the listed sources must be the only instances that can reach the targets.
         type: bool
         default: false
       direct:
         description:
-          - Check forbidden connections only against the target's own addresses.
-          - By default, O(expectations[].reachable=false) and O(expectations[].only) also check every forward, load balancer, NAT rule and
-            routed prefix that leads to the target.
+          - Whether to test only the target's own IP addresses when verifying that a connection is blocked.
+          - By default, O(expectations[].reachable=false) and O(expectations[].only) also test indirect paths to the target, which are port
+            forwards, load balancers, NAT rules and routed prefixes.
         type: bool
         default: false
 """

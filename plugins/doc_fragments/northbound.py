@@ -12,8 +12,8 @@ options:
   nb_connection:
     description:
       - The endpoints of the OVN northbound database, each in the form V(unix:PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT).
-      - List all members of a RAFT cluster, or both servers of an active-standby pair. The module selects the leader or the active server,
-        and falls back to a listed OVSDB relay that can reach its source.
+      - List all members of a RAFT cluster, or both servers of an active-standby pair. The module connects to the leader or the active
+        server. If that fails, the module uses an OVSDB relay from the list, provided that the relay is connected to its upstream server.
       - If no leader is available, read-only modules use a follower and print a warning.
       - To accept only the servers of one RAFT cluster, add the item V(cid:UUID) with the full cluster ID.
       - If not set, the value of the E(OVN_NB_DB) environment variable is used, with endpoints separated by commas.
@@ -57,25 +57,24 @@ options:
 options:
   owner:
     description:
-      - The owner name to store in C(external_ids:overlay_owner) of the database rows that the task creates.
+      - A label that records who manages the database rows that the task creates. It is stored in C(external_ids:overlay_owner).
       - Existing rows keep their current owner.
     type: str
     default: ansible
   report_rows:
     description:
-      - Maximum number of changed rows that the C(diff) and C(commands) return values describe. V(-1) removes the limit, and V(0) omits
-        both return values. The C(plan) summary is always returned.
-      - By default, a change of up to 1,000 rows is returned in full. For a larger change, and in diff mode (C(--diff)), C(diff) lists the
-        first 100 rows.
-      - A truncated C(diff) ends with the number of omitted rows. Above the limit, C(commands) holds only a comment and the command
-        C(false), so that running the script fails instead of applying part of the change.
+      - The maximum number of changed database rows to show in the C(diff) and C(commands) return values. V(-1) shows all rows, and V(0)
+        omits both return values. The C(plan) return value is not affected.
+      - By default, up to 1,000 rows are shown. If more rows change, or if you run with C(--diff), C(diff) shows only the first 100 rows.
+      - If the limit is exceeded, C(diff) ends with the number of omitted rows. C(commands) then contains only a comment and the shell
+        command C(false), so that you cannot apply an incomplete change by accident.
       - If not set, the value of the E(OVN_REPORT_ROWS) environment variable is used.
     type: int
   strict:
     description:
       - Whether to treat validation warnings as errors, so that the task fails before it changes anything.
-      - Warnings cover input that OVN accepts but that is probably a mistake, such as an unknown key in C(options), incomplete DHCP options,
-        a reference to a port, port group, address set or meter that does not exist, or the deletion of one that is still referenced.
+      - The module warns about input that OVN accepts but that is probably a mistake, such as an unknown key in C(options) or incomplete
+        DHCP options. It also warns if the change leaves a reference to a missing port, port group, address set or meter.
       - Rows that are already in the desired state are not validated again.
     type: bool
     default: false

@@ -11,7 +11,8 @@ class ModuleDocFragment:
 options:
   return_previous:
     description:
-      - Whether to return rollback data in C(previous), which a later task can use to undo the change.
+      - Whether to return the configuration from before the change in the C(previous) return value. A later task can apply that value to
+        undo the change.
     type: bool
     default: false
 """

@@ -59,18 +59,17 @@ options:
     default: 30
   owner:
     description:
-      - The owner name to store in C(external_ids:overlay_owner) of the database rows that the task creates.
+      - A label that records who manages the database rows that the task creates. It is stored in C(external_ids:overlay_owner).
       - Existing rows keep their current owner.
     type: str
     default: ansible
   report_rows:
     description:
-      - Maximum number of changed rows that the C(diff) and C(commands) return values describe. V(-1) removes the limit, and V(0) omits
-        both return values. The C(plan) summary is always returned.
-      - By default, a change of up to 1,000 rows is returned in full. For a larger change, and in diff mode (C(--diff)), C(diff) lists the
-        first 100 rows.
-      - A truncated C(diff) ends with the number of omitted rows. Above the limit, C(commands) holds only a comment and the command
-        C(false), so that running the script fails instead of applying part of the change.
+      - The maximum number of changed database rows to show in the C(diff) and C(commands) return values. V(-1) shows all rows, and V(0)
+        omits both return values. The C(plan) return value is not affected.
+      - By default, up to 1,000 rows are shown. If more rows change, or if you run with C(--diff), C(diff) shows only the first 100 rows.
+      - If the limit is exceeded, C(diff) ends with the number of omitted rows. C(commands) then contains only a comment and the shell
+        command C(false), so that you cannot apply an incomplete change by accident.
       - If not set, the value of the E(OVN_REPORT_ROWS) environment variable is used.
     type: int
 """

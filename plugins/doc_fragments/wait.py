@@ -14,7 +14,7 @@ options:
       - Whether to wait for OVN to apply the change before the task returns, like C(ovn-nbctl --wait).
       - V(none) returns when the northbound database has committed the change. V(sb) waits until ovn-northd has updated the southbound
         database. V(hv) waits until every chassis has applied the change.
-      - A task that changes nothing still waits for pending changes from earlier tasks that used O(wait).
+      - Even if the task changes nothing, it waits for any change that an earlier task made with O(wait) and that OVN has not applied yet.
       - V(sb) and V(hv) require the Python libraries C(ovs) and C(ovsdbapp). The module does not wait in check mode.
     type: str
     choices:
@@ -32,10 +32,10 @@ options:
     description:
       - The endpoints of the OVN southbound database, each in the form V(unix:PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT).
       - When O(wait=hv) times out, the module reads the southbound database to report which chassis have not applied the change.
-      - In networks with C(ipv4_l3only) or C(ipv6_l3only), the southbound connection is used to delete stale MAC bindings after an IP
-        address moves to another NIC.
-      - For BFD and dynamic routing, the southbound connection is used to check whether role-based access control (RBAC) blocks the feature.
-        On TLS deployments that the C(overlay.ovn.central) role manages, the RBAC check also works without this option.
+      - When an IP address moves to another NIC in a network with C(ipv4_l3only) or C(ipv6_l3only), the module deletes the router's outdated
+        ARP or neighbor entry from the southbound database.
+      - For BFD and dynamic routing, the module checks that role-based access control (RBAC) in the southbound database does not block the
+        feature. That check does not need this option if the C(overlay.ovn.central) role deployed OVN with TLS.
       - If not set, the value of the E(OVN_SB_DB) environment variable is used, with endpoints separated by commas.
     type: list
     elements: str

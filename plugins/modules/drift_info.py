@@ -25,7 +25,8 @@ extends_documentation_fragment:
 options:
   document:
     description:
-      - The complete desired network configuration for O(owner). The report refers to it as the inventory.
+      - The desired network configuration to compare with the database. List all resources that belong to O(owner). The returned messages
+        call this configuration "the inventory".
       - If omitted, the database rows are compared only with the configuration that earlier tasks stored in the database.
     type: dict
     suboptions:
@@ -51,7 +52,7 @@ options:
         elements: dict
       network_forwards:
         description:
-          - The desired forwards, in the format of O(overlay.ovn.networks#module:network_forwards).
+          - The desired port forwards, in the format of O(overlay.ovn.networks#module:network_forwards).
         type: list
         elements: dict
       network_load_balancers:
@@ -107,7 +108,7 @@ differences:
   elements: str
   sample: ["Logical_Switch_Port probe is attached to Logical_Switch overlay-db-ls-int and is unmanaged."]
 others:
-  description: Rows that other known systems, such as OpenStack, have added to the networks. These rows do not count as drift.
+  description: Database rows that other recognized systems, such as OpenStack, have added to the networks. These rows do not count as drift.
   returned: success
   type: list
   elements: str

@@ -19,6 +19,8 @@ description:
     V(overlay-NAME-ls-int), V(overlay-NAME-ls-ext) and V(overlay-NAME-lr-lrp-ext).
   - Each task must specify the complete network. An omitted option is reset to its default, even if an earlier task set it.
   - The module deletes the network's database rows that the options no longer require. Unmanaged rows are not modified.
+notes:
+  - The suboptions of O(uplinks) correspond to the options of LXD's C(physical) and C(bridge) network types.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -38,23 +40,25 @@ options:
     required: true
   base_name:
     description:
-      - The prefix of the names of the network's OVN objects. The default is V(overlay-) followed by the network name.
+      - The name prefix of the network's logical router, logical switches and other OVN objects. The default is V(overlay-) followed by the
+        network name.
       - To take over a network that LXD or Incus created, use its prefix, such as V(lxd-net5) or V(incus-net5).
     type: str
   renamed_from:
     description:
-      - The previous name of the network. If a network with that name exists and none is called O(name), the network is renamed.
+      - The old name of a network that you want to rename to O(name). The network is renamed only if no network has the new name yet.
       - Renaming keeps the names and UUIDs of the OVN objects, so traffic is not interrupted. References from NICs, forwards, load
         balancers, peerings and ACL rules are updated.
-      - After the rename, keep this option or set O(base_name) to the returned base name, so that the OVN objects keep their original names.
-        Omit this option when you create the network from scratch.
+      - Leave this option set after the rename, so that later runs do not rename the OVN objects. Alternatively, set O(base_name) to the
+        existing name prefix of those objects. Omit this option for a new network.
     type: str
   flavor:
     description:
-      - Whether the network follows the behavior of LXD or of Incus where the two differ.
-      - V(incus) reserves the last address of the IPv4 subnet, enables multicast snooping, also sends the DNS search list through DHCPv4,
-        and marks DHCPv6 as stateful or stateless. It also advertises the router as DNS server for an address family in which the uplink has
-        no DNS server.
+      - Selects one of two variants of the network's OVN configuration. The variants match the networks that the container managers LXD and
+        Incus create.
+      - Compared with V(lxd), V(incus) reserves the last address of the IPv4 subnet and enables multicast snooping.
+      - V(incus) also sends the DNS search list through DHCPv4 and marks DHCPv6 as stateful or stateless. If the uplink has no DNS server
+        for an address family, V(incus) advertises the router as the DNS server.
     type: str
     choices: [lxd, incus]
     default: lxd
@@ -63,15 +67,14 @@ options:
       - The name of the uplink that connects the network to the physical network. The uplink must be listed in O(uplinks) or already be
         stored in the northbound database.
       - V(none) creates an isolated network. An isolated network without subnets consists of a logical switch only.
-      - Unlike in LXD, the uplink is never selected automatically, so adding a second uplink does not affect existing networks.
+      - The uplink is never selected automatically, so adding a second uplink does not affect existing networks.
     type: str
     default: none
   uplinks:
     description:
       - Definitions of the uplinks (external physical networks) that the network can connect to. The list may include unused uplinks.
-      - The suboptions correspond to the options of LXD's C(physical) and C(bridge) network types.
       - The uplink that the network uses is stored in the northbound database, so later tasks do not need to repeat it. With
-        O(state=absent), the uplink is deleted together with its last network.
+        O(state=absent), the uplink is also deleted if no other network uses it.
     type: list
     elements: dict
     suboptions:
@@ -82,17 +85,18 @@ options:
         required: true
       type:
         description:
-          - The LXD network type of the uplink, which determines where the gateway is. With V(physical), the gateway is an external router.
-            With V(bridge), the gateway is the address of a bridge on the hosts.
-          - Each host detects the type of the parent interface independently of this option, see M(overlay.ovn.uplink).
+          - The kind of default gateway that the uplink has. With V(physical), the gateway is an external router. With V(bridge), the
+            gateway is the address of a bridge on the hosts.
+          - This option does not describe the host interface that carries the uplink. M(overlay.ovn.uplink) detects the type of that
+            interface on each host.
         type: str
         choices: [physical, bridge]
         default: physical
       parent:
         description:
           - The host interface or bridge that carries the uplink, see M(overlay.ovn.uplink).
-          - The parent does not change the network's OVN configuration, except that V(none) leaves a network with O(flavor=incus) without
-            gateway chassis.
+          - This is a host setting and normally does not change the network's OVN configuration. As an exception, a network with
+            O(flavor=incus) gets no gateway chassis if the value is V(none).
         type: str
       mtu:
         description:
@@ -138,8 +142,8 @@ options:
       ipv4_routes:
         description:
           - The IPv4 prefixes that the physical network routes to the uplink, such as V(203.0.113.0/24).
-          - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the subnets of
-            networks without NAT must also be within them.
+          - Port forwards and load balancers take their external addresses from these prefixes.
+          - If you list any prefixes, they must also contain the subnet of every network that uses the uplink without NAT.
         type: list
         elements: str
       ipv4_routes_anycast:
@@ -166,7 +170,7 @@ options:
         description:
           - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. If omitted, a router's
             address is derived from its MAC address.
-          - Routers need these ranges if the uplink's IPv6 prefix is longer than /64.
+          - Routers can get an IPv6 address only from these ranges if the uplink's IPv6 prefix is longer than /64.
         type: list
         elements: str
       ipv6_dhcp_ranges:
@@ -177,8 +181,8 @@ options:
       ipv6_routes:
         description:
           - The IPv6 prefixes that the physical network routes to the uplink, such as V(2001:db8:77::/64).
-          - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the subnets of
-            networks without NAT must also be within them.
+          - Port forwards and load balancers take their external addresses from these prefixes.
+          - If you list any prefixes, they must also contain the subnet of every network that uses the uplink without NAT.
         type: list
         elements: str
       ipv6_routes_anycast:
@@ -205,29 +209,30 @@ options:
         type: str
       user:
         description:
-          - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+          - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
         type: dict
   chassis:
     description:
-      - The system IDs of the chassis to add to the network's HA chassis group as gateways. Existing members are kept unless the network
-        moves to another uplink.
+      - The system IDs of the chassis (hosts) that can act as the network's gateway to the uplink. They are added to the network's HA
+        chassis group. Existing gateways are kept unless the network moves to another uplink.
       - The available chassis with the highest priority carries the network's uplink traffic, and the others stand by for failover.
         Priorities are derived from the network and chassis names, unless O(chassis_order) lists the chassis.
-      - An evacuated chassis is not added. To remove a chassis from all networks, use M(overlay.ovn.chassis_membership).
+      - A chassis that M(overlay.ovn.chassis_membership) has evacuated for maintenance is not added. Use that module to remove a chassis
+        from all networks.
     type: list
     elements: str
   chassis_absent:
     description:
-      - The system IDs of the chassis to remove from the network's HA chassis group. Rollback data uses this option for the chassis that a
-        change added.
-      - If no gateway would remain, the module keeps the chassis and warns, because the network would lose its uplink. To remove them
+      - The system IDs of the chassis that must no longer act as gateways of the network. They are removed from the network's HA chassis
+        group. A rollback uses this option to remove newly added gateways.
+      - The module warns instead of removing the last gateways, because the network would lose its uplink. To remove the last gateways
         anyway, set O(chassis) to an empty list.
     type: list
     elements: str
   chassis_order:
     description:
-      - The gateway chassis of the network in order of preference. The first available chassis is the active gateway, and unlisted members
-        have lower priorities.
+      - The gateway chassis of the network in order of preference. The first available chassis is the active gateway, and gateway chassis
+        that are not listed come last.
       - This option only sets priorities. Use O(chassis) to add a gateway chassis.
     type: list
     elements: str
@@ -249,14 +254,15 @@ options:
     type: int
   encap_ip:
     description:
-      - The IP address of any tunnel endpoint. Only its address family is used, to calculate the Geneve overhead. By default IPv4 is
-        assumed.
+      - The tunnel IP address of any one chassis. The address only indicates whether the Geneve tunnels run over IPv4 or IPv6, which affects
+        the default MTU of the network. If omitted, IPv4 is assumed.
     type: str
   bridge_external_interfaces:
     description:
       - Host interfaces to bridge into the network. Each interface gets its own logical switch port.
-      - On the host, add the interface to the integration bridge with M(overlay.ovn.ovs_port), and set C(iface-id) in
-        O(overlay.ovn.ovs_port#module:interface_external_ids) to C(BASE-external-CHASSIS-NAME), where BASE is the network's base name.
+      - You must also add each interface to the integration bridge of its host with M(overlay.ovn.ovs_port). In
+        O(overlay.ovn.ovs_port#module:interface_external_ids), set C(iface-id) to C(BASE-external-CHASSIS-NAME). BASE is the value of
+        O(base_name), CHASSIS is the system ID of the host, and NAME is the interface name.
     type: list
     elements: dict
     suboptions:
@@ -272,13 +278,13 @@ options:
         required: true
       parent:
         description:
-          - The parent interface, if the external interface is a VLAN interface. The value is only stored, so you must create the VLAN
-            interface on the host yourself.
+          - The name of the underlying interface, if the host interface is a VLAN interface. The value is for information only. You must
+            create the VLAN interface on the host yourself.
         type: str
       vlan:
         description:
-          - The VLAN ID of the external interface on C(parent). The value is only stored, so you must create the VLAN interface on the host
-            yourself.
+          - The VLAN ID, if the host interface is a VLAN interface on top of C(parent). The value is for information only. You must create
+            the VLAN interface on the host yourself.
         type: int
   bridge_multicast_snooping:
     description:
@@ -328,7 +334,8 @@ options:
   ipv4_address:
     description:
       - The router's IPv4 address and the network's subnet in CIDR notation, such as V(10.10.1.1/24). V(none) disables IPv4.
-      - The default, V(auto), keeps the subnet of an existing network. A new network gets an unused subnet derived from O(base_name).
+      - With the default, V(auto), an existing network keeps its subnet, and a new network gets an unused subnet that is calculated from
+        O(base_name).
     type: str
   ipv4_dhcp:
     description:
@@ -358,8 +365,8 @@ options:
   ipv4_l3only:
     description:
       - Whether IPv4 traffic between instances goes through the router (layer 3 only mode). DHCP then advertises a /32 netmask.
-      - OVN sends the subnet's netmask before the /32 netmask. DHCP clients that use the first one, such as dhcpcd and udhcpc, still
-        communicate directly.
+      - The DHCP reply contains both the subnet's netmask and the /32 netmask. Some DHCP clients, such as dhcpcd and udhcpc, use the
+        subnet's netmask, so their traffic still bypasses the router.
     type: bool
     default: false
   ipv4_nat:
@@ -375,14 +382,15 @@ options:
   ipv6_address:
     description:
       - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
-      - The default, V(auto), keeps the subnet of an existing network. A new network gets an unused subnet derived from O(base_name).
+      - With the default, V(auto), an existing network keeps its subnet, and a new network gets an unused subnet that is calculated from
+        O(base_name).
       - NICs get automatic IPv6 addresses only in a /64 subnet. With any other prefix length, a NIC needs a static IPv6 address.
     type: str
   ipv6_dhcp:
     description:
       - Whether OVN answers DHCPv6 requests from instances. Router advertisements are controlled separately by O(ipv6_ra).
-      - Stateless address autoconfiguration (SLAAC) works only in a /64 subnet. For a longer prefix, set this option to V(false). For a
-        shorter prefix, set it to V(false) or use O(ipv6_dhcp_stateful=true).
+      - If the subnet is not a /64, set this option to V(false), because stateless address autoconfiguration (SLAAC) works only in a /64. In
+        a subnet larger than a /64, you can set O(ipv6_dhcp_stateful=true) instead.
     type: bool
     default: true
   ipv6_dhcp_stateful:
@@ -413,9 +421,11 @@ options:
     default: true
   l2proxy:
     description:
-      - How the router implements proxy ARP and proxy neighbor discovery on an uplink with C(ovn_ingress_mode=l2proxy).
-      - V(dnat_and_snat) creates one NAT rule per address, which maps the address to itself. This is the default with O(flavor=lxd).
-      - V(arp_proxy) lists all addresses in one port option. This is the default with O(flavor=incus).
+      - The OVN mechanism that the network's router uses to answer ARP and neighbor discovery requests on the uplink for addresses behind
+        the router. Applies only if the uplink has C(ovn_ingress_mode=l2proxy).
+      - V(dnat_and_snat) creates a NAT rule for each proxied address, without changing the address. This is the default with O(flavor=lxd).
+      - V(arp_proxy) lists the proxied addresses in the C(arp_proxy) option of a logical switch port. This is the default with
+        O(flavor=incus).
       - Prefer V(dnat_and_snat) if the network has several gateway chassis. With V(arp_proxy), standby gateways also answer, so a physical
         switch may send traffic to the wrong chassis until the router next sends a packet.
     type: str
@@ -447,8 +457,8 @@ options:
     type: bool
   tunnels:
     description:
-      - Definitions of tunnels that extend the network to external hosts, like the C(tunnel.*) options of Incus.
-      - The definitions are only stored and create no OVN objects. You must create the tunnels on the hosts yourself.
+      - A record of the GRE or VXLAN tunnels that extend the network to external hosts.
+      - The list is stored for compatibility with Incus and creates no OVN objects. You must create the tunnels on the hosts yourself.
     type: list
     elements: dict
     suboptions:
@@ -498,12 +508,12 @@ options:
     type: str
   user:
     description:
-      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+      - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
     type: dict
   volatile_bridge_hwaddr:
     description:
-      - The MAC address of the network's router if O(bridge_hwaddr) is not set. A router taken over from LXD or Incus keeps its existing MAC
-        address.
+      - A fallback MAC address for the network's router, used only if O(bridge_hwaddr) is not set.
+      - You do not need this option to take over a router that LXD or Incus created, because such a router keeps its MAC address.
     type: str
   volatile_network_ipv4_address:
     description:
@@ -517,10 +527,10 @@ options:
     type: str
   force:
     description:
-      - With O(state=absent), delete the network together with its remaining NICs, forwards, load balancers and peerings.
-      - With O(state=present), allow a change of O(ipv4_dhcp_ranges) or of the router's address that releases automatically assigned NIC
-        addresses. This risks duplicate addresses, because a released address can go to another NIC while the instance still holds its DHCP
-        lease.
+      - Whether to allow changes that disrupt the instances in the network.
+      - With O(state=absent), V(true) deletes the network together with its remaining NICs, forwards, load balancers and peerings.
+      - With O(state=present), V(true) lets you change O(ipv4_dhcp_ranges) or the router's address even if NICs lose their automatically
+        assigned addresses as a result. This risks duplicate addresses until the old DHCP leases expire.
     type: bool
     default: false
 seealso:
@@ -596,8 +606,8 @@ commands:
   sample: ["ovn-nbctl \\", "  -- set Logical_Router_Port 7d0c 'mac=\"00:16:3e:aa:bb:cc\"'"]
 diff:
   description:
-    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
-      value.
+    - The before and after values of each changed resource (such as a network or NIC) and then of each changed database row. Check mode
+      returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -606,8 +616,9 @@ plan:
   description:
     - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
       value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
-    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
+    - The key C(kinds) counts the changes by type. The key C(names) lists up to 20 names for each of the three actions. The key C(text) is a
+      one-line summary.
+    - C(plan.entries) has the same keys, but counts resources, such as networks and NICs, instead of database rows.
   returned: success
   type: dict
   sample:
@@ -631,7 +642,7 @@ network:
       type: str
       returned: always
     base_name:
-      description: The prefix of the names of the network's OVN objects.
+      description: The name prefix of the network's logical router, logical switches and other OVN objects.
       type: str
       returned: always
     hwaddr:
@@ -659,7 +670,7 @@ network:
       type: str
       returned: always
 previous:
-  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  description: The configuration from before the change. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """

@@ -43,6 +43,8 @@ notes:
     ACLs do not prevent an instance from using the address of another NIC in its own network.
   - In a network with C(ipv4_l3only) or C(ipv6_l3only), packets between NICs go through the router and must pass both checks. All egress rules
     of the sender also apply in the second check. With O(flavor=lxd), V(@external) matches these packets.
+  - With either value of O(flavor), rules also match packets from NICs on other chassis. The rules that LXD itself writes do not recognize
+    such senders.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -61,17 +63,18 @@ options:
     required: true
   base_name:
     description:
-      - The prefix of the names of the ACL's port groups. The default is C(overlay_acl_NAME).
-      - To take over an ACL from LXD or Incus, use the name of its port group, such as V(lxd_acl1) or V(incus_acl1). Take over all networks and
-        NICs that use the ACL in the same task, because egress rules and rules that name an ACL cover only NICs that this collection manages.
+      - The name prefix of the OVN port groups that implement the ACL. The default is C(overlay_acl_NAME).
+      - To take over an ACL from LXD or Incus, use the name of its port group, such as V(lxd_acl1) or V(incus_acl1).
+      - In the same task, take over all networks and NICs that use the ACL. Otherwise, egress rules and rules that reference an ACL by name
+        do not match those NICs.
     type: str
   flavor:
     description:
-      - Whether the ACL follows the port group layout and rule precedence of LXD or of Incus.
-      - V(lxd) keeps all NICs in one port group. A V(drop) or V(reject) rule always wins over an V(allow) rule.
-      - V(incus) uses five port groups, one for all NICs and two for each direction. For a NIC whose default action is V(allow), an V(allow)
-        rule wins over V(reject) and V(drop) rules.
-      - Both flavors recognize senders on other chassis, which the rules written by LXD itself do not.
+      - Selects which rule wins when several rules match, and how the ACL is stored in OVN. The choices match the behavior of the container
+        managers LXD and Incus.
+      - With V(lxd), a V(drop) or V(reject) rule always wins over an V(allow) rule. One port group holds all NICs that use the ACL.
+      - With V(incus), an V(allow) rule wins over V(reject) and V(drop) rules on NICs that allow unmatched traffic by default. The ACL has
+        one port group for all its NICs, two for ingress rules and two for egress rules.
     type: str
     choices:
       - lxd
@@ -84,7 +87,8 @@ options:
   ingress:
     description:
       - The complete list of rules for packets that a NIC with this ACL receives. Existing rules that are not listed are deleted.
-      - The order of the rules does not matter. The notes describe which rule takes precedence.
+      - The order of the rules does not matter. If several rules match, V(drop) normally wins over V(reject), and V(reject) wins over
+        V(allow). The module notes list the exceptions.
     type: list
     elements: dict
     suboptions:
@@ -104,7 +108,7 @@ options:
       state:
         description:
           - Whether the rule is active. V(disabled) stores the rule without applying it.
-          - V(logged) applies the rule and logs matching packets in the C(ovn-controller) log of the chassis, under the name
+          - V(logged) applies the rule and logs matching packets in the C(ovn-controller) log of the chassis. The log entries are named
             C(GROUP-ingress-INDEX), where GROUP is the ACL's port group and INDEX is the position of the rule, counted from 0.
         type: str
         choices:
@@ -114,18 +118,21 @@ options:
         default: enabled
       source:
         description:
-          - The sources that the rule matches. A packet must match one of them. If omitted, the rule matches any source.
+          - The sources that the rule matches. A packet must match at least one list item. If omitted, the rule matches any source.
           - An item can be an IP address, a network in CIDR notation, or a range such as V(10.0.0.10-10.0.0.19).
-          - The name of an ACL matches the NICs that have that ACL in the instance's own network and in its peer networks.
+          - An item can also be the name of an ACL. It matches the NICs that use the named ACL, in the instance's own network and in peered
+            networks.
           - V($NAME) matches the addresses in an address set, see M(overlay.ovn.network_address_set).
-          - V(@internal) matches the instance's own network. V(@external) matches everything beyond its router, including peer networks.
-          - V(@NETWORK/TARGET) matches the network TARGET, which must be a peer of NETWORK, see M(overlay.ovn.network_peer). An ACL
-            with such a rule can only be used in NETWORK.
+          - V(@internal) matches the instance's own network. V(@external) matches everything outside that network, including peered
+            networks.
+          - V(@NETWORK/TARGET) matches the network named TARGET, which must be peered with the network named NETWORK through
+            M(overlay.ovn.network_peer). An ACL with such a rule can only be used in NETWORK.
         type: list
         elements: str
       destination:
         description:
-          - The destination addresses that the rule matches. A packet must match one of them. If omitted, the rule matches any destination.
+          - The destination addresses that the rule matches. A packet must match at least one list item. If omitted, the rule matches any
+            destination.
           - An item can be an IP address, a network in CIDR notation, a range such as V(10.0.0.10-10.0.0.19), or an address set (V($NAME)).
           - ACL names and items that start with V(@) are not allowed, because the destination of an ingress rule is the instance itself.
         type: list
@@ -168,7 +175,8 @@ options:
   egress:
     description:
       - The complete list of rules for packets that a NIC with this ACL sends. Existing rules that are not listed are deleted.
-      - The order of the rules does not matter. The notes describe which rule takes precedence.
+      - The order of the rules does not matter. If several rules match, V(drop) normally wins over V(reject), and V(reject) wins over
+        V(allow). The module notes list the exceptions.
     type: list
     elements: dict
     suboptions:
@@ -188,7 +196,7 @@ options:
       state:
         description:
           - Whether the rule is active. V(disabled) stores the rule without applying it.
-          - V(logged) applies the rule and logs matching packets in the C(ovn-controller) log of the chassis, under the name
+          - V(logged) applies the rule and logs matching packets in the C(ovn-controller) log of the chassis. The log entries are named
             C(GROUP-egress-INDEX), where GROUP is the ACL's port group and INDEX is the position of the rule, counted from 0.
         type: str
         choices:
@@ -198,20 +206,23 @@ options:
         default: enabled
       source:
         description:
-          - The source addresses that the rule matches. A packet must match one of them. If omitted, the rule matches any source.
+          - The source addresses that the rule matches. A packet must match at least one list item. If omitted, the rule matches any source.
           - An item can be an IP address, a network in CIDR notation, a range such as V(10.0.0.10-10.0.0.19), or an address set (V($NAME)).
           - ACL names and items that start with V(@) are not allowed, because the source of an egress rule is the instance itself.
         type: list
         elements: str
       destination:
         description:
-          - The destinations that the rule matches. A packet must match one of them. If omitted, the rule matches any destination.
+          - The destinations that the rule matches. A packet must match at least one list item. If omitted, the rule matches any
+            destination.
           - An item can be an IP address, a network in CIDR notation, or a range such as V(10.0.0.10-10.0.0.19).
-          - The name of an ACL matches the NICs that have that ACL in the instance's own network and in its peer networks.
+          - An item can also be the name of an ACL. It matches the NICs that use the named ACL, in the instance's own network and in peered
+            networks.
           - V($NAME) matches the addresses in an address set, see M(overlay.ovn.network_address_set).
-          - V(@internal) matches the instance's own network. V(@external) matches everything beyond its router, including peer networks.
-          - V(@NETWORK/TARGET) matches the network TARGET, which must be a peer of NETWORK, see M(overlay.ovn.network_peer). An ACL
-            with such a rule can only be used in NETWORK.
+          - V(@internal) matches the instance's own network. V(@external) matches everything outside that network, including peered
+            networks.
+          - V(@NETWORK/TARGET) matches the network named TARGET, which must be peered with the network named NETWORK through
+            M(overlay.ovn.network_peer). An ACL with such a rule can only be used in NETWORK.
         type: list
         elements: str
       protocol:
@@ -251,7 +262,7 @@ options:
         type: str
   user:
     description:
-      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+      - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
     type: dict
 seealso:
   - module: overlay.ovn.network
@@ -316,8 +327,8 @@ commands:
   sample: ["ovn-nbctl \\", "  -- set ACL 7d0c action=drop"]
 diff:
   description:
-    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
-      value.
+    - The before and after values of each changed resource (such as a network or NIC) and then of each changed database row. Check mode
+      returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -326,8 +337,9 @@ plan:
   description:
     - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
       value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
-    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
+    - The key C(kinds) counts the changes by type. The key C(names) lists up to 20 names for each of the three actions. The key C(text) is a
+      one-line summary.
+    - C(plan.entries) has the same keys, but counts resources, such as networks and NICs, instead of database rows.
   returned: success
   type: dict
   sample:
@@ -343,7 +355,7 @@ port_group:
   type: str
   sample: overlay_acl_web
 previous:
-  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  description: The configuration from before the change. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """

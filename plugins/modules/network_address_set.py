@@ -48,7 +48,7 @@ options:
     elements: str
   user:
     description:
-      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+      - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
     type: dict
 seealso:
   - module: overlay.ovn.network_acl
@@ -99,8 +99,8 @@ commands:
   sample: ["ovn-nbctl \\", "  -- set Address_Set 4f1c addresses=198.18.64.0/24"]
 diff:
   description:
-    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
-      value.
+    - The before and after values of each changed resource (such as a network or NIC) and then of each changed database row. Check mode
+      returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -113,8 +113,9 @@ plan:
   description:
     - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
       value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
-    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
+    - The key C(kinds) counts the changes by type. The key C(names) lists up to 20 names for each of the three actions. The key C(text) is a
+      one-line summary.
+    - C(plan.entries) has the same keys, but counts resources, such as networks and NICs, instead of database rows.
   returned: success
   type: dict
   sample:
@@ -125,7 +126,7 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 previous:
-  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  description: The configuration from before the change. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """

@@ -39,21 +39,21 @@ options:
     type: int
   inport:
     description:
-      - The name of the logical switch port on which the network function receives request packets for V(from-lport) ACLs and reply packets
-        for V(to-lport) ACLs.
+      - The name of the logical switch port that connects to the input side of the network function.
+      - A V(from-lport) ACL redirects request packets to this port. A V(to-lport) ACL redirects reply packets to this port.
       - Required when creating the network function.
     type: str
   outport:
     description:
-      - The name of the logical switch port on which the network function receives request packets for V(to-lport) ACLs and reply packets
-        for V(from-lport) ACLs. Must differ from O(inport).
+      - The name of the logical switch port that connects to the output side of the network function. Must differ from O(inport).
+      - A V(to-lport) ACL redirects request packets to this port. A V(from-lport) ACL redirects reply packets to this port.
       - Required when creating the network function.
     type: str
   health_check:
     description:
       - The health check that monitors the network function. Without a health check, OVN assumes that the function is healthy.
-      - OVN sends probes through the function from V(svc_monitor_ip) to V(svc_monitor_ip_dst). Set both keys in the
-        O(overlay.ovn.nb_global#module:options) of M(overlay.ovn.nb_global), or no probes are sent.
+      - OVN sends probes only if you set their source address (V(svc_monitor_ip)) and destination address (V(svc_monitor_ip_dst)). Set both
+        keys in the O(overlay.ovn.nb_global#module:options) of M(overlay.ovn.nb_global).
     type: dict
     suboptions:
       name:
@@ -65,9 +65,9 @@ options:
           - The timing and thresholds of the health check.
           - V(interval) is the time between probes, in seconds. The default is V(5).
           - V(timeout) is the time after which a probe fails, in seconds. The default is V(3).
-          - V(success_count) is the number of consecutive successful probes after which the target is considered online. The default is
-            V(1).
-          - V(failure_count) is the number of failed probes after which the target is considered offline. The default is V(1).
+          - V(success_count) is the number of consecutive successful probes after which the network function is considered online. The
+            default is V(1).
+          - V(failure_count) is the number of failed probes after which the network function is considered offline. The default is V(1).
           - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
         type: dict
       external_ids:
@@ -135,7 +135,8 @@ plan:
   description:
     - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
       value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - The key C(kinds) counts the changes by table. The key C(names) lists up to 20 row names for each of the three actions. The key C(text)
+      is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -146,8 +147,9 @@ plan:
     names: {add: ["Network_Function firewall1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Network_Function firewall1)."
 previous:
-  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
-    M(overlay.ovn.topology).
+  description:
+    - The configuration from before the change. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology)
+      option of M(overlay.ovn.topology).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """

@@ -132,7 +132,8 @@ plan:
   description:
     - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
       value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - The key C(kinds) counts the changes by table. The key C(names) lists up to 20 row names for each of the three actions. The key C(text)
+      is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -143,8 +144,9 @@ plan:
     names: {add: ["Network_Function_Group firewalls"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Network_Function_Group firewalls)."
 previous:
-  description: Rollback data. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology) option of
-    M(overlay.ovn.topology).
+  description:
+    - The configuration from before the change. To undo the change, pass this dictionary as the O(overlay.ovn.topology#module:topology)
+      option of M(overlay.ovn.topology).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """

@@ -15,11 +15,17 @@ description:
     change.
   - An external listen address is reachable from the uplink, from other networks and from the network's own instances.
   - In OVN, a network load balancer consists of the load balancers C(BASE-lb-ADDRESS-tcp) and C(BASE-lb-ADDRESS-udp), where BASE is the
-    network's base name. They are attached to the network's router and switch.
+    network's name prefix (C(base_name)). They are attached to the network's router and switch.
   - The OVN load balancers are also attached to the switch of a peer network if the listen address is internal, or if the peer uses the same
     uplink without NAT and without anycast routes. The peer's egress ACL rules then see the target address.
   - Health checks are sent from the last usable address of the subnet, which is then reserved. If the network has C(flavor=lxd) and OVN is
     version 25.09.90 or later, they are sent from the router's address instead, and ACLs must allow that address.
+notes:
+  - On an uplink with C(ovn_ingress_mode=l2proxy), the router answers ARP and neighbor discovery requests for O(listen_address), even if the
+    address is outside the uplink's subnet.
+  - A new O(listen_address) cannot be the uplink's network or broadcast address.
+  - No other port forward, load balancer, router or NIC on the uplink may use O(listen_address). Sharing is allowed only on an uplink that
+    has C(ovn_ingress_mode=routed) and enables anycast (C(ipv4_routes_anycast) or C(ipv6_routes_anycast)).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -39,19 +45,16 @@ options:
   listen_address:
     description:
       - The IP address on which the load balancer receives traffic. The address identifies the load balancer within its network.
-      - An external listen address must be within the uplink's C(ipv4_routes) or C(ipv6_routes), or be the uplink address of the network's
-        router. A new listen address cannot be the uplink's network or broadcast address.
-      - An unused address in the network's own subnet creates an internal load balancer, which only the network and its peers can reach.
+      - For access from outside, use an address in the uplink's C(ipv4_routes) or C(ipv6_routes). You can also use the address that the
+        network's router has on the uplink.
+      - For access only from the network and its peered networks, use a free address in the network's own subnet.
       - V(0.0.0.0) or V(::) allocates the first free address from the uplink's routes. Later runs keep the allocated address.
-      - On an uplink with C(ovn_ingress_mode=l2proxy), the router answers ARP and neighbor discovery requests for the listen address, even
-        if the address is outside the uplink's subnet.
-      - No other forward, load balancer, router or NIC on the uplink may use the listen address, unless the uplink is routed and has
-        C(ipv4_routes_anycast) or C(ipv6_routes_anycast) enabled.
     type: str
     required: true
   volatile_listen_address:
     description:
-      - The actual listen address to use when O(listen_address) is V(0.0.0.0) or V(::). By default the address is allocated automatically.
+      - The IP address to assign when O(listen_address) requests automatic allocation with V(0.0.0.0) or V(::). If omitted, the module
+        chooses a free address.
     type: str
   description:
     description:
@@ -59,7 +62,7 @@ options:
     type: str
   user:
     description:
-      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+      - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
     type: dict
   backends:
     description:
@@ -79,8 +82,8 @@ options:
         required: true
       target_port:
         description:
-          - The destination ports on the backend. Specify a single port, or one for each listen port in the same order. The default is the
-            listen ports.
+          - The destination ports on the backend. Specify a single port, or one for each listen port in the same order. By default, traffic
+            keeps the port number on which it arrived.
         type: list
         elements: str
       description:
@@ -187,7 +190,7 @@ options:
     suboptions:
       protocol:
         description:
-          - The transport protocol of the listen ports.
+          - The transport protocol of the ports to listen on.
         type: str
         choices: [tcp, udp]
         required: true
@@ -262,8 +265,8 @@ commands:
   sample: ["ovn-nbctl \\", "  -- set Load_Balancer 7d0c 'vips:\"198.18.2.10:80\"=\"10.1.1.10:80\"'"]
 diff:
   description:
-    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
-      value.
+    - The before and after values of each changed resource (such as a network or NIC) and then of each changed database row. Check mode
+      returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -272,8 +275,9 @@ plan:
   description:
     - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
       value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
-    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
+    - The key C(kinds) counts the changes by type. The key C(names) lists up to 20 names for each of the three actions. The key C(text) is a
+      one-line summary.
+    - C(plan.entries) has the same keys, but counts resources, such as networks and NICs, instead of database rows.
   returned: success
   type: dict
   sample:
@@ -289,7 +293,7 @@ listen_address:
   type: str
   sample: 198.18.2.10
 previous:
-  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  description: The configuration from before the change. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """

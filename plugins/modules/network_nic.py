@@ -22,6 +22,9 @@ description:
   - The port keeps its UUID across updates. The NIC keeps its allocated IPv4 address as long as the address is within the network's subnet
     and DHCP ranges, even if the NIC is moved, is disabled or gets another MAC address.
   - Each task must specify the complete NIC. An omitted option is reset to its default, even if an earlier task set it.
+notes:
+  - Automatic IPv4 allocation skips the first host address and the broadcast address of the subnet. It also skips the addresses of the
+    router, other ports, port forwards, load balancers and health checks. If no address is free, the task fails without changing anything.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -40,7 +43,8 @@ options:
     required: true
   base_name:
     description:
-      - The prefix of the names of the network's OVN objects, such as V(lxd-net5). Set it to take over a port that LXD or Incus created.
+      - The name prefix of the logical switch and other OVN objects of the NIC's network, such as V(lxd-net5).
+      - Set this option only to take over a logical switch port that LXD or Incus created.
     type: str
   instance:
     description:
@@ -49,13 +53,14 @@ options:
     required: true
   instance_id:
     description:
-      - The instance identifier in the logical switch port name C(BASE-instance-ID-NAME). The default is O(instance). LXD and Incus use the
-        instance's UUID.
+      - The identifier of the instance to use in the name of the NIC's logical switch port (ID in C(BASE-instance-ID-NAME)). The default is
+        the value of O(instance).
+      - To take over a port that LXD or Incus created, specify the UUID of the instance.
     type: str
   name:
     description:
       - The name of the NIC inside the instance.
-      - An instance can have one regular NIC per network, plus any number of VLAN NICs nested in it, see O(nested).
+      - An instance can have one regular NIC per network, plus any number of VLAN subinterfaces of that NIC (see O(nested)).
     type: str
     default: eth0
   enabled:
@@ -63,8 +68,8 @@ options:
       - Whether the NIC is active. Set this to V(false) for a stopped instance.
       - A disabled NIC keeps its port and IP addresses. Its DNS record, routes and port group memberships are removed until it is enabled
         again.
-      - In a network with C(flavor=incus), a disabled NIC with O(requested_chassis) keeps its DNS record, port group memberships and
-        bandwidth limits, as in Incus.
+      - In a network with C(flavor=incus), a disabled NIC that is assigned to a host with O(requested_chassis) also keeps its DNS record,
+        port group memberships and bandwidth limits.
     type: bool
     default: true
   hwaddr:
@@ -74,15 +79,14 @@ options:
   ipv4_address:
     description:
       - A static IPv4 address for the NIC, within the network's subnet. The network must have C(ipv4_dhcp) enabled or use C(flavor=incus).
-      - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, O(ipv6_address) must then be an address or V(none).
-      - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges) or subnet. Allocation skips the first host
-        address, the broadcast address, and addresses used by the router, other ports, forwards, load balancers and health checks.
-      - If no IPv4 address is free, the task fails without changing anything.
+      - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, you must then also set O(ipv6_address), either to an address
+        or to V(none).
+      - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges), which default to the whole subnet.
     type: str
   ipv6_address:
     description:
-      - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. In a dual-stack network, both require O(ipv4_address) to
-        be an address or V(none).
+      - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. If you set this option in a dual-stack network, you must
+        also set O(ipv4_address).
       - For a static IPv6 address, the network must have C(ipv6_dhcp_stateful) enabled or use C(flavor=incus).
       - If this option is omitted, the NIC gets the EUI-64 IPv6 address derived from its MAC address.
       - IPv6 addresses are assigned automatically only in a /64 subnet. In other subnets, options such as O(ipv6_routes) require a static
@@ -91,12 +95,14 @@ options:
   ipv4_address_external:
     description:
       - The IPv4 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-      - The address must be the listen address of a forward or load balancer in the same network, which does not need to have targets.
+      - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without targets is
+        enough.
     type: str
   ipv6_address_external:
     description:
       - The IPv6 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-      - The address must be the listen address of a forward or load balancer in the same network, which does not need to have targets.
+      - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without targets is
+        enough.
     type: str
   ipv4_routes:
     description:
@@ -111,19 +117,19 @@ options:
   ipv4_routes_external:
     description:
       - IPv4 prefixes to route to the NIC and to make reachable from the uplink.
-      - The prefixes must be within the uplink's C(ipv4_routes) and outside its C(ipv4_ovn_ranges). No other resource may use them unless
-        the uplink has anycast routes.
-      - With C(ovn_ingress_mode=l2proxy), the router answers ARP requests for each address, and a prefix is limited to 64 addresses
-        (C(/26)).
+      - The prefixes must be within the uplink's C(ipv4_routes) and outside its C(ipv4_ovn_ranges). They must not be in use elsewhere on the
+        uplink, unless the uplink allows anycast.
+      - If the uplink has C(ovn_ingress_mode=l2proxy), the router answers ARP requests for each address, and a prefix is limited to 64
+        addresses (C(/26)).
     type: list
     elements: str
   ipv6_routes_external:
     description:
       - IPv6 prefixes to route to the NIC and to make reachable from the uplink.
-      - The prefixes must be within the uplink's C(ipv6_routes) and outside its C(ipv6_ovn_ranges). No other resource may use them unless
-        the uplink has anycast routes.
-      - With C(ovn_ingress_mode=l2proxy), the router answers neighbor discovery requests for each address, and a prefix is limited to 64
-        addresses (C(/122)).
+      - The prefixes must be within the uplink's C(ipv6_routes) and outside its C(ipv6_ovn_ranges). They must not be in use elsewhere on the
+        uplink, unless the uplink allows anycast.
+      - If the uplink has C(ovn_ingress_mode=l2proxy), the router answers neighbor discovery requests for each address, and a prefix is
+        limited to 64 addresses (C(/122)).
     type: list
     elements: str
   dns_domain:
@@ -150,18 +156,19 @@ options:
     type: int
   nested:
     description:
-      - The name of a parent NIC that carries this NIC's traffic, tagged with the VLAN ID O(vlan). The parent must belong to the same
-        instance and network.
+      - Makes this NIC a VLAN subinterface of the named parent NIC. The parent carries the traffic, tagged with the VLAN ID in O(vlan). The
+        parent must belong to the same instance and network.
     type: str
   vlan:
     description:
-      - The VLAN ID of a nested NIC on its parent NIC, from V(1) to V(4095).
+      - The VLAN ID, from V(1) to V(4095), if this NIC is a VLAN subinterface of the parent NIC named in O(nested).
     type: int
   requested_chassis:
     description:
-      - The system ID of the only chassis that may bind the NIC's port. By default, any chassis that has the interface may bind it.
+      - The system ID of the chassis (host) that runs the instance. OVN activates the NIC's logical port only on that chassis. By default,
+        OVN activates the port on any chassis where the NIC is attached.
       - To migrate an instance, change this option once the instance is running on the new host. The port moves immediately.
-      - With O(state=absent), the NIC is kept if it has since been assigned to a different chassis.
+      - With O(state=absent), the NIC is not deleted if it is currently assigned to a chassis other than this one.
     type: str
   security_acls:
     description:
@@ -195,7 +202,7 @@ options:
     default: false
   user:
     description:
-      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+      - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
     type: dict
 seealso:
   - module: overlay.ovn.network
@@ -262,8 +269,8 @@ commands:
   sample: ["ovn-nbctl \\", "  -- destroy DNS 7d0c"]
 diff:
   description:
-    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
-      value.
+    - The before and after values of each changed resource (such as a network or NIC) and then of each changed database row. Check mode
+      returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -272,8 +279,9 @@ plan:
   description:
     - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
       value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
-    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
+    - The key C(kinds) counts the changes by type. The key C(names) lists up to 20 names for each of the three actions. The key C(text) is a
+      one-line summary.
+    - C(plan.entries) has the same keys, but counts resources, such as networks and NICs, instead of database rows.
   returned: success
   type: dict
   sample:
@@ -309,7 +317,7 @@ ipv6_address:
   type: str
   sample: fd42:10:1:0:216:3eff:fe12:3456
 previous:
-  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  description: The configuration from before the change. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """

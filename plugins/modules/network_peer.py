@@ -34,8 +34,8 @@ options:
     required: true
   target_network:
     description:
-      - The name of the second network of the peering. The subnets of the two networks must not overlap with each other or with those of
-        their other peers.
+      - The name of the second network of the peering. The subnets of the two networks must not overlap. They also must not overlap with any
+        network that is already peered with either of the two.
     type: str
     required: true
   description:
@@ -44,7 +44,7 @@ options:
     type: str
   user:
     description:
-      - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+      - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
     type: dict
 seealso:
   - module: overlay.ovn.network
@@ -76,8 +76,8 @@ commands:
   sample: ["ovn-nbctl \\", "  -- set Logical_Router_Port 7d0c 'mac=\"00:16:3e:aa:bb:cc\"'"]
 diff:
   description:
-    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
-      value.
+    - The before and after values of each changed resource (such as a network or NIC) and then of each changed database row. Check mode
+      returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -86,8 +86,9 @@ plan:
   description:
     - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
       value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
-    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
+    - The key C(kinds) counts the changes by type. The key C(names) lists up to 20 names for each of the three actions. The key C(text) is a
+      one-line summary.
+    - C(plan.entries) has the same keys, but counts resources, such as networks and NICs, instead of database rows.
   returned: success
   type: dict
   sample:
@@ -98,7 +99,7 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 previous:
-  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  description: The configuration from before the change. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
 """

@@ -76,7 +76,7 @@ options:
         type: str
       entries:
         description:
-          - The DNS resource records for the name, each with a type and a value.
+          - The DNS resource records to publish under this record name, each with a type and a value.
         type: list
         elements: dict
         required: true
@@ -144,7 +144,8 @@ diff:
 plan:
   description:
     - Summary of the files that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - The key C(kinds) counts the changes by type. The key C(names) lists up to 20 names for each of the three actions. The key C(text) is a
+      one-line summary.
   returned: success
   type: dict
   sample:

@@ -20,6 +20,9 @@ description:
     repeat existing resources. Dependent objects are updated automatically, such as the routes to a peer whose subnet changes.
   - Each listed resource must be specified completely. An omitted option is reset to its default, even if an earlier task set it.
   - NICs without static addresses get their addresses and DNS records in the same transaction, as described in M(overlay.ovn.network_nic).
+notes:
+  - O(prune) never deletes a resource that a remaining resource depends on. Resources that an earlier release of the collection created
+    without an O(origin) label are reported but never deleted.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -35,13 +38,14 @@ options:
   uplinks:
     description:
       - The uplinks (external physical networks) to manage. Each item accepts the suboptions of O(overlay.ovn.network#module:uplinks).
-      - An uplink is stored independently of its networks. It is deleted when its item has C(state=absent) and no network uses it.
+      - Deleting a network does not delete its uplink. To delete an uplink that no network uses, set C(state=absent) on its list item.
     type: list
     elements: dict
   networks:
     description:
       - The networks to manage. Each item accepts the network options of M(overlay.ovn.network).
-      - An item without the C(network) key has no uplink. Unlike in LXD, the uplink is never selected automatically.
+      - The C(network) key of an item names the uplink to connect to. Without that key, the network is isolated. The uplink is never
+        selected automatically.
     type: list
     elements: dict
   network_address_sets:
@@ -76,120 +80,135 @@ options:
     elements: dict
   purge:
     description:
-      - Whether to delete all resources that belong to O(owner) and are not listed in the task. An uplink is kept while a network uses it.
+      - Whether to delete all networks, NICs and other resources that were created with the same O(owner) value but are not listed in this
+        task. An uplink is kept while a network uses it.
     type: bool
     default: false
   origin:
     description:
-      - Name of the source that defines the listed resources, such as an inventory. It is stored in C(external_ids:overlay_origin)
-        and used by O(prune). A resource can override it with its own key C(origin).
-      - If not set, existing resources keep their origin and new ones get the origin V(task).
+      - A label that records where the resources in this task are defined, such as the name of an inventory. O(prune) deletes only resources
+        that have the same label.
+      - The label is stored in C(external_ids:overlay_origin). To label one resource differently, set the key C(origin) on its list item.
+      - If not set, existing resources keep their label and new resources get the label V(task).
     type: str
   prune:
     description:
-      - Report, and optionally delete, resources of O(owner) and O(origin) that the task does not list. They are returned in RV(orphans).
-      - Resources without a stored origin, which an earlier release created, are reported but never deleted. A resource is also kept
-        while a remaining resource depends on it.
+      - Finds networks, NICs and other resources that you have removed from the task but that still exist in OVN, and optionally deletes
+        them. The resources are returned in RV(orphans).
+      - Only resources that have the same O(owner) and O(origin) values can be deleted.
       - Requires O(origin). Cannot be combined with O(purge).
     type: dict
     suboptions:
       delete:
         description:
-          - Delete the unlisted resources in the same transaction as the other changes, subject to O(max_deletes) and O(allow_empty).
+          - Whether to delete the resources that the task no longer lists, instead of only reporting them.
+          - The deletions are part of the task's single transaction. The safety limits O(max_deletes) and O(allow_empty) apply.
         type: bool
         default: false
       types:
         description:
-          - Resource types that may be pruned. By default all types may be pruned.
+          - The types of resources that may be deleted when the task no longer lists them. The default is all types.
         type: list
         elements: str
         choices: [uplinks, networks, network_address_sets, network_acls, network_forwards, network_load_balancers, network_peers, network_nics]
       chassis:
         description:
-          - Chassis whose NICs may be pruned. A NIC with a different C(requested_chassis) is kept. By default NICs on any chassis may be pruned.
+          - Limits the deletion of NICs that the task no longer lists to these chassis (hosts). A NIC whose C(requested_chassis) names
+            another chassis is kept. The default is all chassis.
         type: list
         elements: str
   max_deletes:
     description:
-      - The maximum number of resources that O(purge) or O(prune) may delete, as a count such as V(10) or a percentage such as V(20%). The
-        percentage refers to the resources of O(owner) for O(purge), and to those of O(origin) for O(prune).
+      - The maximum number of resources that O(purge) or O(prune) may delete, as a count such as V(10) or a percentage such as V(20%).
+      - With O(purge), a percentage is relative to all resources that have the task's O(owner) value. With O(prune), it is relative to all
+        resources that have the task's O(origin) value.
       - If the limit would be exceeded, the task fails without changing anything. By default there is no limit.
     type: str
   ignore:
     description:
-      - Wildcard patterns for resources that O(purge) and O(prune) neither delete nor report, such as V(network lab-*) or V(NIC net1 *).
+      - Wildcard patterns for resources that O(purge) and O(prune) must not delete or report. A pattern matches the resource type followed
+        by the name, such as V(network lab-*) or V(NIC net1 *).
     type: list
     elements: str
   allow_empty:
     description:
-      - Allow O(purge) or O(prune) to delete resources when the task lists none, which deletes all resources of O(owner) or O(origin).
+      - Whether O(purge) and O(prune) may delete resources even if the task lists no resources at all.
+      - Such a task deletes every resource that has the same O(owner) value (with O(purge)) or O(origin) value (with O(prune)).
     type: bool
     default: false
   adopt:
     description:
-      - Whether to take over the existing OVN objects of listed resources that another system, such as LXD or Incus, created.
+      - Whether to take over OVN objects that another system, such as LXD or Incus, created. Applies only to the networks and other
+        resources that the task lists.
     type: bool
     default: false
   force:
     description:
-      - Allow deleting a network together with its remaining NICs, forwards, load balancers and peerings.
-      - Also allow a change of C(ipv4_dhcp_ranges) or of a router's address that releases automatically assigned NIC addresses. This risks
-        duplicate addresses, because a released address can go to another NIC while the instance still holds its DHCP lease.
+      - Whether to allow deleting a network that still has NICs, port forwards, load balancers or peerings. These resources are deleted with
+        the network.
+      - V(true) also lets you change C(ipv4_dhcp_ranges) or a router's address even if NICs lose their automatically assigned addresses as a
+        result. This risks duplicate addresses until the old DHCP leases expire.
     type: bool
     default: false
   backup:
     description:
-      - Whether to save an undo record on the host that runs the task, so that the change can be rolled back with O(rollback).
-      - The undo record contains the previous configuration of the changed resources and lists new resources as absent.
+      - Whether to save the previous configuration in a backup file (undo record), so that you can undo the change with O(rollback). The
+        file is written on the host that runs the task.
+      - The file covers only the resources that the task changes. Resources that the task creates are recorded as absent, so a rollback
+        deletes them.
     type: bool
     default: false
   return_previous:
     description:
-      - Whether to return rollback data in RV(previous). This does not require O(backup).
+      - Whether to return the configuration from before the change in RV(previous). A later task can apply that value to undo the change,
+        even if O(backup) is disabled.
     type: bool
     default: false
   backup_dir:
     description:
-      - The directory that holds the undo records, on the host that runs the task.
+      - The directory for the backup files that O(backup) saves for each change, on the host that runs the task.
     type: path
     default: /var/lib/overlay-ovn/backups
   backup_keep:
     description:
-      - The number of undo records to keep in O(backup_dir). The oldest records are deleted first.
+      - The number of backup files to keep in O(backup_dir). Each file covers one change. The oldest files are deleted first.
     type: int
     default: 50
   backup_comment:
     description:
-      - A comment to save in the undo record, such as the author of the change.
+      - A comment to store in the backup file that O(backup) saves, such as the author of the change.
     type: str
   restore:
     aliases: [rollback]
     description:
-      - Roll back a change that was saved with O(backup). The preferred name of this option is C(rollback).
-      - Use V(last) for the most recent change, or the file name of an undo record. For an unknown name, the error lists the available
-        records.
-      - The undo record takes the place of the task's resource lists. Later modifications of the resources in the record are also reverted.
+      - The change to undo, which an earlier task must have made with O(backup) enabled. The preferred name of this option is C(rollback).
+      - Use V(last) for the most recent change, or the name of a backup file in O(backup_dir). If the file does not exist, the error message
+        lists the available files.
+      - The module applies the backup file instead of options such as O(networks). Each resource in the file returns to its saved
+        configuration, even if other tasks have modified the resource since.
     type: str
   uplink_addresses:
     description:
-      - The previous uplink addresses of each network's router, by network name. This option is part of the rollback data in RV(previous).
+      - The uplink IP addresses to give back to each network's router during a rollback, keyed by network name. You do not normally write
+        this option yourself, because the RV(previous) return value includes it.
       - A router gets its previous addresses back if they are free and within the uplink's ranges.
     type: dict
   nic_addresses:
     description:
-      - The previous IPv4 address of each NIC, by logical switch port name. This option is part of the rollback data in RV(previous).
+      - The IPv4 address to give back to each NIC during a rollback, keyed by logical switch port name. You do not normally write this
+        option yourself, because the RV(previous) return value includes it.
       - A NIC gets its previous address back if the address is free and within the network's subnet and DHCP ranges.
     type: dict
   restore_since:
     aliases: [rollback_since]
     description:
-      - Whether O(rollback) also rolls back all changes made after the selected one, in one transaction. The preferred name of this option
-        is C(rollback_since).
+      - Whether to undo both the change named in O(rollback) and every saved change that is newer, in one transaction. The preferred name of
+        this option is C(rollback_since).
     type: bool
     default: false
   graph:
     description:
-      - Return a diagram of the resulting networks in this format, with added, changed and deleted objects highlighted.
+      - The format in which to return a diagram of the networks after the change. The diagram highlights added, changed and deleted objects.
         M(overlay.ovn.topology_graph) describes the formats.
       - The diagram is generated from temporary copies of the databases, so it is also available in check mode.
     type: str
@@ -199,10 +218,10 @@ options:
       - mermaid
   unmet:
     description:
-      - The action to take if the change would violate one of the reachability O(expectations). V(fail) fails the task without changing
-        anything. V(warn) applies the change with a warning.
-      - Expectations are evaluated before anything is written, by simulating the change on temporary copies of both databases with a
-        separate C(ovn-northd). The simulation takes a few seconds and requires the OVN programs of a central host.
+      - The action to take if the change would make one of the connectivity checks in O(expectations) fail. V(fail) fails the task without
+        changing anything. V(warn) applies the change with a warning.
+      - The checks run before anything is written, on temporary copies of the northbound and southbound databases. They take a few seconds
+        and need C(ovn-northd) and the other programs that are installed on an OVN central host.
     type: str
     choices:
       - fail
@@ -290,8 +309,8 @@ commands:
   sample: ["ovn-nbctl \\", "  -- set Logical_Router_Port 7d0c 'mac=\"00:16:3e:aa:bb:cc\"'"]
 diff:
   description:
-    - The before and after values of each changed resource, followed by those of each changed database row. Check mode returns the same
-      value.
+    - The before and after values of each changed resource (such as a network or NIC) and then of each changed database row. Check mode
+      returns the same value.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -300,8 +319,9 @@ plan:
   description:
     - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
       value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
-    - C(plan.entries) summarizes the changed resources, such as networks and NICs, in the same format.
+    - The key C(kinds) counts the changes by type. The key C(names) lists up to 20 names for each of the three actions. The key C(text) is a
+      one-line summary.
+    - C(plan.entries) has the same keys, but counts resources, such as networks and NICs, instead of database rows.
   returned: success
   type: dict
   sample:
@@ -312,35 +332,45 @@ plan:
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
 previous:
-  description: Rollback data. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
+  description: The configuration from before the change. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
 orphans:
-  description: Resources of O(origin), or without a stored origin, that the task does not list.
+  description:
+    - The networks, NICs and other resources that exist in OVN but are not listed in the task. Resources that have a different
+      O(origin) value are not included.
   returned: with O(prune)
   type: list
   elements: dict
   contains:
     type:
-      description: Resource type, as in O(prune.types).
+      description: The type of the resource, such as V(networks). The possible values are the choices of O(prune.types).
       type: str
       sample: network_nics
     name:
-      description: The values that identify the resource, separated by spaces.
+      description:
+        - The name of the resource. A name with several parts, such as the network, instance and interface of a NIC, has spaces between the
+          parts.
       type: str
       sample: net1 c1 eth0
     label:
-      description: Resource type and name as shown in summaries and matched by O(ignore).
+      description:
+        - The resource type followed by the resource name. Change summaries show this text, and the patterns in O(ignore) are matched
+          against it.
       type: str
       sample: NIC net1 c1 eth0
     status:
       description:
-        - V(deleted) if the task deletes the resource.
-        - Otherwise the reason for keeping it, which is V(reported) without O(prune.delete), V(unknown_origin), V(in_use),
-          V(type_excluded) by O(prune.types), or V(chassis_excluded) by O(prune.chassis).
+        - What happened to the resource that the task no longer lists. V(deleted) means that the task deleted it. Any other value is the
+          reason why it was kept.
+        - V(reported) means that O(prune.delete) is disabled.
+        - V(unknown_origin) means that the resource was created without an O(origin) label.
+        - V(in_use) means that another resource depends on it.
+        - V(type_excluded) means that its type is not in O(prune.types).
+        - V(chassis_excluded) means that it is a NIC on a chassis that is not in O(prune.chassis).
       type: str
     used_by:
-      description: Label of a remaining resource that depends on this one.
+      description: The type and name of another resource that still uses this resource and prevents its deletion.
       returned: for the status V(in_use)
       type: str
     lsp:
@@ -352,7 +382,7 @@ orphans:
       returned: for NICs with C(requested_chassis)
       type: str
 backup_file:
-  description: The path of the undo record that the task saved.
+  description: The path of the backup file with which you can roll back this change.
   returned: when O(backup=true) and the task wrote a change
   type: str
   sample: /var/lib/overlay-ovn/backups/2026-12-21T11-30-05-301174Z.json
@@ -362,7 +392,8 @@ graph:
   type: str
 expectations:
   description:
-    - The result of each item of O(expectations) with the change applied, in the format that M(overlay.ovn.reachability) returns.
+    - The result of each connectivity check in O(expectations), as simulated for the changed networks, in the format that
+      M(overlay.ovn.reachability) returns.
     - The additional key C(changes) lists up to 20 connections whose result differs because of the change.
   returned: with O(expectations)
   type: list
@@ -383,7 +414,7 @@ networks:
       type: str
       sample: internet
     base_name:
-      description: The prefix of the names of the network's OVN objects.
+      description: The name prefix of the network's logical router, logical switches and other OVN objects.
       type: str
       sample: overlay-net1
     hwaddr:
@@ -412,7 +443,8 @@ networks:
       sample: fd42:18:1::100
 network_nics:
   description:
-    - The values that M(overlay.ovn.nics) needs to attach each NIC in O(network_nics) on its host. Deleted NICs are omitted.
+    - The logical port name, addresses and MTU of each NIC in O(network_nics). M(overlay.ovn.nics) needs these values to attach the NICs on
+      their hosts. Deleted NICs are omitted.
   returned: success
   type: list
   elements: dict

@@ -23,7 +23,7 @@ extends_documentation_fragment:
 options:
   names:
     description:
-      - Limit the result to the networks with these names and their resources.
+      - Limit the result to the named networks and the resources that belong to them, such as NICs.
     type: list
     elements: str
   instances:
@@ -37,19 +37,22 @@ options:
     type: str
   strangers:
     description:
-      - Whether to report unmanaged rows that are attached to the switches, routers and port groups of the networks.
-      - With O(sb_connection), incorrect MAC bindings that routers have learned are also reported.
+      - Whether to report database rows, such as ports or ACLs, that were added to the networks' switches, routers and port groups by hand
+        or by other tools.
+      - If O(sb_connection) is set, the module also reports incorrect ARP and neighbor entries (MAC bindings) of the routers.
     type: bool
     default: false
   membership:
     description:
-      - Also return the chassis and their gateway memberships in RV(membership). This requires O(sb_connection).
+      - Whether to also return, in RV(membership), each chassis and the routers for which it can act as a gateway. This requires
+        O(sb_connection).
     type: bool
     default: false
   document_only:
     description:
-      - Whether to return only the stored configuration (RV(document)) and RV(pending). This skips drift detection, which takes most of the
-        task's time.
+      - Whether to return only the network configuration that is stored in the database (RV(document)) and the list of OVN components that
+        are still applying a change (RV(pending)).
+      - V(true) is much faster, because the module does not check the database for manual changes.
     type: bool
     default: false
   sb_connection:
@@ -85,33 +88,37 @@ document:
     networks:
       - {name: db, network: internet, ipv4_address: 10.1.2.1/24, ipv6_address: none, ipv4_nat: true}
 membership:
-  description: The return values C(chassis), C(gateways) and C(evacuated) of M(overlay.ovn.chassis_membership_info).
+  description:
+    - The chassis and the routers for which they can act as gateways. The keys C(chassis), C(gateways) and C(evacuated) have the same format
+      as in M(overlay.ovn.chassis_membership_info).
   returned: when O(membership=true)
   type: dict
 pending:
   description:
-    - The parts of OVN that have not yet processed the last change that a task waited for.
-    - V(sb) stands for ovn-northd, and V(hv) for at least one chassis.
+    - The OVN components that are still applying a configuration change. Only changes from tasks that used the C(wait) option are tracked.
+    - V(sb) means that ovn-northd has not finished. V(hv) means that at least one chassis has not finished.
   returned: when O(document_only=true)
   type: list
   elements: str
 drift:
   description:
-    - The differences between the database rows and the stored configuration, as the diff that applying RV(document) would produce. Empty if
-      there is no drift.
-    - The key C(whose) of each item names the row's owner and resource, and any other system that has tagged the row.
+    - The database rows that no longer match the stored network configuration (RV(document)), for example after manual edits. Each item is a
+      diff from the current row to the configured row. Empty if there is no drift.
+    - The key C(whose) of each item names the owner of the row and the resource, such as a network, that the row belongs to. It also names
+      any other system that has tagged the row.
   returned: unless O(document_only=true)
   type: list
   elements: dict
 format_updates:
   description:
-    - Row changes that are pending because an earlier release of the collection wrote the resources, in the same form as RV(drift).
-    - These are not manual changes and are not listed in RV(drift). Applying the configuration again performs them.
+    - The updates that database rows need because an earlier release of this collection wrote them in an older format. Each item is a diff,
+      as in RV(drift).
+    - The updates do not count as drift. They are made the next time you apply the network configuration.
   returned: unless O(document_only=true)
   type: list
   elements: dict
 strangers:
-  description: Rows that are attached to the networks but are not managed by this collection.
+  description: The database rows, such as ports or ACLs, that were added to the networks by hand or by other tools.
   returned: with O(strangers=true)
   type: list
   elements: dict
@@ -125,7 +132,9 @@ strangers:
       type: str
       sample: Logical_Switch overlay-net1-ls-int
     whose:
-      description: The system that manages the row, and the key or name that identifies that system. Empty if no known system is recognized.
+      description:
+        - The other system that manages the row, such as OpenStack, followed by the C(external_ids) key or row name by which the system was
+          recognized. Empty if no known system is recognized.
       type: str
       sample: OpenStack (external_ids:neutron:port_name)
 wrong_mac_bindings:
@@ -153,7 +162,7 @@ networks:
       description: The name of the network.
       type: str
     base_name:
-      description: The prefix of the names of the network's OVN objects.
+      description: The name prefix of the network's logical router, logical switches and other OVN objects.
       type: str
     hwaddr:
       description: The MAC address of the network's router.
@@ -249,7 +258,9 @@ chassis:
       type: list
       elements: str
 evacuated:
-  description: The chassis that were evacuated with M(overlay.ovn.chassis_membership), including those that are no longer registered.
+  description:
+    - The chassis that M(overlay.ovn.chassis_membership) has taken out of gateway service (evacuated), even if they are no longer registered
+      in the southbound database.
   returned: unless O(document_only=true)
   type: list
   elements: str

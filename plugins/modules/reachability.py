@@ -30,8 +30,8 @@ extends_documentation_fragment:
 options:
   ignore_down:
     description:
-      - Whether to evaluate only the logical configuration. Ports without an attached interface are then treated as up, and chassis are not
-        checked.
+      - Whether to ignore the current state of ports and hosts, and evaluate only the logical network configuration. With V(true), a port
+        counts as up even if no interface is attached to it.
     type: bool
     default: false
   details:
@@ -68,28 +68,28 @@ EXAMPLES = r"""
 
 RETURN = r"""
 expectations:
-  description: The result of each connectivity expectation.
+  description: The result of each connectivity check in O(expectations).
   returned: when all expectations could be evaluated
   type: list
   elements: dict
   contains:
     expectation:
-      description: A human-readable summary of the expectation.
+      description: A human-readable summary of the expected connectivity.
       type: str
       sample: c1 reaches www (tcp port 443)
     met:
-      description: Whether the expectation is met.
+      description: Whether the actual connectivity matches the expected connectivity.
       type: bool
     checked:
       description: The number of connections that were checked for the expectation.
       type: int
     broken:
-      description: Up to 20 connections that violate the expectation, each with the reason.
+      description: Up to 20 connections that are unexpectedly allowed or unexpectedly blocked, each with the reason.
       type: list
       elements: str
       sample: ["c1 eth0 (10.10.1.10) does not reach www eth0 (10.10.1.20): ACL web drops the packet: outport == @overlay_acl_web"]
     connections:
-      description: The results of up to 20 connections. Connections that violate the expectation are listed first.
+      description: The details of up to 20 of the checked connections. Connections with an unexpected result are listed first.
       type: list
       elements: dict
       contains:
@@ -107,7 +107,8 @@ expectations:
           type: str
         via:
           description:
-            - The forwards, load balancers, NAT rules and routed prefixes through which a forbidden connection reaches its target.
+            - The indirect paths through which a connection that should be blocked still reaches its target. Each item is a port forward,
+              load balancer, NAT rule or routed prefix.
           type: list
           elements: str
           sample: [forward 198.18.2.5 tcp port 2222]
@@ -118,7 +119,9 @@ expectations:
           description: Whether an ACL or a router policy blocks the connection.
           type: bool
         uplink_source:
-          description: The source address with which the first packet leaves through an uplink. Empty if the packet stays inside OVN.
+          description:
+            - The source IP address that the connection has when it leaves OVN through an uplink, after any NAT. Empty if the packet stays
+              inside OVN.
           returned: with O(details)
           type: str
         remedy:

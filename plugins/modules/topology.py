@@ -15,6 +15,17 @@ description:
   - Child objects are nested under their parent, for example ports under their switch, routes under their router and ACLs under their port
     group.
   - Objects reference each other by name, and can reference objects that the same task creates. The order of the objects does not matter.
+notes:
+  - In O(topology), ACLs, QoS rules, NAT rules, routes and policies accept an C(id), which identifies the object when you edit its other
+    options.
+  - To select a row whose name is empty or not unique, set C(uuid) on its item in O(topology). If no row has that UUID, the module creates a
+    row with that UUID. References to other objects also accept a UUID instead of a name.
+  - A rollback with O(rollback) recreates deleted rows with their UUIDs, owners and child rows, and restores the references to them.
+  - A rollback keeps edits that were made after the change that it undoes, with two exceptions. It overwrites newer edits of the values that
+    it restores, and it deletes newer child rows together with their parent.
+  - A rollback fails without changing anything if a row that it must recreate is invalid or references a row that no longer exists.
+  - A rollback does not restore VLAN IDs that OVN allocated, the unused names of C(Gateway_Chassis) rows, or the original formatting of
+    values that other tools wrote. It also does not restore references in rows that belong to other systems.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -43,9 +54,6 @@ options:
         V(static_mac_bindings) take the options of the module with the corresponding name.
       - V(nb_global) (M(overlay.ovn.nb_global)) is a single dictionary instead of a list, and can contain V(connections) and V(ssl).
       - To delete a single object, set C(state=absent) on its item.
-      - ACLs, QoS rules, NAT rules, routes and policies accept an C(id), which identifies the object when you edit its other options.
-      - To select a row whose name is empty or not unique, set C(uuid) on the item. If no row has that UUID, the module creates one with it.
-        References to other objects also accept a UUID instead of a name.
       - To add or remove individual members of a list that supports appending, such as the V(ports) of a port group, use a dictionary that
         maps members to V(present) or V(absent). Unlisted members are kept.
       - To update existing rows without naming their parent, use a table name such as V(Logical_Switch_Port) as the key. Each item must have
@@ -60,9 +68,9 @@ options:
         including those without an owner, such as manually created ports.
       - V(overridden) makes each listed object match the task exactly, and deletes every other row that belongs to O(owner).
       - V(absent) deletes each listed object and its children. Options that do not identify the object are ignored.
-      - V(replaced) and V(overridden) never delete unlisted rows that belong to another owner or another system. They also keep the rows and
-        gateway chassis managed by M(overlay.ovn.networks) and the related network modules, and the dictionary keys that OVN or this
-        collection maintains.
+      - V(replaced) and V(overridden) never delete unlisted rows that belong to another owner, to another system, or to
+        M(overlay.ovn.networks) and the related network modules (including their gateway chassis). Dictionary keys that OVN or this
+        collection maintains are also kept.
     type: str
     choices:
       - merged
@@ -72,22 +80,23 @@ options:
     default: merged
   adopt:
     description:
-      - Whether to transfer the ownership of existing objects listed in O(topology) to O(owner). Adoption itself changes only the recorded
-        owner.
-      - Objects that belong to OpenStack, OVN-Kubernetes, Kube-OVN, LXD or Incus, and their children, must be adopted before they can be
+      - Whether to take over existing objects that are listed in O(topology), by recording O(owner) as their owner. Taking over an object
+        changes nothing else about it.
+      - Objects that belong to OpenStack, OVN-Kubernetes, Kube-OVN, LXD or Incus, and their children, must be taken over before they can be
         modified.
     type: bool
     default: false
   max_deletes:
     description:
-      - The maximum number of unlisted rows that O(state=replaced) or O(state=overridden) may delete. Use a number such as V(10), or a
-        percentage such as V(20%) of the rows that belong to O(owner) or are children of the listed objects.
+      - The maximum number of rows that O(state=replaced) or O(state=overridden) may delete because the task does not list them. Use a
+        number such as V(10) or a percentage such as V(20%).
+      - A percentage is relative to all rows of O(owner) together with the child rows of the listed objects.
       - If the limit would be exceeded, the task fails without changing anything. By default, there is no limit.
     type: str
   ignore:
     description:
-      - Wildcard patterns for unlisted rows that O(state=replaced) and O(state=overridden) must not delete. The patterns match the row names
-        shown in the diff, for example V(Logical_Switch_Port vm-*).
+      - Wildcard patterns for rows that O(state=replaced) and O(state=overridden) must keep even though the task does not list them. The
+        patterns match the row names shown in the diff, for example V(Logical_Switch_Port vm-*).
     type: list
     elements: str
   allow_empty:
@@ -97,42 +106,39 @@ options:
     default: false
   backup:
     description:
-      - Whether to save an undo record on the host that runs the task, so that the change can be rolled back with O(rollback).
-      - The undo record is a topology that contains the previous values of the changed rows and lists new rows as absent.
+      - Whether to save the previous configuration in a backup file (undo record), so that you can undo the change with O(rollback). The
+        file is written on the host that runs the task.
+      - The file has the previous values of the changed rows, in the format of O(topology). Rows that the task creates are recorded as
+        absent, so a rollback deletes them.
     type: bool
     default: false
   return_previous:
     description:
-      - Whether to return rollback data in RV(previous), which a later task can use to undo the change. Does not require O(backup).
+      - Whether to return the configuration from before the change in RV(previous). A later task can apply that value to undo the change,
+        even if O(backup) is disabled.
     type: bool
     default: false
   backup_dir:
     description:
-      - The directory that holds the undo records, on the host that runs the task.
+      - The directory for the backup files that O(backup) saves for each change, on the host that runs the task.
     type: path
     default: /var/lib/overlay-ovn/backups
   backup_keep:
     description:
-      - The number of undo records to keep in O(backup_dir). The oldest records are deleted first.
+      - The number of backup files to keep in O(backup_dir). Each file covers one change. The oldest files are deleted first.
     type: int
     default: 50
   backup_comment:
     description:
-      - A comment to save in the undo record, such as the author of the change.
+      - A comment to store in the backup file that O(backup) saves, such as the author of the change.
     type: str
   restore:
     aliases: [rollback]
     description:
-      - Roll back a change that was saved with O(backup). The preferred name of this option is C(rollback).
-      - Use V(last) for the most recent change, or the file name of an undo record. For an unknown name, the error lists the available
-        records.
-      - A rollback ignores O(topology), O(state), O(owner) and O(adopt). Later changes are kept, unless they modified the same values or
-        added children to rows that the rollback deletes.
-      - Deleted rows are recreated with their UUIDs, owners and children, and references to them are restored.
-      - The rollback fails without changing anything if a row to recreate does not pass validation, or references a row that no longer
-        exists.
-      - A rollback does not restore the original formatting of values that other tools wrote, VLAN IDs that OVN allocated, or the names of
-        C(Gateway_Chassis) rows, which OVN does not use. References in the rows of other systems are left for those systems to repair.
+      - The change to undo, which an earlier task must have made with O(backup) enabled. The preferred name of this option is C(rollback).
+      - Use V(last) for the most recent change, or the name of a backup file in O(backup_dir). If the file does not exist, the error message
+        lists the available files.
+      - A rollback ignores O(topology), O(state), O(owner) and O(adopt).
     type: str
 seealso:
   - module: overlay.ovn.topology_info
@@ -239,7 +245,8 @@ plan:
   description:
     - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
       value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - The key C(kinds) counts the changes by table. The key C(names) lists up to 20 row names for each of the three actions. The key C(text)
+      is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -250,11 +257,13 @@ plan:
     names: {add: ["Logical_Switch_Port web1"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Switch_Port web1)."
 previous:
-  description: Rollback data. To undo the change, pass this dictionary as the O(topology) option of another task.
+  description: The configuration from before the change. To undo the change, pass this dictionary as the O(topology) option of another task.
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
 backup_file:
-  description: The path of the saved undo record. The C(document) key in the file is a valid value for O(topology).
+  description:
+    - The path of the backup file with which you can roll back this change. The C(document) key in the file is a valid value for
+      O(topology).
   returned: when O(backup=true) and the task wrote a change
   type: str
   sample: /var/lib/overlay-ovn/backups/topology-2026-12-21T11-30-05-301174Z.json

@@ -34,8 +34,8 @@ options:
     default: html
   view:
     description:
-      - The view to draw. V(logical) shows the networks, and in HTML format also the hosts. V(physical) shows only the hosts with their NICs
-        and gateways, and requires O(sb_connection).
+      - What the diagram shows. V(logical) shows the networks. In the HTML format, V(logical) also shows the hosts. V(physical) shows only
+        the hosts with their NICs and gateways, and requires O(sb_connection).
     type: str
     choices:
       - logical

@@ -25,7 +25,8 @@ options:
     description:
       - Export only the rows that have this owner in C(external_ids:overlay_owner), together with their parent rows. By default, all rows
         are exported.
-      - Do not apply an export that is filtered by owner with C(state=replaced), which would delete child rows that the export omits.
+      - If you set this option, do not pass the result to M(overlay.ovn.topology) with C(state=replaced). That task would delete the child
+        rows that are missing from the export.
     type: str
   objects:
     description:
@@ -61,8 +62,8 @@ EXAMPLES = r"""
 RETURN = r"""
 topology:
   description:
-    - The exported objects, in the format of the O(overlay.ovn.topology#module:topology) option of M(overlay.ovn.topology). Every requested
-      object type that the server supports has a list, which can be empty.
+    - The exported objects, in the format of the O(overlay.ovn.topology#module:topology) option of M(overlay.ovn.topology). The dictionary
+      has one list, possibly empty, for each requested object type that the database server supports.
   returned: success
   type: dict
   sample:
