@@ -101,16 +101,14 @@ def _told(options: dict, indent: int) -> Iterator[str]:
 
 
 def _aliased(options: dict, indent: int) -> Iterator[str]:
-    """Yield a compact copy of the preflight role's options, without their descriptions. Every play loads the common role."""
+    """Yield a compact copy of the preflight role's options with one sentence each, because every play loads the common role."""
     margin = " " * indent
     for name, option in options.items():
-        spec = {"description": "See the preflight role.", **{key: option[key] for key in (*KEYS, "aliases") if key in option}}
-        line = f"{margin}{name}: {_plain(spec)}"
-        if "options" not in option and len(line) <= WIDTH:
-            yield line
-            continue
+        summary = re.split(r"(?<=\.) ", option["description"][0])[0]
         yield f"{margin}{name}:"
-        yield from (f"{margin}  {key}: {_plain(value)}" for key, value in spec.items())
+        yield from textwrap.wrap(_plain(summary), WIDTH, initial_indent=f"{margin}  description: ",
+                                 subsequent_indent=f"{margin}    ", break_long_words=False, break_on_hyphens=False)
+        yield from (f"{margin}  {key}: {_plain(option[key])}" for key in (*KEYS, "aliases") if key in option)
         if "options" in option:
             yield f"{margin}  options:"
             yield from _aliased(option["options"], indent + 4)
@@ -122,8 +120,9 @@ def _plain(value) -> str:
 
 
 def _for_roles(sentence: str) -> str:
-    """In a role's documentation, O() would be an option of the role."""
-    sentence = re.sub(r"O\((?:[\w.]+#module:)?(?:uplinks\[\]\.)?([^)]*)\)", r"C(\1)", sentence).replace("C(uplinks)", "C(ovn_uplinks)")
+    """Rewrite references to module options with the names of the role variables, as C() because not every role has each variable."""
+    sentence = re.sub(r"O\((uplinks|expectations)\b", r"O(ovn_\1", sentence)
+    sentence = re.sub(r"O\((?:[\w.]+#module:)?([^)]*)\)", r"C(\1)", sentence)
     return re.sub(r"M\(([\w.]+)\)", r"P(\1#module)", sentence)
 
 

@@ -12,8 +12,8 @@ argument_specs:
         without losing data.
       - The role inspects the existing databases to decide which host bootstraps the cluster and which hosts join. If forming one cluster
         would lose data, the role fails without making changes.
-      - To remove a working or dead cluster member, run the C(central_remove) playbook. The role fails while the cluster has a member that
-        is not in the central group.
+      - To remove a cluster member, whether it is running or has failed, run the C(central_remove) playbook. The role fails if the cluster
+        has a member that is not in the inventory group of the central hosts.
       - The role waits until both databases accept connections and ovn-northd is running.
       - With O(ovn_state=absent), the role stops the services and deletes the databases. The packages stay installed.
     author:
@@ -38,22 +38,22 @@ argument_specs:
         default: 4000
       ovn_central_inactivity_probe:
         description:
-          - Idle time in milliseconds after which an OVN database sends an inactivity probe to a TLS client. A chassis that is unresponsive
-            for twice this time is disconnected.
+          - Time in milliseconds that a TLS connection may be idle before the OVN database server probes the client. A chassis that does not
+            respond for twice this time is disconnected.
         type: int
         default: 60000
       ovn_central_firewall:
         description:
-          - Whether to install nftables firewall rules that allow only central hosts to reach ports 6643, 6644 and 16642 of a RAFT cluster
-            with TLS.
+          - Whether to install nftables rules that allow only central hosts to reach the internal ports of the database cluster (6643, 6644
+            and 16642). This applies only to RAFT clusters that use TLS.
           - Disable the rules only if your own firewall protects these ports. On ports 6644 and 16642, any chassis certificate grants full
             access to the southbound database.
         type: bool
         default: true
       ovn_central_admitted:
         description:
-          - Additional IP addresses or subnets that the firewall allows to reach ports 6643, 6644 and 16642, for example those of OVSDB
-            relays or ovn-ic.
+          - Additional IP addresses or subnets that may reach the internal ports of the database cluster (6643, 6644 and 16642) through the
+            firewall. For example, list the hosts that run OVSDB relays or ovn-ic.
         type: list
         elements: str
         default: []
@@ -71,16 +71,17 @@ argument_specs:
         description:
           - Whether connections to the OVN databases use TLS, with certificates from the P(overlay.ovn.pki#role) role.
           - Without TLS, anyone who can reach the database ports controls the networks.
-          - The default applies to new deployments. If this variable is not set, an existing deployment keeps its transport, with a warning
-            for plain TCP.
+          - The default applies only to new deployments. If this variable is not set, an existing deployment keeps its current protocol, and
+            a warning is shown if that is plain TCP.
         type: bool
         default: true
       ovn_rbac:
         description:
           - Whether the southbound database uses role-based access control (RBAC) to limit each chassis to its own rows. Requires TLS.
-          - Set it to V(false) for BFD-monitored routes on OVN 24.03 and later, or for route learning before OVN 25.03.2 and 25.09.1.
-            TLS stays enabled, but any chassis certificate can then modify the whole southbound database.
-          - Changing it briefly disconnects ovn-controller from the database. Existing flows keep forwarding traffic.
+          - Disable RBAC if you monitor routes with BFD on OVN 24.03 or later. Also disable it if you use dynamic route learning on a
+            release before OVN 25.03.2 or, in the 25.09 series, before 25.09.1. Without RBAC, TLS stays enabled, but any chassis certificate
+            can modify the whole southbound database.
+          - Changing this variable briefly disconnects ovn-controller from the database. Existing flows keep forwarding traffic.
         type: bool
         default: true
       ovn_distribution:
@@ -98,8 +99,8 @@ argument_specs:
         description:
           - Whether the role starts and stops the Open vSwitch and OVN services on the host. Set it to V(false) if another tool manages
             these services.
-          - With V(false), the databases on a central host are not reconfigured. A chassis still receives the settings from the inventory,
-            and keeps them when the chassis is removed.
+          - With V(false), the role does not reconfigure the databases on a central host. On a chassis host, the settings from the inventory
+            are still applied, but removing the chassis does not delete them.
         type: bool
         default: true
       ovn_service_user:
@@ -142,16 +143,17 @@ argument_specs:
   preflight:
     short_description: Verify that all chassis will keep their database connection
     description:
-      - Changing O(ovn_tls) or O(ovn_central_address) changes the southbound database endpoint, so a chassis that is not reconfigured in the
-        same run stops receiving updates. This entry point fails in that case and lists the affected chassis.
+      - Checks that the run will not disconnect any chassis from the southbound database. Changing O(ovn_tls) or O(ovn_central_address)
+        changes the database endpoint, so every chassis must be reconfigured in the same run. Otherwise, this entry point fails and lists
+        the affected chassis.
       - Run this entry point on the central hosts, in a play that contains all hosts of the run. No changes are made.
     author:
       - overlay.ovn contributors
     options:
       ovn_central_force:
         description:
-          - Whether to change the database endpoints even if chassis outside this run lose their connection. Those chassis reconnect when
-            the C(site) playbook next reaches them, or C(return_to_service) if they are evacuated.
+          - Whether to change the address or protocol of the databases even if this disconnects chassis that are not part of the run. To
+            reconnect those chassis, run the C(site) playbook on them, or the C(return_to_service) playbook if they are evacuated.
           - Pass this variable with C(-e) for a single run.
         type: bool
         default: false
@@ -170,8 +172,8 @@ argument_specs:
         description:
           - Whether connections to the OVN databases use TLS, with certificates from the P(overlay.ovn.pki#role) role.
           - Without TLS, anyone who can reach the database ports controls the networks.
-          - The default applies to new deployments. If this variable is not set, an existing deployment keeps its transport, with a warning
-            for plain TCP.
+          - The default applies only to new deployments. If this variable is not set, an existing deployment keeps its current protocol, and
+            a warning is shown if that is plain TCP.
         type: bool
         default: true
   remove:
@@ -205,7 +207,8 @@ argument_specs:
         default: /var/backups/ovn
       ovn_central_backup_keep:
         description:
-          - Number of timestamped database backups to keep. Named backups are not counted.
+          - Number of database backups to keep. Backups that were given a name with C(ovn_central_backup_name) do not count towards this
+            limit.
         type: int
         default: 14
       ovn_central_backup_name:
@@ -221,18 +224,20 @@ argument_specs:
   restore:
     short_description: Select the database backup to restore
     description:
-      - Selects a backup and previews the changes, as the first step of the C(central_restore) playbook. No changes are made.
+      - Selects a database backup and shows what restoring it would change. This is the first step of the C(central_restore) playbook. No
+        changes are made.
     author:
       - overlay.ovn contributors
     options:
       ovn_central_backup_dir: *backup_dir
       ovn_restore_backup:
         description:
-          - Name of the backup to restore, or V(last) for the newest timestamped one. If it is not set, the available backups are listed.
+          - Name of the database backup to restore. V(last) selects the newest backup that is named by its timestamp. If this variable is
+            not set, the available backups are listed.
         type: raw
       ovn_restore:
         description:
-          - An older name for O(ovn_restore_backup), which takes precedence.
+          - Name of the database backup to restore. This is an alias of O(ovn_restore_backup), and is ignored if that variable is set.
         type: raw
       ovn_restore_host:
         description:
@@ -252,7 +257,8 @@ argument_specs:
   recover:
     short_description: Select the member from which to rebuild a RAFT cluster after quorum loss
     description:
-      - Selects the surviving member with the longest RAFT log, as the first step of the C(central_recover) playbook. No changes are made.
+      - Prepares the recovery of a database cluster that has lost its quorum, by selecting the surviving member with the longest RAFT log.
+        This is the first step of the C(central_recover) playbook. No changes are made.
     author:
       - overlay.ovn contributors
     options:

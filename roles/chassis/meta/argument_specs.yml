@@ -39,10 +39,10 @@ argument_specs:
         type: str
       ovn_chassis_force:
         description:
-          - Whether a host may change its O(ovn_system_id), or reuse the system ID or tunnel address of a chassis that no longer exists. The
-            old chassis is deleted from the southbound database and its HA chassis groups, and the ports of its instances are bound to the
-            new system ID.
-          - The change interrupts all OVN traffic on the host. Pass this variable with C(-e) for a single run.
+          - Whether a host may replace an existing chassis record. This is needed to change the host's O(ovn_system_id), or to reuse the
+            system ID or tunnel address of a host that no longer exists. The old record is deleted from the southbound database and from its
+            HA chassis groups, and the ports of its instances are bound to the new system ID.
+          - Replacing the record interrupts all OVN traffic on the host. Pass this variable with C(-e) for a single run.
         type: bool
         default: false
       ovn_encap_ip: &id006
@@ -78,7 +78,8 @@ argument_specs:
         description:
           - Additional ovn-controller and Open vSwitch settings, passed to M(overlay.ovn.chassis). Omitted settings keep their current
             values.
-          - A host variable replaces a group variable entirely. To use both, merge them with the C(combine) filter in the inventory.
+          - If you set this variable for both a host and its group, the host's dictionary replaces the group's. To use both, merge them with
+            the C(combine) filter in the inventory.
         type: dict
         options:
           remote_probe_interval:
@@ -158,16 +159,16 @@ argument_specs:
             type: bool
           bridge_mappings:
             description:
-              - Mapping of physical network names to Open vSwitch bridges. The entries are merged with the existing ones.
+              - Mapping of physical network names to Open vSwitch bridges. The entries are merged with those already on the host.
             type: dict
           chassis_mac_mappings:
             description:
-              - Mapping of physical network names to the MAC address that this chassis uses on each network. The entries are merged with the
-                existing ones.
+              - Mapping of physical network names to the MAC address that this chassis uses on each network. The entries are merged with
+                those already on the host.
             type: dict
           cms_options:
             description:
-              - Chassis options for a cloud management system (C(ovn-cms-options)). The entries are merged with the existing ones.
+              - Chassis options for a cloud management system (C(ovn-cms-options)). The entries are merged with those already on the host.
               - Use V(true) for a flag that has no value, such as C(enable-chassis-as-gw).
             type: dict
           enable_lflow_cache:
@@ -184,13 +185,13 @@ argument_specs:
             type: int
           trim_limit_lflow_cache:
             description:
-              - Number of entries that the logical flow cache must reach before ovn-controller releases memory when the cache shrinks. The
+              - Minimum number of entries that the logical flow cache must have held before ovn-controller releases its unused memory. The
                 OVN default is V(10000).
             type: int
           trim_wmark_perc_lflow_cache:
             description:
-              - Percentage of its peak size, V(0) to V(100), below which the logical flow cache must shrink before ovn-controller releases
-                memory. The OVN default is V(50).
+              - Threshold for releasing unused memory, from V(0) to V(100). ovn-controller releases memory when the logical flow cache
+                shrinks below this percentage of its peak size. The OVN default is V(50).
             type: int
           trim_timeout_ms:
             description:
@@ -206,8 +207,8 @@ argument_specs:
           garp_max_timeout_sec:
             description:
               - Maximum interval in seconds between gratuitous ARP announcements on physical networks. With V(0), the OVN default, only a
-                few initial announcements are sent. With a value such as V(30) they repeat indefinitely, which helps if switches expire the
-                addresses.
+                few initial announcements are sent. With a value such as V(30) the announcements repeat indefinitely, which keeps the
+                addresses from expiring in physical switches.
               - Requires OVN 23.09 or later.
             type: int
           arp_nd_max_timeout_sec:
@@ -224,8 +225,8 @@ argument_specs:
             type: str
           dynamic_routing_port_mapping:
             description:
-              - Mapping of the C(dynamic-routing-port-name) values of router ports to the host interfaces on which routes are learned. The
-                entries are merged with the existing ones.
+              - Host interfaces on which OVN learns dynamic routes. Each key is the C(dynamic-routing-port-name) of a router port, and each
+                value is an interface name. The entries are merged with those already on the host.
               - Requires OVN 25.03 or later.
             type: dict
           cleanup_on_exit:
@@ -241,7 +242,8 @@ argument_specs:
             elements: str
           evpn_local_ip:
             description:
-              - Source addresses of the EVPN tunnels, each as C(ADDRESS), or as C(VNI-ADDRESS) for a single VXLAN network.
+              - Source IP addresses of the EVPN tunnels. Write each item as C(ADDRESS), or as C(VNI-ADDRESS) to use the address only for
+                that VXLAN network identifier (VNI).
               - Requires OVN 25.09 or later. More than one address requires OVN 26.03 or later.
             type: list
             elements: str
@@ -253,15 +255,16 @@ argument_specs:
             type: bool
           vlan_limit:
             description:
-              - Maximum number of VLAN tags that Open vSwitch matches in a packet (C(other_config:vlan-limit)). V(0) means as many as are
-                supported, which QinQ requires. ovn-controller sets V(0) when it starts.
+              - Maximum number of VLAN tags that Open vSwitch matches in a packet (C(other_config:vlan-limit)). V(0) selects the supported
+                maximum and is required for QinQ. ovn-controller sets V(0) when it starts.
             type: int
           external_ids:
             description:
               - Additional C(external_ids) keys of the host's C(Open_vSwitch) record. Unlisted keys are kept, and a key with a null value is
-                deleted. A null value also deletes a key that has a dedicated option.
-              - For hosts with several ovn-controller instances (OVN 23.03 or later), a key C(KEY-CHASSIS), such as C(ovn-encap-ip-host1),
-                overrides C(KEY). The role warns if such a key overrides an option that you set.
+                deleted. You can also use a null value to delete a key that is normally set through another option.
+              - On OVN 23.03 or later, a key that ends in the chassis name overrides the plain key, for hosts that run several
+                ovn-controller processes. For example, C(ovn-encap-ip-host1) overrides C(ovn-encap-ip). The role warns if such a key
+                overrides an option that you set.
             type: dict
           other_config:
             description:
@@ -359,7 +362,7 @@ argument_specs:
           bridge:
             description:
               - Bridge that contains the bond. Required with C(state=present).
-              - With C(state=absent), a bond of the same name on another bridge is not deleted.
+              - With C(state=absent), the bond is deleted only if it is on this bridge.
             type: str
           interfaces:
             description:
@@ -373,8 +376,8 @@ argument_specs:
             type: str
           interface_options:
             description:
-              - Interface options for each bond member, by member name, such as V({"dpdk0":{"dpdk-devargs":"0000:04:00.0"}}). A PCI address
-                cannot be used as a member name.
+              - Open vSwitch interface options for the members of the bond. Each key is the name of a member and each value is a dictionary
+                of its options, for example V({"dpdk0":{"dpdk-devargs":"0000:04:00.0"}}). A PCI address cannot be used as a member name.
               - Unlisted keys are kept, and a key with a null value is deleted.
             type: dict
           bond_mode:
@@ -463,22 +466,24 @@ argument_specs:
         options:
           name:
             description:
-              - Name of the patch port on the first bridge, C(bridge).
+              - Name of the patch port to create on the bridge named in C(bridge).
             type: str
             required: true
           bridge:
             description:
-              - First of the two bridges to connect. With C(state=absent), a port of the same name on another bridge is not deleted.
+              - Name of the first of the two bridges that the patch ports connect. With C(state=absent), the port C(name) is deleted only if
+                it is on this bridge.
             type: str
             required: true
           peer:
             description:
-              - Name of the patch port on the second bridge, C(peer_bridge).
+              - Name of the patch port to create on the bridge named in C(peer_bridge).
             type: str
             required: true
           peer_bridge:
             description:
-              - Second of the two bridges to connect. With C(state=absent), a port of the same name on another bridge is not deleted.
+              - Name of the second of the two bridges that the patch ports connect. With C(state=absent), the port C(peer) is deleted only
+                if it is on this bridge.
             type: str
             required: true
           state:
@@ -560,8 +565,8 @@ argument_specs:
             type: path
           bootstrap_ca_cert:
             description:
-              - Whether to obtain the CA certificate from the first peer if the CA file does not exist. That peer is trusted without
-                verification.
+              - Whether Open vSwitch obtains the CA certificate from the first TLS peer that it connects to, if the file C(ca_cert) does not
+                exist. That peer is trusted without verification.
             type: bool
           external_ids:
             description:
@@ -572,8 +577,8 @@ argument_specs:
         description:
           - Whether connections to the OVN databases use TLS, with certificates from the P(overlay.ovn.pki#role) role.
           - Without TLS, anyone who can reach the database ports controls the networks.
-          - The default applies to new deployments. If this variable is not set, an existing deployment keeps its transport, with a warning
-            for plain TCP.
+          - The default applies only to new deployments. If this variable is not set, an existing deployment keeps its current protocol, and
+            a warning is shown if that is plain TCP.
         type: bool
         default: true
       ovn_wait_timeout:
@@ -596,8 +601,8 @@ argument_specs:
         description:
           - Whether the role starts and stops the Open vSwitch and OVN services on the host. Set it to V(false) if another tool manages
             these services.
-          - With V(false), the databases on a central host are not reconfigured. A chassis still receives the settings from the inventory,
-            and keeps them when the chassis is removed.
+          - With V(false), the role does not reconfigure the databases on a central host. On a chassis host, the settings from the inventory
+            are still applied, but removing the chassis does not delete them.
         type: bool
         default: true
       ovn_service_user:
@@ -636,7 +641,7 @@ argument_specs:
   preflight:
     short_description: Validate the system IDs and tunnel addresses of the chassis
     description:
-      - Runs only the inventory validation of the chassis role. No changes are made.
+      - Checks that each chassis in the inventory has a unique system ID and tunnel address. No changes are made.
     author:
       - overlay.ovn contributors
     options:

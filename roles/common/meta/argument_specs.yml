@@ -6,8 +6,10 @@ argument_specs:
   evacuated:
     short_description: Find the evacuated hosts
     description:
-      - Sets C(__common_evacuated), the list of evacuated hosts. Use it with C(run_once).
-      - In a playbook that also uses the C(preflight) entry point of this role, the variable is a boolean for each host instead.
+      - Finds the hosts that are evacuated for maintenance and stores their names in the variable C(__common_evacuated). Run this entry
+        point with C(run_once).
+      - If the playbook also uses the C(preflight) entry point of this role, C(__common_evacuated) is instead a boolean that is true on each
+        evacuated host.
     author:
       - overlay.ovn contributors
     options:
@@ -60,7 +62,8 @@ argument_specs:
   chosen:
     short_description: Alias of the select_hosts entry point
     description:
-      - Former name of C(select_hosts), kept for existing playbooks.
+      - Adds the hosts listed in C(ovn_hosts) to the in-memory inventory group C(ovn_chosen). This is an alias of the C(select_hosts) entry
+        point, kept for existing playbooks.
     author:
       - overlay.ovn contributors
     options:
@@ -69,165 +72,492 @@ argument_specs:
   preflight:
     short_description: Alias of the preflight role
     description:
-      - Runs the role P(overlay.ovn.preflight#role), which documents and validates the inventory variables. Kept for existing playbooks.
+      - Validates the inventory variables by running the P(overlay.ovn.preflight#role) role, whose documentation describes them in full.
+        This entry point is kept for existing playbooks.
     author:
       - overlay.ovn contributors
     options:
-      ovn_chassis_group: {default: ovn_chassis, description: See the preflight role., type: str}
-      ovn_gateways_group: {default: ovn_gateways, description: See the preflight role., type: str}
+      ovn_chassis_group:
+        description: Name of the inventory group whose hosts run ovn-controller.
+        type: str
+        default: ovn_chassis
+      ovn_gateways_group:
+        description: Name of the inventory group whose chassis are attached to the uplinks and act as gateways.
+        type: str
+        default: ovn_gateways
       ovn_uplinks:
-        description: See the preflight role.
+        description: List of uplinks, which connect OVN networks to external networks.
         type: raw
         default: []
         options:
-          name: {description: See the preflight role., required: true, type: str}
-          type: {choices: [physical, bridge], default: physical, description: See the preflight role., type: str}
-          parent: {description: See the preflight role., type: str}
-          mtu: {description: See the preflight role., type: int}
-          vlan: {description: See the preflight role., type: int}
-          gvrp: {description: See the preflight role., type: bool}
-          ipv4_address: {description: See the preflight role., type: str}
-          ipv4_gateway: {description: See the preflight role., type: str}
-          ipv4_gateway_hwaddr: {description: See the preflight role., type: str}
-          ipv4_ovn_ranges: {description: See the preflight role., elements: str, type: list}
-          ipv4_dhcp_ranges: {description: See the preflight role., elements: str, type: list}
-          ipv4_routes: {description: See the preflight role., elements: str, type: list}
-          ipv4_routes_anycast: {description: See the preflight role., type: bool}
-          ipv6_address: {description: See the preflight role., type: str}
-          ipv6_gateway: {description: See the preflight role., type: str}
-          ipv6_gateway_hwaddr: {description: See the preflight role., type: str}
-          ipv6_ovn_ranges: {description: See the preflight role., elements: str, type: list}
-          ipv6_dhcp_ranges: {description: See the preflight role., elements: str, type: list}
-          ipv6_routes: {description: See the preflight role., elements: str, type: list}
-          ipv6_routes_anycast: {description: See the preflight role., type: bool}
-          dns_nameservers: {description: See the preflight role., elements: str, type: list}
-          ovn_ingress_mode: {choices: [l2proxy, routed], default: l2proxy, description: See the preflight role., type: str}
-          user: {description: See the preflight role., type: dict}
-          state: {choices: [present, absent], default: present, description: See the preflight role., type: str}
-          description: {description: See the preflight role., type: str}
+          name:
+            description: The name of the uplink.
+            type: str
+            required: true
+          type:
+            description: Type of the external network that the uplink connects to.
+            type: str
+            choices: [physical, bridge]
+            default: physical
+          parent:
+            description: Interface or bridge that connects the gateway hosts to the uplink.
+            type: str
+          mtu:
+            description: MTU of the uplink interface on the gateway hosts, V(576) to V(65535) bytes.
+            type: int
+          vlan:
+            description: VLAN ID of the uplink on the parent interface, V(1) to V(4094).
+            type: int
+          gvrp:
+            description: Whether the hosts register the uplink's VLAN through GVRP.
+            type: bool
+          ipv4_address:
+            description: For an uplink with C(ovn_uplinks[].type=bridge), the IPv4 address of the bridge in CIDR notation, or V(none).
+            type: str
+          ipv4_gateway:
+            description: For an uplink with C(ovn_uplinks[].type=physical), the IPv4 address of the upstream gateway in CIDR notation, such
+              as V(198.18.1.1/24).
+            type: str
+          ipv4_gateway_hwaddr:
+            description: The static MAC address of the uplink's IPv4 gateway.
+            type: str
+          ipv4_ovn_ranges:
+            description: The IPv4 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink.
+            type: list
+            elements: str
+          ipv4_dhcp_ranges:
+            description: The IPv4 ranges, as V(FIRST-LAST), that an existing DHCP server on the uplink assigns.
+            type: list
+            elements: str
+          ipv4_routes:
+            description: The IPv4 prefixes that the physical network routes to the uplink, such as V(203.0.113.0/24).
+            type: list
+            elements: str
+          ipv4_routes_anycast:
+            description: Whether several networks may use the same external IPv4 addresses on the uplink (anycast).
+            type: bool
+          ipv6_address:
+            description: For an uplink with C(ovn_uplinks[].type=bridge), the IPv6 address of the bridge in CIDR notation, or V(none).
+            type: str
+          ipv6_gateway:
+            description: For an uplink with C(ovn_uplinks[].type=physical), the IPv6 address of the upstream gateway in CIDR notation, such
+              as V(fd42:18:1::1/64).
+            type: str
+          ipv6_gateway_hwaddr:
+            description: The static MAC address of the uplink's IPv6 gateway.
+            type: str
+          ipv6_ovn_ranges:
+            description: The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink.
+            type: list
+            elements: str
+          ipv6_dhcp_ranges:
+            description: The IPv6 ranges, as V(FIRST-LAST), that an existing DHCP server on the uplink assigns.
+            type: list
+            elements: str
+          ipv6_routes:
+            description: The IPv6 prefixes that the physical network routes to the uplink, such as V(2001:db8:77::/64).
+            type: list
+            elements: str
+          ipv6_routes_anycast:
+            description: Whether several networks may use the same external IPv6 addresses on the uplink (anycast).
+            type: bool
+          dns_nameservers:
+            description: The DNS servers that networks on this uplink advertise to their instances.
+            type: list
+            elements: str
+          ovn_ingress_mode:
+            description: How inbound traffic from the uplink reaches addresses behind OVN routers.
+            type: str
+            choices: [l2proxy, routed]
+            default: l2proxy
+          user:
+            description: Custom key-value metadata for your own use.
+            type: dict
+          state:
+            description: Whether the uplink should exist.
+            type: str
+            choices: [present, absent]
+            default: present
+          description:
+            description: Free-form description of the uplink.
+            type: str
       ovn_networks:
-        description: See the preflight role.
+        description: List of the OVN networks to manage.
         type: raw
         default: []
         options:
-          name: {description: See the preflight role., required: true, type: str}
-          base_name: {description: See the preflight role., type: str}
-          renamed_from: {description: See the preflight role., type: str}
-          flavor: {choices: [lxd, incus], default: lxd, description: See the preflight role., type: str}
-          network: {default: none, description: See the preflight role., type: str}
-          chassis_order: {description: See the preflight role., elements: str, type: list}
-          bridge_hwaddr: {description: See the preflight role., type: str}
-          bridge_mtu: {description: See the preflight role., type: int}
-          encap_mtu: {description: See the preflight role., type: int}
-          encap_ip: {description: See the preflight role., type: str}
+          name:
+            description: The name of the network.
+            type: str
+            required: true
+          base_name:
+            description: The name prefix of the network's logical router, logical switches and other OVN objects.
+            type: str
+          renamed_from:
+            description: The old name of a network that you want to rename to C(name).
+            type: str
+          flavor:
+            description: Selects one of two variants of the network's OVN configuration.
+            type: str
+            choices: [lxd, incus]
+            default: lxd
+          network:
+            description: The name of the uplink that connects the network to the physical network.
+            type: str
+            default: none
+          chassis_order:
+            description: System IDs of the network's gateway chassis in failover order.
+            type: list
+            elements: str
+          bridge_hwaddr:
+            description: The MAC address of the network's router.
+            type: str
+          bridge_mtu:
+            description: The MTU of the instances' interfaces, from V(68) to V(16384) bytes.
+            type: int
+          encap_mtu:
+            description: The MTU of the underlay interfaces that carry the tunnels between chassis, in bytes.
+            type: int
+          encap_ip:
+            description: The tunnel IP address of any one chassis.
+            type: str
           bridge_external_interfaces:
-            description: See the preflight role.
+            description: Host interfaces to bridge into the network.
             type: list
             elements: dict
             options:
-              chassis: {description: See the preflight role., required: true, type: str}
-              name: {description: See the preflight role., required: true, type: str}
-              parent: {description: See the preflight role., type: str}
-              vlan: {description: See the preflight role., type: int}
-          bridge_multicast_snooping: {description: See the preflight role., type: bool}
-          bridge_multicast_relay: {description: See the preflight role., type: bool}
-          dns_domain: {description: See the preflight role., type: str}
-          dns_search: {description: See the preflight role., elements: str, type: list}
-          dns_nameservers: {description: See the preflight role., elements: str, type: list}
-          dns_mode: {choices: [managed, none], default: managed, description: See the preflight role., type: str}
-          dns_zone_forward: {description: See the preflight role., elements: str, type: list}
-          dns_zone_reverse_ipv4: {description: See the preflight role., type: str}
-          dns_zone_reverse_ipv6: {description: See the preflight role., type: str}
-          ipv4_address: {description: See the preflight role., type: str}
-          ipv4_dhcp: {default: true, description: See the preflight role., type: bool}
-          ipv4_dhcp_expiry: {description: See the preflight role., type: str}
-          ipv4_dhcp_gateway: {description: See the preflight role., type: str}
-          ipv4_dhcp_ranges: {description: See the preflight role., elements: str, type: list}
-          ipv4_dhcp_routes: {description: See the preflight role., elements: str, type: list}
-          ipv4_l3only: {default: false, description: See the preflight role., type: bool}
-          ipv4_nat: {description: See the preflight role., type: bool}
-          ipv4_nat_address: {description: See the preflight role., type: str}
-          ipv6_address: {description: See the preflight role., type: str}
-          ipv6_dhcp: {default: true, description: See the preflight role., type: bool}
-          ipv6_dhcp_stateful: {default: false, description: See the preflight role., type: bool}
-          ipv6_l3only: {default: false, description: See the preflight role., type: bool}
-          ipv6_nat: {description: See the preflight role., type: bool}
-          ipv6_nat_address: {description: See the preflight role., type: str}
-          ipv6_ra: {default: true, description: See the preflight role., type: bool}
-          l2proxy: {choices: [dnat_and_snat, arp_proxy], description: See the preflight role., type: str}
-          security_acls: {description: See the preflight role., elements: str, type: list}
-          security_acls_default_ingress_action: {choices: [allow, reject, drop], description: See the preflight role., type: str}
-          security_acls_default_ingress_logged: {description: See the preflight role., type: bool}
-          security_acls_default_egress_action: {choices: [allow, reject, drop], description: See the preflight role., type: str}
-          security_acls_default_egress_logged: {description: See the preflight role., type: bool}
+              chassis:
+                description: The system ID of the chassis that has the interface.
+                type: str
+                required: true
+              name:
+                description: The name of the host interface, up to 15 characters.
+                type: str
+                required: true
+              parent:
+                description: The name of the underlying interface, if the host interface is a VLAN interface.
+                type: str
+              vlan:
+                description: The VLAN ID, if the host interface is a VLAN interface on top of C(parent).
+                type: int
+          bridge_multicast_snooping:
+            description: Whether to enable multicast (IGMP and MLD) snooping on the network's switch.
+            type: bool
+          bridge_multicast_relay:
+            description: Whether the network's router forwards multicast traffic.
+            type: bool
+          dns_domain:
+            description: The DNS domain of the instances in the network.
+            type: str
+          dns_search:
+            description: The DNS search domains to advertise to instances.
+            type: list
+            elements: str
+          dns_nameservers:
+            description: The DNS servers to advertise to instances.
+            type: list
+            elements: str
+          dns_mode:
+            description: Whether OVN answers DNS queries for instance names (V(managed)) or not (V(none)).
+            type: str
+            choices: [managed, none]
+            default: managed
+          dns_zone_forward:
+            description: The forward DNS zones in which to publish the instance names.
+            type: list
+            elements: str
+          dns_zone_reverse_ipv4:
+            description: The reverse DNS zone in which to publish the IPv4 addresses of the instances.
+            type: str
+          dns_zone_reverse_ipv6:
+            description: The reverse DNS zone in which to publish the IPv6 addresses of the instances.
+            type: str
+          ipv4_address:
+            description: The router's IPv4 address and the network's subnet in CIDR notation, such as V(10.10.1.1/24).
+            type: str
+          ipv4_dhcp:
+            description: Whether OVN provides IPv4 addresses to instances through DHCP.
+            type: bool
+            default: true
+          ipv4_dhcp_expiry:
+            description: The DHCP lease time, such as V(90m) or V(1h30m).
+            type: str
+          ipv4_dhcp_gateway:
+            description: The default gateway that DHCP advertises to instances, or V(none) for no gateway.
+            type: str
+          ipv4_dhcp_ranges:
+            description: The IPv4 ranges, as V(FIRST-LAST), from which NICs get automatic addresses.
+            type: list
+            elements: str
+          ipv4_dhcp_routes:
+            description: Static routes that DHCP advertises to instances, each as a prefix and its next hop, such as
+              V(10.20.0.0/16,10.10.1.9).
+            type: list
+            elements: str
+          ipv4_l3only:
+            description: Whether IPv4 traffic between instances goes through the router (layer 3 only mode).
+            type: bool
+            default: false
+          ipv4_nat:
+            description: Whether to apply source NAT (SNAT) to outbound IPv4 traffic, using the router's address on the uplink.
+            type: bool
+          ipv4_nat_address:
+            description: The IPv4 address to use for source NAT instead of the router's address on the uplink.
+            type: str
+          ipv6_address:
+            description: The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64).
+            type: str
+          ipv6_dhcp:
+            description: Whether OVN answers DHCPv6 requests from instances.
+            type: bool
+            default: true
+          ipv6_dhcp_stateful:
+            description: Whether instances get their IPv6 addresses through stateful DHCPv6 instead of stateless address autoconfiguration
+              (SLAAC).
+            type: bool
+            default: false
+          ipv6_l3only:
+            description: Whether IPv6 traffic between instances goes through the router (layer 3 only mode).
+            type: bool
+            default: false
+          ipv6_nat:
+            description: Whether to apply source NAT (SNAT) to outbound IPv6 traffic, using the router's address on the uplink.
+            type: bool
+          ipv6_nat_address:
+            description: The IPv6 address to use for source NAT instead of the router's address on the uplink.
+            type: str
+          ipv6_ra:
+            description: Whether the network's router sends IPv6 router advertisements.
+            type: bool
+            default: true
+          l2proxy:
+            description: The OVN mechanism that the network's router uses to answer ARP and neighbor discovery requests on the uplink for
+              addresses behind the router.
+            type: str
+            choices: [dnat_and_snat, arp_proxy]
+          security_acls:
+            description: The names of the ACLs to apply to all NICs in the network, see P(overlay.ovn.network_acl#module).
+            type: list
+            elements: str
+          security_acls_default_ingress_action:
+            description: The action for packets to an instance that match no ACL rule.
+            type: str
+            choices: [allow, reject, drop]
+          security_acls_default_ingress_logged:
+            description: Whether to log packets to an instance that match no ACL rule.
+            type: bool
+          security_acls_default_egress_action:
+            description: The action for packets from an instance that match no ACL rule.
+            type: str
+            choices: [allow, reject, drop]
+          security_acls_default_egress_logged:
+            description: Whether to log packets from an instance that match no ACL rule.
+            type: bool
           tunnels:
-            description: See the preflight role.
+            description: A record of the GRE or VXLAN tunnels that extend the network to external hosts.
             type: list
             elements: dict
             options:
-              name: {description: See the preflight role., required: true, type: str}
-              protocol: {choices: [gre, vxlan], description: See the preflight role., required: true, type: str}
-              local: {description: See the preflight role., type: str}
-              remote: {description: See the preflight role., elements: str, type: list}
-              port: {description: See the preflight role., type: int}
-              id: {description: See the preflight role., type: int}
-              group: {description: See the preflight role., type: str}
-              interface: {description: See the preflight role., type: str}
-              ttl: {description: See the preflight role., type: int}
-          user: {description: See the preflight role., type: dict}
-          volatile_bridge_hwaddr: {description: See the preflight role., type: str}
-          volatile_network_ipv4_address: {description: See the preflight role., type: str}
-          volatile_network_ipv6_address: {description: See the preflight role., type: str}
-          state: {choices: [present, absent], default: present, description: See the preflight role., type: str}
-          description: {description: See the preflight role., type: str}
+              name:
+                description: The name of the tunnel.
+                type: str
+                required: true
+              protocol:
+                description: The encapsulation protocol of the tunnel.
+                type: str
+                required: true
+                choices: [gre, vxlan]
+              local:
+                description: The IP address of the local tunnel endpoint.
+                type: str
+              remote:
+                description: The IP addresses of the remote tunnel endpoints.
+                type: list
+                elements: str
+              port:
+                description: The UDP port of a VXLAN tunnel.
+                type: int
+              id:
+                description: The network identifier (VNI) of a VXLAN tunnel.
+                type: int
+              group:
+                description: The multicast group address of a VXLAN tunnel, used if C(remote) is not set.
+                type: str
+              interface:
+                description: The host interface for the tunnel's multicast traffic.
+                type: str
+              ttl:
+                description: The time to live (TTL) of the tunnel's multicast packets.
+                type: int
+          user:
+            description: Custom key-value metadata for your own use.
+            type: dict
+          volatile_bridge_hwaddr:
+            description: A fallback MAC address for the network's router, used only if C(bridge_hwaddr) is not set.
+            type: str
+          volatile_network_ipv4_address:
+            description: The router's IPv4 address on the uplink.
+            type: str
+          volatile_network_ipv6_address:
+            description: The router's IPv6 address on the uplink.
+            type: str
+          state:
+            description: Whether the network should exist.
+            type: str
+            choices: [present, absent]
+            default: present
+          description:
+            description: Free-form description of the network.
+            type: str
       ovn_instances:
-        description: See the preflight role.
+        description: List of instances (containers and virtual machines) and their NICs.
         type: raw
         default: []
         options:
-          name: {description: See the preflight role., required: true, type: str}
-          id: {description: See the preflight role., type: str}
-          host: {description: See the preflight role., required: true, type: str}
-          state: {choices: [present, absent], default: present, description: See the preflight role., type: str}
+          name:
+            description: Name of the instance, which is also its DNS host name.
+            type: str
+            required: true
+          id:
+            description: Identifier of the instance, such as a UUID, from which the names of its logical switch ports are built.
+            type: str
+          host:
+            description: Inventory name of the chassis host on which the instance runs.
+            type: str
+            required: true
+          state:
+            description: Whether the NICs of the instance should exist.
+            type: str
+            choices: [present, absent]
+            default: present
           nics:
-            description: See the preflight role.
+            description: Network interfaces (NICs) of the instance.
             type: list
             elements: dict
             required: true
             options:
-              name: {default: eth0, description: See the preflight role., type: str}
-              network: {description: See the preflight role., required: true, type: str}
-              type: {choices: [veth, tap, representor, link], default: veth, description: See the preflight role., type: str}
-              host_name: {description: See the preflight role., type: str}
-              netns: {description: See the preflight role., type: str}
-              persistent: {default: false, description: See the preflight role., type: bool}
-              multi_queue: {default: false, description: See the preflight role., type: bool}
-              tap_user: {description: See the preflight role., type: str}
-              tap_group: {description: See the preflight role., type: str}
-              parent: {description: See the preflight role., type: str}
-              vf: {description: See the preflight role., type: int}
-              enabled: {default: true, description: See the preflight role., type: bool}
-              hwaddr: {description: See the preflight role., type: str}
-              ipv4_address: {description: See the preflight role., type: str}
-              ipv6_address: {description: See the preflight role., type: str}
-              ipv4_address_external: {description: See the preflight role., type: str}
-              ipv6_address_external: {description: See the preflight role., type: str}
-              ipv4_routes: {description: See the preflight role., elements: str, type: list}
-              ipv6_routes: {description: See the preflight role., elements: str, type: list}
-              ipv4_routes_external: {description: See the preflight role., elements: str, type: list}
-              ipv6_routes_external: {description: See the preflight role., elements: str, type: list}
-              dns_domain: {description: See the preflight role., type: str}
-              limits_ingress: {description: See the preflight role., type: str}
-              limits_egress: {description: See the preflight role., type: str}
-              limits_max: {description: See the preflight role., type: str}
-              limits_priority: {description: See the preflight role., type: int}
-              nested: {description: See the preflight role., type: str}
-              vlan: {description: See the preflight role., type: int}
-              security_acls: {description: See the preflight role., elements: str, type: list}
-              security_acls_default_ingress_action: {choices: [allow, reject, drop], description: See the preflight role., type: str}
-              security_acls_default_ingress_logged: {description: See the preflight role., type: bool}
-              security_acls_default_egress_action: {choices: [allow, reject, drop], description: See the preflight role., type: str}
-              security_acls_default_egress_logged: {description: See the preflight role., type: bool}
-              security_promiscuous: {default: false, description: See the preflight role., type: bool}
-              user: {description: See the preflight role., type: dict}
-              state: {choices: [present, absent], default: present, description: See the preflight role., type: str}
+              name:
+                description: The name of the NIC inside the instance.
+                type: str
+                default: eth0
+              network:
+                description: The name of the network to connect the NIC to, see P(overlay.ovn.network#module).
+                type: str
+                required: true
+              type:
+                description: How the NIC is attached on the host.
+                type: str
+                choices: [veth, tap, representor, link]
+                default: veth
+              host_name:
+                description: Name of the host-side interface of the NIC, at most 15 characters.
+                type: str
+              netns:
+                description: Network namespace or container in which to create the NIC.
+                type: str
+              persistent:
+                description: Whether the NIC and its network namespace persist across reboots.
+                type: bool
+                default: false
+              multi_queue:
+                description: Whether to create the TAP device of a virtual machine with multiqueue support.
+                type: bool
+                default: false
+              tap_user:
+                description: Name or UID of the user who may open the TAP device, in addition to root.
+                type: str
+              tap_group:
+                description: Name or GID of the group whose members may open the TAP device.
+                type: str
+              parent:
+                description: Physical interface that provides the SR-IOV virtual function of a NIC with C(type=representor).
+                type: str
+              vf:
+                description: Index of the SR-IOV virtual function of a NIC with C(type=representor).
+                type: int
+              enabled:
+                description: Whether the NIC is active.
+                type: bool
+                default: true
+              hwaddr:
+                description: The MAC address of the NIC.
+                type: str
+              ipv4_address:
+                description: A static IPv4 address for the NIC, within the network's subnet.
+                type: str
+              ipv6_address:
+                description: A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN.
+                type: str
+              ipv4_address_external:
+                description: The IPv4 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
+                type: str
+              ipv6_address_external:
+                description: The IPv6 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
+                type: str
+              ipv4_routes:
+                description: IPv4 prefixes to route to the NIC from its own network and from peer networks.
+                type: list
+                elements: str
+              ipv6_routes:
+                description: IPv6 prefixes to route to the NIC from its own network and from peer networks.
+                type: list
+                elements: str
+              ipv4_routes_external:
+                description: IPv4 prefixes to route to the NIC and to make reachable from the uplink.
+                type: list
+                elements: str
+              ipv6_routes_external:
+                description: IPv6 prefixes to route to the NIC and to make reachable from the uplink.
+                type: list
+                elements: str
+              dns_domain:
+                description: The domain of the instance's DNS record.
+                type: str
+              limits_ingress:
+                description: The bandwidth limit for traffic to the instance, such as V(10Mbit).
+                type: str
+              limits_egress:
+                description: The bandwidth limit for traffic from the instance, such as V(10Mbit).
+                type: str
+              limits_max:
+                description: The bandwidth limit for each direction of the NIC's traffic, such as V(100Mbit).
+                type: str
+              limits_priority:
+                description: The priority of the NIC's bandwidth limits among the QoS rules of the logical switch, from V(0) to V(32767).
+                type: int
+              nested:
+                description: Makes this NIC a VLAN subinterface of the named parent NIC.
+                type: str
+              vlan:
+                description: VLAN ID of a nested NIC, which sends its traffic through another NIC of the instance with this VLAN tag.
+                type: int
+              security_acls:
+                description: The names of the ACLs to apply to the NIC, in addition to the ACLs of its network.
+                type: list
+                elements: str
+              security_acls_default_ingress_action:
+                description: The action for packets to the instance that match no ACL rule.
+                type: str
+                choices: [allow, reject, drop]
+              security_acls_default_ingress_logged:
+                description: Whether to log packets to the instance that match no ACL rule.
+                type: bool
+              security_acls_default_egress_action:
+                description: The action for packets from the instance that match no ACL rule.
+                type: str
+                choices: [allow, reject, drop]
+              security_acls_default_egress_logged:
+                description: Whether to log packets from the instance that match no ACL rule.
+                type: bool
+              security_promiscuous:
+                description: Whether the NIC also receives packets for unknown destination MAC addresses.
+                type: bool
+                default: false
+              user:
+                description: Custom key-value metadata for your own use.
+                type: dict
+              state:
+                description: Whether the NIC should exist.
+                type: str
+                choices: [present, absent]
+                default: present

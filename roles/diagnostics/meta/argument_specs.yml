@@ -12,13 +12,15 @@ argument_specs:
     options:
       ovn_status_outside:
         description:
-          - Addresses beyond the uplinks that instances should be able to ping, as a list or separated by commas or newlines.
+          - External IP addresses that the C(status) playbook pings from the instances to test outbound connectivity. Give a list, or a
+            string separated by commas or newlines.
         type: raw
         default: ""
   drift:
     short_description: Report configuration drift
     description:
-      - Reports the differences that the earlier plays of the C(drift) playbook found, and fails if there are any.
+      - Reports the differences between the inventory and the deployment, and fails if there are any. The earlier plays of the C(drift)
+        playbook collect these differences.
     author:
       - overlay.ovn contributors
     options: {}
@@ -31,21 +33,24 @@ argument_specs:
     options:
       ovn_from:
         description:
-          - The source of the connection. An instance, network, ACL, port group, port, IP address or V(outside).
+          - Source of the connection to trace. Give an IP address or the name of an instance, network, ACL, port group or port. V(outside)
+            stands for an external host.
         type: raw
         default: ""
       ovn_to:
         description:
-          - The target of the connection. An instance, network, ACL, port group, port, IP address or V(outside).
+          - Destination of the connection to trace. Give an IP address or the name of an instance, network, ACL, port group or port.
+            V(outside) stands for an external host.
         type: raw
         default: ""
       ovn_port:
         description:
-          - The destination port of the connection. If it is omitted, a ping is traced.
+          - Destination port of the connection to trace. If the port is omitted, a ping is traced.
         type: raw
       ovn_protocol:
         description:
-          - The protocol to trace, one of V(tcp), V(udp), V(sctp) and V(icmp). Defaults to V(tcp) with a port, otherwise V(icmp).
+          - Protocol of the connection to trace, which can be V(tcp), V(udp), V(sctp) or V(icmp). Defaults to V(tcp) if C(ovn_port) is set,
+            and to V(icmp) otherwise.
         type: str
   graph:
     short_description: Draw the networks and hosts
@@ -56,17 +61,19 @@ argument_specs:
     options:
       ovn_graph:
         description:
-          - The output file on the controller. The extension C(.svg) selects SVG, C(.md) or C(.mmd) Mermaid, and any other HTML.
+          - Path on the Ansible controller to which the network topology diagram is written. The file extension selects the format. Use
+            C(.svg) for SVG, and C(.md) or C(.mmd) for Mermaid. Any other extension produces HTML.
         type: str
         default: ovn.html
       ovn_graph_source:
         description:
-          - Whether to draw the graph from the OVN V(databases), or from the V(inventory) without contacting any host.
+          - Source of the data for the topology diagram. V(databases) draws the current contents of the OVN databases. V(inventory) draws
+            what the inventory defines, without contacting any host.
         type: str
         default: databases
       ovn_graph_view:
         description:
-          - Whether the graph shows routers and networks (V(logical)) or hosts (V(physical)).
+          - Whether the topology diagram shows routers and networks (V(logical)) or hosts (V(physical)).
         type: str
         default: logical
   support:
@@ -79,5 +86,6 @@ argument_specs:
     options:
       ovn_support:
         description:
-          - The path of the support bundle on the controller. Defaults to C(ovn-support-DATE.tar.gz) in the working directory.
+          - Path on the Ansible controller to which the support bundle, an archive of logs and OVN state, is written. Defaults to
+            C(ovn-support-DATE.tar.gz) in the working directory.
         type: str

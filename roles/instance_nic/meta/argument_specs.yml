@@ -8,8 +8,8 @@ argument_specs:
       - Creates the logical switch ports for all NICs on the hosts of the play in one transaction, unless the P(overlay.ovn.network#role)
         role has already created them. The role then attaches each NIC on its host and waits until the port is up.
       - NICs with C(state=absent) are deleted first.
-      - If the C(host) of an instance changes, its NICs are attached on the new host, the ports are bound to that host, and only then are
-        the NICs detached from the old host.
+      - If the C(host) of an instance changes, the role first attaches its NICs on the new host and binds their ports to that host. It then
+        detaches the NICs from the old host.
     author:
       - overlay.ovn contributors
     options:
@@ -52,7 +52,8 @@ argument_specs:
             required: true
           id:
             description:
-              - Identifier of the instance in the names of its logical switch ports, such as its LXD UUID. Defaults to the instance name.
+              - Identifier of the instance, such as a UUID, from which the names of its logical switch ports are built. Defaults to the
+                instance name.
             type: str
           host:
             description:
@@ -77,7 +78,7 @@ argument_specs:
               name:
                 description:
                   - The name of the NIC inside the instance.
-                  - An instance can have one regular NIC per network, plus any number of VLAN NICs nested in it, see C(nested).
+                  - An instance can have one regular NIC per network, plus any number of VLAN subinterfaces of that NIC (see C(nested)).
                 type: str
                 default: eth0
               network:
@@ -89,7 +90,8 @@ argument_specs:
                 description:
                   - How the NIC is attached on the host. V(veth) creates a veth pair into the network namespace of a container. V(tap)
                     creates a TAP device for a virtual machine. V(representor) uses the representor of an SR-IOV virtual function. V(link)
-                    uses the interface C(host_name), which the container runtime or hypervisor creates whenever the instance starts.
+                    uses the interface named in C(host_name), which the container runtime or hypervisor creates whenever the instance
+                    starts.
                 type: str
                 choices: [veth, tap, representor, link]
                 default: veth
@@ -102,12 +104,13 @@ argument_specs:
                 description:
                   - Network namespace or container in which to create the NIC. See the C(netns) option of P(overlay.ovn.nic#module) for the
                     accepted forms. The namespace must exist unless C(persistent) is true.
-                  - Only NICs of type V(veth) that are not nested need a namespace.
+                  - A namespace is needed only for NICs of type V(veth) that do not set C(nested).
                 type: str
               persistent:
                 description:
-                  - Whether to create the network namespace C(netns), and to recreate it with the NIC at every boot. Containers that join
-                    the namespace (C(/run/netns/NAME)) keep the NIC across restarts.
+                  - Whether the NIC and its network namespace persist across reboots. With V(true), the namespace named in C(netns) is
+                    created, and is recreated with the NIC at every boot. Containers that join the namespace (C(/run/netns/NAME)) keep the
+                    NIC when they restart.
                 type: bool
                 default: false
               multi_queue:
@@ -136,8 +139,8 @@ argument_specs:
                   - Whether the NIC is active. Set this to V(false) for a stopped instance.
                   - A disabled NIC keeps its port and IP addresses. Its DNS record, routes and port group memberships are removed until it
                     is enabled again.
-                  - In a network with C(flavor=incus), a disabled NIC with C(requested_chassis) keeps its DNS record, port group memberships
-                    and bandwidth limits, as in Incus.
+                  - In a network with C(flavor=incus), a disabled NIC that is assigned to a host with C(requested_chassis) also keeps its
+                    DNS record, port group memberships and bandwidth limits.
                 type: bool
                 default: true
               hwaddr:
@@ -148,17 +151,15 @@ argument_specs:
                 description:
                   - A static IPv4 address for the NIC, within the network's subnet. The network must have C(ipv4_dhcp) enabled or use
                     C(flavor=incus).
-                  - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, C(ipv6_address) must then be an address or
-                    V(none).
-                  - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges) or subnet. Allocation skips the
-                    first host address, the broadcast address, and addresses used by the router, other ports, forwards, load balancers and
-                    health checks.
-                  - If no IPv4 address is free, the task fails without changing anything.
+                  - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, you must then also set C(ipv6_address), either to
+                    an address or to V(none).
+                  - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges), which default to the whole
+                    subnet.
                 type: str
               ipv6_address:
                 description:
-                  - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. In a dual-stack network, both require
-                    C(ipv4_address) to be an address or V(none).
+                  - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. If you set this option in a dual-stack
+                    network, you must also set C(ipv4_address).
                   - For a static IPv6 address, the network must have C(ipv6_dhcp_stateful) enabled or use C(flavor=incus).
                   - If this option is omitted, the NIC gets the EUI-64 IPv6 address derived from its MAC address.
                   - IPv6 addresses are assigned automatically only in a /64 subnet. In other subnets, options such as C(ipv6_routes) require
@@ -167,14 +168,14 @@ argument_specs:
               ipv4_address_external:
                 description:
                   - The IPv4 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-                  - The address must be the listen address of a forward or load balancer in the same network, which does not need to have
-                    targets.
+                  - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without
+                    targets is enough.
                 type: str
               ipv6_address_external:
                 description:
                   - The IPv6 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-                  - The address must be the listen address of a forward or load balancer in the same network, which does not need to have
-                    targets.
+                  - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without
+                    targets is enough.
                 type: str
               ipv4_routes:
                 description:
@@ -189,19 +190,19 @@ argument_specs:
               ipv4_routes_external:
                 description:
                   - IPv4 prefixes to route to the NIC and to make reachable from the uplink.
-                  - The prefixes must be within the uplink's C(ipv4_routes) and outside its C(ipv4_ovn_ranges). No other resource may use
-                    them unless the uplink has anycast routes.
-                  - With C(ovn_ingress_mode=l2proxy), the router answers ARP requests for each address, and a prefix is limited to 64
-                    addresses (C(/26)).
+                  - The prefixes must be within the uplink's C(ipv4_routes) and outside its C(ipv4_ovn_ranges). They must not be in use
+                    elsewhere on the uplink, unless the uplink allows anycast.
+                  - If the uplink has C(ovn_ingress_mode=l2proxy), the router answers ARP requests for each address, and a prefix is limited
+                    to 64 addresses (C(/26)).
                 type: list
                 elements: str
               ipv6_routes_external:
                 description:
                   - IPv6 prefixes to route to the NIC and to make reachable from the uplink.
-                  - The prefixes must be within the uplink's C(ipv6_routes) and outside its C(ipv6_ovn_ranges). No other resource may use
-                    them unless the uplink has anycast routes.
-                  - With C(ovn_ingress_mode=l2proxy), the router answers neighbor discovery requests for each address, and a prefix is
-                    limited to 64 addresses (C(/122)).
+                  - The prefixes must be within the uplink's C(ipv6_routes) and outside its C(ipv6_ovn_ranges). They must not be in use
+                    elsewhere on the uplink, unless the uplink allows anycast.
+                  - If the uplink has C(ovn_ingress_mode=l2proxy), the router answers neighbor discovery requests for each address, and a
+                    prefix is limited to 64 addresses (C(/122)).
                 type: list
                 elements: str
               dns_domain:
@@ -230,12 +231,13 @@ argument_specs:
                 type: int
               nested:
                 description:
-                  - The name of a parent NIC that carries this NIC's traffic, tagged with the VLAN ID C(vlan). The parent must belong to the
-                    same instance and network.
+                  - Makes this NIC a VLAN subinterface of the named parent NIC. The parent carries the traffic, tagged with the VLAN ID in
+                    C(vlan). The parent must belong to the same instance and network.
                 type: str
               vlan:
                 description:
-                  - VLAN ID, V(1) to V(4095), that identifies the traffic of a nested NIC on its parent NIC.
+                  - VLAN ID of a nested NIC, which sends its traffic through another NIC of the instance with this VLAN tag. The range is
+                    V(1) to V(4095).
                 type: int
               security_acls:
                 description:
@@ -270,7 +272,7 @@ argument_specs:
                 default: false
               user:
                 description:
-                  - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+                  - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
                 type: dict
               state:
                 description:
@@ -301,8 +303,8 @@ argument_specs:
         default: br-int
       ovn_wait:
         description:
-          - How far a northbound database change must propagate before the role continues. V(sb) waits until ovn-northd has updated the
-            southbound database, V(hv) waits until every chassis has applied the change, and V(none) does not wait.
+          - What the role waits for after it changes the northbound database. V(sb) waits until ovn-northd has updated the southbound
+            database, V(hv) waits until every chassis has applied the change, and V(none) does not wait.
           - Unless the value is V(none), each host also waits until its NICs are up.
         type: str
         choices:

@@ -40,26 +40,29 @@ argument_specs:
         elements: str
       ovn_ca_cert: &ca_cert
         description:
-          - Path to the PEM CA certificate that is used to verify the OVN databases, on the host that runs northbound tasks.
+          - Path to the PEM CA certificate that is used to verify the OVN database servers. The file must be on the host that connects to
+            the northbound database (C(ovn_northbound_host)).
           - Set this path for databases that this collection did not deploy. With C(ovn_tls), the default is the file from the
             P(overlay.ovn.pki#role) role.
         type: path
       ovn_certificate: &certificate
         description:
-          - Path to the PEM client certificate for the OVN databases, on the host that runs northbound tasks.
+          - Path to the PEM client certificate that is used to connect to the OVN databases. The file must be on the host that makes the
+            connection (C(ovn_northbound_host)).
           - Set this path for databases that this collection did not deploy. With C(ovn_tls), the default is the file from the
             P(overlay.ovn.pki#role) role.
         type: path
       ovn_private_key: &private_key
         description:
-          - Path to the PEM private key of the client certificate O(ovn_certificate), on the host that runs northbound tasks.
+          - Path to the PEM private key of the client certificate O(ovn_certificate). The file must be on the host that connects to the
+            northbound database (C(ovn_northbound_host)).
           - Set this path for databases that this collection did not deploy. With C(ovn_tls), the default is the file from the
             P(overlay.ovn.pki#role) role.
         type: path
       ovn_verify_host: &verify_host
         description:
           - Whether to verify that the certificate of a database server matches its host name or IP address. Set it to V(false) for
-            certificates from C(ovs-pki) or MicroOVN, which do not match.
+            certificates from C(ovs-pki) or MicroOVN, which do not contain the server's name or address.
         type: bool
         default: true
       ovn_northbound_host: &northbound_host
@@ -75,74 +78,86 @@ argument_specs:
         elements: str
       ovn_networks_force:
         description:
-          - Whether deleting a network also deletes its NICs, forwards and peerings that are not in the inventory, and whether
-            C(ipv4_dhcp_ranges) may exclude addresses that NICs are using.
+          - Whether to allow network changes that affect resources still in use. With V(true), deleting a network also deletes its NICs,
+            forwards and peerings, even those that are not in the inventory. V(true) also lets C(ipv4_dhcp_ranges) exclude addresses that
+            NICs are using.
           - Pass this variable with C(-e) for a single run.
         type: bool
         default: false
       ovn_prune:
         description:
-          - Whether the playbook C(site) deletes resources that it created and that the inventory no longer lists, including the host
-            interfaces of NICs and uplinks. With V(false) they stay active and are listed in the summary.
-          - Resources from other playbooks, from C(ovn_extra) or of unknown origin are kept, as are NICs on unreachable or evacuated hosts
-            and resources that a remaining resource depends on. Nothing is pruned if the run does not cover all chassis hosts.
+          - Whether the C(site) playbook deletes networks, NICs and other resources after you remove them from the inventory. The host
+            interfaces of NICs and uplinks are deleted too. With V(false), the resources stay active and are listed in the summary of the
+            run.
+          - Resources are deleted only if C(site) is known to have created them from the inventory, rather than from C(ovn_extra), and no
+            remaining resource depends on them. NICs on unreachable or evacuated hosts are kept. Nothing is deleted unless the run includes
+            all chassis hosts.
           - This variable has no effect when your own playbook calls the role.
         type: bool
         default: false
       ovn_prune_max_deletes:
         description:
-          - Maximum number of resources that C(ovn_prune) may delete in one run, or a percentage such as V(20%) of the resources that were
-            created from the inventory. Above the limit, the run fails and deletes nothing.
+          - Maximum number of resources that one run may delete because they were removed from the inventory (see C(ovn_prune)). You can
+            also give a percentage of all resources created from the inventory, such as V(20%). If the limit is exceeded, the run fails and
+            deletes nothing.
         type: raw
         default: 20
       ovn_prune_allow_empty:
         description:
-          - Allow C(ovn_prune) to delete all resources when the inventory lists none.
+          - Whether C(ovn_prune) may delete all networks and other resources when the inventory no longer defines any. Leave this disabled
+            to guard against running with an empty inventory by mistake.
         type: bool
         default: false
       ovn_prune_ignore:
         description:
-          - Shell-style patterns of resources that are neither pruned nor listed, such as V(network lab-*) or V(NIC net1 *).
-          - A pattern such as V(chassis lxd-*) allows pruning although the databases contain those chassis and the inventory does not.
+          - Resources that must not be deleted by C(ovn_prune) or reported when they are missing from the inventory. Each item is a
+            shell-style pattern that matches the resource type and name, such as V(network lab-*) or V(NIC net1 *).
+          - Normally, nothing is pruned if the databases contain a chassis that is not in the inventory. To ignore such chassis, add a
+            pattern such as V(chassis lxd-*).
         type: list
         elements: str
         default: []
       ovn_origin:
         description:
-          - Name under which the playbooks record the resources of this inventory. C(ovn_prune) deletes only resources recorded under it.
+          - Name that identifies this inventory as the owner of the networks and other resources that it creates. The name is stored with
+            each resource, and C(ovn_prune) deletes only resources that have this owner.
           - If several inventories or variable files manage one OVN deployment, give each a different name.
         type: str
         default: inventory
       ovn_undo_history:
         description:
-          - Whether rollback data for each network change is saved for the playbook C(undo). It is written on the host that runs
-            northbound tasks. If that is a central host, the data is copied to the other central hosts.
+          - Whether to save a history of network changes, so that the C(undo) playbook can roll them back. The history is saved on the host
+            that connects to the northbound database. If that is a central host, the history is copied to the other central hosts.
           - The default is V(true), or V(false) if C(ovn_northbound_host) is set.
         type: bool
       ovn_undo_dir:
         description:
-          - Directory that holds the undo history. The default is V(/var/lib/overlay-ovn/backups).
+          - Directory that holds the history of network changes, which the C(undo) playbook uses to roll them back. The default is
+            V(/var/lib/overlay-ovn/backups).
         type: path
       ovn_undo_keep:
         description:
-          - Number of changes to keep in the undo history. The default is V(50).
+          - Number of recent network changes to keep so that the C(undo) playbook can roll them back. The default is V(50).
         type: int
       ovn_backup:
         description:
-          - Alias of C(ovn_undo_history), which takes precedence. It does not affect database backups.
+          - Whether to save a history of network changes for the C(undo) playbook. This is an alias of C(ovn_undo_history), and is ignored
+            if that variable is set. Database backups are not affected.
         type: bool
       ovn_backup_dir:
         description:
-          - Alias of C(ovn_undo_dir), which takes precedence. It does not affect database backups.
+          - Directory that holds the history of network changes for the C(undo) playbook. This is an alias of C(ovn_undo_dir), and is
+            ignored if that variable is set. Database backups are not affected.
         type: path
       ovn_backup_keep:
         description:
-          - Alias of C(ovn_undo_keep), which takes precedence. It does not affect database backups.
+          - Number of recent network changes to keep for the C(undo) playbook. This is an alias of C(ovn_undo_keep), and is ignored if that
+            variable is set. Database backups are not affected.
         type: int
         default: 50
       ovn_expectations:
         description:
-          - List of connections that must be allowed or blocked, used as reachability tests.
+          - Reachability tests for the networks. Each item, called an expectation, describes a connection that must be allowed or blocked.
           - The C(site) playbook warns before applying a change that would violate an expectation, and fails at the end of the run if one is
             not met. The C(status) playbook also verifies the expectations.
         type: raw
@@ -162,59 +177,63 @@ argument_specs:
             description:
               - The targets of the connection. Each item is an IP address, V(outside), or the name of an instance, logical port, network,
                 ACL or port group.
-              - The listen address of a forward or load balancer counts as reachable if all of its backends are reachable.
+              - The listen address of a port forward or load balancer counts as reachable if all of its backends are reachable.
             type: list
             elements: str
             required: true
           protocol:
             description:
-              - The protocol of the connection. Defaults to V(tcp) if C(expectations[].port) is set, and to V(icmp) (ping) otherwise.
+              - The protocol of the connection. Defaults to V(tcp) if C(ovn_expectations[].port) is set, and to V(icmp) (ping) otherwise.
             type: str
             choices: [tcp, udp, sctp, icmp]
           port:
             description:
-              - The destination port. If the target is a NIC, this is the port on the NIC, after any port mapping of a forward or load
-                balancer.
+              - The destination port of the connection.
+              - If the target is a NIC behind a port forward or load balancer, specify the port that the NIC receives the traffic on.
             type: int
           reachable:
             description:
-              - Whether the sources must be able to reach the targets. With V(false), no source in C(expectations[].from) may reach any
-                target in C(expectations[].to).
+              - Whether the sources must be able to reach the targets. With V(false), no source in C(ovn_expectations[].from) may reach any
+                target in C(ovn_expectations[].to).
             type: bool
             default: true
           only:
             description:
-              - Whether to also require that no instance other than the listed sources can reach the targets.
+              - Whether the listed sources must be the only instances that can reach the targets.
             type: bool
             default: false
           direct:
             description:
-              - Check forbidden connections only against the target's own addresses.
-              - By default, C(expectations[].reachable=false) and C(expectations[].only) also check every forward, load balancer, NAT rule
-                and routed prefix that leads to the target.
+              - Whether to test only the target's own IP addresses when verifying that a connection is blocked.
+              - By default, C(ovn_expectations[].reachable=false) and C(ovn_expectations[].only) also test indirect paths to the target,
+                which are port forwards, load balancers, NAT rules and routed prefixes.
             type: bool
             default: false
       ovn_plan_graph:
         description:
-          - Path on the controller to which a check mode run writes a network diagram that highlights the planned additions, changes and
-            deletions. The extension C(.svg) selects SVG, C(.md) or C(.mmd) Mermaid, and any other HTML.
+          - Path on the Ansible controller to which a network diagram is written in check mode. The diagram highlights the planned
+            additions, changes and deletions. Use the extension C(.svg) for SVG, and C(.md) or C(.mmd) for Mermaid. Any other extension
+            produces HTML.
         type: path
       ovn_simulate:
         description:
-          - Whether a change is first simulated on copies of the databases, to verify C(ovn_expectations) before any host is modified.
-          - V(warn), the default, warns if an expectation would fail. V(required) fails the run without changing anything. V(never) skips
-            the simulation, so expectations are verified only after the change.
+          - Whether to simulate network changes on copies of the databases first, so that the reachability tests in C(ovn_expectations) run
+            before any host is modified.
+          - V(warn), the default, shows a warning if a test fails in the simulation. V(required) fails the run in that case, without
+            changing anything. V(never) skips the simulation, so the tests run only after the change.
         type: str
         choices: [never, warn, required]
       ovn_rehearse:
         description:
-          - Alias of C(ovn_simulate), which takes precedence.
+          - Whether to simulate network changes on copies of the databases before applying them. This is an alias of C(ovn_simulate), and is
+            ignored if that variable is set.
         type: str
         choices: [never, warn, required]
         default: warn
       ovn_networks:
         description:
-          - List of OVN networks. The keys are LXD's network options with underscores instead of dots. See P(overlay.ovn.network#module).
+          - List of the OVN networks to manage. Each item defines one network with the options of P(overlay.ovn.network#module). For LXD
+            users, the option names are those of LXD with underscores instead of dots.
         type: raw
         default: []
         options:
@@ -225,23 +244,26 @@ argument_specs:
             required: true
           base_name:
             description:
-              - The prefix of the names of the network's OVN objects. The default is V(overlay-) followed by the network name.
+              - The name prefix of the network's logical router, logical switches and other OVN objects. The default is V(overlay-) followed
+                by the network name.
               - To take over a network that LXD or Incus created, use its prefix, such as V(lxd-net5) or V(incus-net5).
             type: str
           renamed_from:
             description:
-              - The previous name of the network. If a network with that name exists and none is called C(name), the network is renamed.
+              - The old name of a network that you want to rename to C(name). The network is renamed only if no network has the new name
+                yet.
               - Renaming keeps the names and UUIDs of the OVN objects, so traffic is not interrupted. References from NICs, forwards, load
                 balancers, peerings and ACL rules are updated.
-              - After the rename, keep this option or set C(base_name) to the returned base name, so that the OVN objects keep their
-                original names. Omit this option when you create the network from scratch.
+              - Leave this option set after the rename, so that later runs do not rename the OVN objects. Alternatively, set C(base_name) to
+                the existing name prefix of those objects. Omit this option for a new network.
             type: str
           flavor:
             description:
-              - Whether the network follows the behavior of LXD or of Incus where the two differ.
-              - V(incus) reserves the last address of the IPv4 subnet, enables multicast snooping, also sends the DNS search list through
-                DHCPv4, and marks DHCPv6 as stateful or stateless. It also advertises the router as DNS server for an address family in
-                which the uplink has no DNS server.
+              - Selects one of two variants of the network's OVN configuration. The variants match the networks that the container managers
+                LXD and Incus create.
+              - Compared with V(lxd), V(incus) reserves the last address of the IPv4 subnet and enables multicast snooping.
+              - V(incus) also sends the DNS search list through DHCPv4 and marks DHCPv6 as stateful or stateless. If the uplink has no DNS
+                server for an address family, V(incus) advertises the router as the DNS server.
             type: str
             choices: [lxd, incus]
             default: lxd
@@ -250,7 +272,7 @@ argument_specs:
               - The name of the uplink that connects the network to the physical network. The uplink must be listed in C(ovn_uplinks) or
                 already be stored in the northbound database.
               - V(none) creates an isolated network. An isolated network without subnets consists of a logical switch only.
-              - Unlike in LXD, the uplink is never selected automatically, so adding a second uplink does not affect existing networks.
+              - The uplink is never selected automatically, so adding a second uplink does not affect existing networks.
             type: str
             default: none
           chassis_order:
@@ -278,14 +300,15 @@ argument_specs:
             type: int
           encap_ip:
             description:
-              - The IP address of any tunnel endpoint. Only its address family is used, to calculate the Geneve overhead. By default IPv4 is
-                assumed.
+              - The tunnel IP address of any one chassis. The address only indicates whether the Geneve tunnels run over IPv4 or IPv6, which
+                affects the default MTU of the network. If omitted, IPv4 is assumed.
             type: str
           bridge_external_interfaces:
             description:
               - Host interfaces to bridge into the network. Each interface gets its own logical switch port.
-              - On the host, add the interface to the integration bridge with P(overlay.ovn.ovs_port#module), and set C(iface-id) in
-                C(interface_external_ids) to C(BASE-external-CHASSIS-NAME), where BASE is the network's base name.
+              - You must also add each interface to the integration bridge of its host with P(overlay.ovn.ovs_port#module). In
+                C(interface_external_ids), set C(iface-id) to C(BASE-external-CHASSIS-NAME). BASE is the value of C(base_name), CHASSIS is
+                the system ID of the host, and NAME is the interface name.
             type: list
             elements: dict
             options:
@@ -301,13 +324,13 @@ argument_specs:
                 required: true
               parent:
                 description:
-                  - The parent interface, if the external interface is a VLAN interface. The value is only stored, so you must create the
-                    VLAN interface on the host yourself.
+                  - The name of the underlying interface, if the host interface is a VLAN interface. The value is for information only. You
+                    must create the VLAN interface on the host yourself.
                 type: str
               vlan:
                 description:
-                  - The VLAN ID of the external interface on C(parent). The value is only stored, so you must create the VLAN interface on
-                    the host yourself.
+                  - The VLAN ID, if the host interface is a VLAN interface on top of C(parent). The value is for information only. You must
+                    create the VLAN interface on the host yourself.
                 type: int
           bridge_multicast_snooping:
             description:
@@ -358,8 +381,8 @@ argument_specs:
           ipv4_address:
             description:
               - The router's IPv4 address and the network's subnet in CIDR notation, such as V(10.10.1.1/24). V(none) disables IPv4.
-              - The default, V(auto), keeps the subnet of an existing network. A new network gets an unused subnet derived from
-                C(base_name).
+              - With the default, V(auto), an existing network keeps its subnet, and a new network gets an unused subnet that is calculated
+                from C(base_name).
             type: str
           ipv4_dhcp:
             description:
@@ -389,8 +412,8 @@ argument_specs:
           ipv4_l3only:
             description:
               - Whether IPv4 traffic between instances goes through the router (layer 3 only mode). DHCP then advertises a /32 netmask.
-              - OVN sends the subnet's netmask before the /32 netmask. DHCP clients that use the first one, such as dhcpcd and udhcpc, still
-                communicate directly.
+              - The DHCP reply contains both the subnet's netmask and the /32 netmask. Some DHCP clients, such as dhcpcd and udhcpc, use the
+                subnet's netmask, so their traffic still bypasses the router.
             type: bool
             default: false
           ipv4_nat:
@@ -406,15 +429,15 @@ argument_specs:
           ipv6_address:
             description:
               - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
-              - The default, V(auto), keeps the subnet of an existing network. A new network gets an unused subnet derived from
-                C(base_name).
+              - With the default, V(auto), an existing network keeps its subnet, and a new network gets an unused subnet that is calculated
+                from C(base_name).
               - NICs get automatic IPv6 addresses only in a /64 subnet. With any other prefix length, a NIC needs a static IPv6 address.
             type: str
           ipv6_dhcp:
             description:
               - Whether OVN answers DHCPv6 requests from instances. Router advertisements are controlled separately by C(ipv6_ra).
-              - Stateless address autoconfiguration (SLAAC) works only in a /64 subnet. For a longer prefix, set this option to V(false).
-                For a shorter prefix, set it to V(false) or use C(ipv6_dhcp_stateful=true).
+              - If the subnet is not a /64, set this option to V(false), because stateless address autoconfiguration (SLAAC) works only in a
+                /64. In a subnet larger than a /64, you can set C(ipv6_dhcp_stateful=true) instead.
             type: bool
             default: true
           ipv6_dhcp_stateful:
@@ -445,9 +468,12 @@ argument_specs:
             default: true
           l2proxy:
             description:
-              - How the router implements proxy ARP and proxy neighbor discovery on an uplink with C(ovn_ingress_mode=l2proxy).
-              - V(dnat_and_snat) creates one NAT rule per address, which maps the address to itself. This is the default with C(flavor=lxd).
-              - V(arp_proxy) lists all addresses in one port option. This is the default with C(flavor=incus).
+              - The OVN mechanism that the network's router uses to answer ARP and neighbor discovery requests on the uplink for addresses
+                behind the router. Applies only if the uplink has C(ovn_ingress_mode=l2proxy).
+              - V(dnat_and_snat) creates a NAT rule for each proxied address, without changing the address. This is the default with
+                C(flavor=lxd).
+              - V(arp_proxy) lists the proxied addresses in the C(arp_proxy) option of a logical switch port. This is the default with
+                C(flavor=incus).
               - Prefer V(dnat_and_snat) if the network has several gateway chassis. With V(arp_proxy), standby gateways also answer, so a
                 physical switch may send traffic to the wrong chassis until the router next sends a packet.
             type: str
@@ -479,8 +505,9 @@ argument_specs:
             type: bool
           tunnels:
             description:
-              - Definitions of tunnels that extend the network to external hosts, like the C(tunnel.*) options of Incus.
-              - The definitions are only stored and create no OVN objects. You must create the tunnels on the hosts yourself.
+              - A record of the GRE or VXLAN tunnels that extend the network to external hosts.
+              - The list is stored for compatibility with Incus and creates no OVN objects. You must create the tunnels on the hosts
+                yourself.
             type: list
             elements: dict
             options:
@@ -526,12 +553,12 @@ argument_specs:
                 type: int
           user:
             description:
-              - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+              - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
             type: dict
           volatile_bridge_hwaddr:
             description:
-              - The MAC address of the network's router if C(bridge_hwaddr) is not set. A router taken over from LXD or Incus keeps its
-                existing MAC address.
+              - A fallback MAC address for the network's router, used only if C(bridge_hwaddr) is not set.
+              - You do not need this option to take over a router that LXD or Incus created, because such a router keeps its MAC address.
             type: str
           volatile_network_ipv4_address:
             description:
@@ -592,8 +619,8 @@ argument_specs:
         default: []
       ovn_uplinks:
         description:
-          - List of uplinks, which connect OVN networks to external networks. The keys are LXD's network options with underscores instead of
-            dots.
+          - List of uplinks, which connect OVN networks to external networks. For LXD users, the option names are those of LXD with
+            underscores instead of dots.
         type: raw
         default: []
         options:
@@ -604,10 +631,10 @@ argument_specs:
             required: true
           type:
             description:
-              - Type of the uplink, as in LXD. With V(physical), the default gateway is an external router. With V(bridge), the default
-                gateway is the address of a bridge on the hosts.
-              - Each host detects whether C(parent) is an interface or a bridge, so this can differ between hosts. See
-                P(overlay.ovn.uplink#module).
+              - Type of the external network that the uplink connects to. With V(physical), the default gateway is an external router. With
+                V(bridge), the default gateway is the address of a bridge on the hosts.
+              - Each host detects whether C(parent) is an interface or a bridge, so it can be an interface on one host and a bridge on
+                another. See P(overlay.ovn.uplink#module).
             type: str
             choices: [physical, bridge]
             default: physical
@@ -616,7 +643,8 @@ argument_specs:
               - Interface or bridge that connects the gateway hosts to the uplink. A physical, bond or VLAN interface must not have an IP
                 address. A Linux or Open vSwitch bridge keeps its addresses and ports.
               - With C(type=bridge), the parent defaults to the uplink name. Use C(ovn_uplink_parents) to override the parent on a host.
-              - V(none) attaches no host to the uplink. A network with C(flavor=incus) then has no gateways.
+              - With V(none), no host is attached to the uplink. Networks on this uplink that set C(flavor=incus) then have no gateway
+                chassis.
             type: str
           mtu:
             description:
@@ -627,8 +655,8 @@ argument_specs:
             description:
               - VLAN ID of the uplink on the parent interface, V(1) to V(4094). The VLAN is configured on the gateway hosts, not in the OVN
                 networks.
-              - On a physical parent, a VLAN interface is used, and created if necessary. A Linux parent bridge must have VLAN filtering
-                enabled.
+              - If the parent is a physical interface, the role uses a VLAN interface on it, which it creates if necessary. If the parent is
+                a Linux bridge, the bridge must have VLAN filtering enabled.
             type: int
           gvrp:
             description:
@@ -637,13 +665,13 @@ argument_specs:
             type: bool
           ipv4_address:
             description:
-              - For an uplink with C(type=bridge), the IPv4 address of the bridge in CIDR notation, or V(none). Networks use this address as
-                their gateway.
+              - For an uplink with C(ovn_uplinks[].type=bridge), the IPv4 address of the bridge in CIDR notation, or V(none). Networks use
+                this address as their gateway.
             type: str
           ipv4_gateway:
             description:
-              - For an uplink with C(type=physical), the IPv4 address of the upstream gateway in CIDR notation, such as V(198.18.1.1/24). If
-                omitted, networks have no IPv4 connectivity through the uplink.
+              - For an uplink with C(ovn_uplinks[].type=physical), the IPv4 address of the upstream gateway in CIDR notation, such as
+                V(198.18.1.1/24). If omitted, networks have no IPv4 connectivity through the uplink.
             type: str
           ipv4_gateway_hwaddr:
             description:
@@ -665,24 +693,24 @@ argument_specs:
           ipv4_routes:
             description:
               - The IPv4 prefixes that the physical network routes to the uplink, such as V(203.0.113.0/24).
-              - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the
-                subnets of networks without NAT must also be within them.
+              - Port forwards and load balancers take their external addresses from these prefixes.
+              - If you list any prefixes, they must also contain the subnet of every network that uses the uplink without NAT.
             type: list
             elements: str
           ipv4_routes_anycast:
             description:
               - Whether several networks may use the same external IPv4 addresses on the uplink (anycast). Requires
-                C(ovn_ingress_mode=routed).
+                C(ovn_uplinks[].ovn_ingress_mode=routed).
             type: bool
           ipv6_address:
             description:
-              - For an uplink with C(type=bridge), the IPv6 address of the bridge in CIDR notation, or V(none). Networks use this address as
-                their gateway.
+              - For an uplink with C(ovn_uplinks[].type=bridge), the IPv6 address of the bridge in CIDR notation, or V(none). Networks use
+                this address as their gateway.
             type: str
           ipv6_gateway:
             description:
-              - For an uplink with C(type=physical), the IPv6 address of the upstream gateway in CIDR notation, such as V(fd42:18:1::1/64).
-                If omitted, networks have no IPv6 connectivity through the uplink.
+              - For an uplink with C(ovn_uplinks[].type=physical), the IPv6 address of the upstream gateway in CIDR notation, such as
+                V(fd42:18:1::1/64). If omitted, networks have no IPv6 connectivity through the uplink.
             type: str
           ipv6_gateway_hwaddr:
             description:
@@ -693,7 +721,7 @@ argument_specs:
             description:
               - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. If omitted, a router's
                 address is derived from its MAC address.
-              - Routers need these ranges if the uplink's IPv6 prefix is longer than /64.
+              - Routers can get an IPv6 address only from these ranges if the uplink's IPv6 prefix is longer than /64.
             type: list
             elements: str
           ipv6_dhcp_ranges:
@@ -705,14 +733,14 @@ argument_specs:
           ipv6_routes:
             description:
               - The IPv6 prefixes that the physical network routes to the uplink, such as V(2001:db8:77::/64).
-              - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the
-                subnets of networks without NAT must also be within them.
+              - Port forwards and load balancers take their external addresses from these prefixes.
+              - If you list any prefixes, they must also contain the subnet of every network that uses the uplink without NAT.
             type: list
             elements: str
           ipv6_routes_anycast:
             description:
               - Whether several networks may use the same external IPv6 addresses on the uplink (anycast). Requires
-                C(ovn_ingress_mode=routed).
+                C(ovn_uplinks[].ovn_ingress_mode=routed).
             type: bool
           dns_nameservers:
             description:
@@ -729,7 +757,7 @@ argument_specs:
             default: l2proxy
           user:
             description:
-              - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+              - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
             type: dict
           state:
             description:
@@ -748,8 +776,8 @@ argument_specs:
         type: str
       ovn_wait:
         description:
-          - How far a northbound database change must propagate before the role continues. V(sb) waits until ovn-northd has updated the
-            southbound database, V(hv) waits until every chassis has applied the change, and V(none) does not wait.
+          - What the role waits for after it changes the northbound database. V(sb) waits until ovn-northd has updated the southbound
+            database, V(hv) waits until every chassis has applied the change, and V(none) does not wait.
         type: str
         choices:
           - none
@@ -773,23 +801,23 @@ argument_specs:
   validate:
     short_description: Validate the network and NIC configuration
     description:
-      - Plans the changes of the main entry point and fails if they are invalid. Nothing is written.
-      - The playbooks C(site) and C(teardown) run this validation once for all hosts, including the types of the variables.
+      - Computes the network changes that the C(main) entry point would make, and fails if they are invalid. No changes are made.
+      - The C(site) and C(teardown) playbooks run this validation once for all hosts. The types of the variables are checked too.
     author:
       - overlay.ovn contributors
     options: *main
   judge:
     short_description: Validate the network and NIC configuration
     description:
-      - Alias of the entry point C(validate).
+      - Validates the network configuration without applying it. This is an alias of the C(validate) entry point.
     author:
       - overlay.ovn contributors
     options: *main
   evacuate:
     short_description: Remove the host from all HA chassis groups
     description:
-      - Fails the host's gateways over to other chassis and waits for the failover. The host can be unreachable, and stays evacuated until
-        the C(return_to_service) entry point runs.
+      - Moves the host's gateways to other chassis and waits for the failover. This works even if the host is unreachable. The host stays
+        evacuated until the C(return_to_service) entry point runs.
       - The C(evacuate) playbook uses this entry point.
     author:
       - overlay.ovn contributors
@@ -814,13 +842,14 @@ argument_specs:
         default: false
       ovn_evacuate_ha_chassis_groups: &evacuate_ha_chassis_groups
         description:
-          - Names of HA chassis groups that this collection did not create and from which the chassis should also be removed.
+          - Names of additional HA chassis groups to remove the chassis from. Use this variable for groups that this collection did not
+            create.
         type: list
         elements: str
       ovn_evacuate_router_ports: &evacuate_router_ports
         description:
-          - Names of router ports that this collection did not create and from whose C(Gateway_Chassis) list the chassis should also be
-            removed.
+          - Names of additional router ports for which the chassis should stop being a gateway (C(Gateway_Chassis)). Use this variable for
+            ports that this collection did not create.
         type: list
         elements: str
       ovn_wait_timeout: &gateway_timeout
@@ -830,9 +859,9 @@ argument_specs:
   return_to_service:
     short_description: Add an evacuated host back to its HA chassis groups
     description:
-      - Restores the gateway memberships that the host had before its evacuation, except for networks whose uplink the host no longer has.
-        The host also becomes a gateway of each network in C(ovn_networks) whose uplink the P(overlay.ovn.uplink#role) role attached earlier
-        in the playbook.
+      - Makes an evacuated host a gateway again for the networks that it served before, if it still has their uplink. If the
+        P(overlay.ovn.uplink#role) role attached the host to an uplink earlier in the playbook, the host also becomes a gateway of each
+        network in C(ovn_networks) that uses this uplink.
       - The C(return_to_service) playbook uses this entry point.
     author:
       - overlay.ovn contributors
@@ -858,14 +887,14 @@ argument_specs:
   restore:
     short_description: Add an evacuated host back to its HA chassis groups
     description:
-      - Alias of the entry point C(return_to_service).
+      - Makes an evacuated host a gateway again. This is an alias of the C(return_to_service) entry point.
     author:
       - overlay.ovn contributors
     options: *return_to_service
   leave:
     short_description: Permanently remove hosts from all HA chassis groups
     description:
-      - Fails over the gateways of the selected hosts, as the first step of the C(decommission) playbook.
+      - Moves the gateways of the hosts in C(ovn_hosts) to other chassis. This is the first step of the C(decommission) playbook.
     author:
       - overlay.ovn contributors
     options:
@@ -895,8 +924,8 @@ argument_specs:
   decommission:
     short_description: Remove hosts from the southbound database
     description:
-      - Deletes the chassis records of the selected hosts, as the last step of the C(decommission) playbook. A chassis that is still in an
-        HA chassis group cannot be deleted.
+      - Deletes the chassis records of the hosts in C(ovn_hosts), as the last step of the C(decommission) playbook. A chassis that is still
+        in an HA chassis group cannot be deleted.
     author:
       - overlay.ovn contributors
     options:

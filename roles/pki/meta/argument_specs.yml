@@ -5,8 +5,8 @@ argument_specs:
   main:
     short_description: Issue TLS keys and certificates for OVN hosts
     description:
-      - The role manages two certificate authorities (CAs). The C(central) CA signs the certificates that allow changing networks, for
-        central hosts, O(ovn_northbound_host), the hosts in O(ovn_clients_group) and DNS servers.
+      - The role manages two certificate authorities (CAs). The C(central) CA signs the certificates that grant permission to change
+        networks. These certificates are issued to central hosts, O(ovn_northbound_host), the hosts in O(ovn_clients_group) and DNS servers.
       - The C(chassis) CA signs chassis certificates, which give access only to the southbound database. With RBAC, a chassis can modify
         only its own rows.
       - Private keys never leave their hosts. Each run renews the certificates that expire within 60 days.
@@ -17,8 +17,8 @@ argument_specs:
       ovn_pki_host:
         description:
           - Host that stores the certificate authorities (CAs). Defaults to the central host that already has them.
-          - Anyone with the CA keys can grant access to the OVN databases. If the host has no CAs, new CAs are created there and trusted in
-            addition to the previous ones.
+          - Anyone with the CA keys can grant access to the OVN databases. If you name a host that has no CAs, the role creates new CAs
+            there, and the previous CAs remain trusted.
         type: str
       ovn_pki_folder:
         description:
@@ -58,7 +58,8 @@ argument_specs:
         default: ovn_clients
       ovn_central_force:
         description:
-          - Whether to change the CAs even if some chassis are outside this run and will not receive the new CA certificates.
+          - Whether to change the certificate authorities (CAs) even if some chassis are not part of the run and therefore will not receive
+            the new CA certificates.
           - Pass this variable with C(-e) for a single run.
         type: bool
         default: false
@@ -102,8 +103,8 @@ argument_specs:
       <<: *options
       ovn_rotate:
         description:
-          - Scope of the rotation. V(certificates) replaces the host keys and certificates. V(authorities) also replaces the CAs, except
-            those that you supplied, and stops trusting all previous CAs.
+          - Which TLS keys and certificates to replace. V(certificates) replaces the host keys and certificates. V(authorities) also
+            replaces the CAs, except those that you supplied, and stops trusting all previous CAs.
         type: str
         choices: [certificates, authorities]
         default: certificates

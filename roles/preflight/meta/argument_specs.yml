@@ -22,8 +22,8 @@ argument_specs:
         default: ovn_gateways
       ovn_uplinks:
         description:
-          - List of uplinks, which connect OVN networks to external networks. The keys are LXD's network options with underscores instead of
-            dots.
+          - List of uplinks, which connect OVN networks to external networks. For LXD users, the option names are those of LXD with
+            underscores instead of dots.
         type: raw
         default: []
         options:
@@ -34,10 +34,10 @@ argument_specs:
             required: true
           type:
             description:
-              - Type of the uplink, as in LXD. With V(physical), the default gateway is an external router. With V(bridge), the default
-                gateway is the address of a bridge on the hosts.
-              - Each host detects whether C(parent) is an interface or a bridge, so this can differ between hosts. See
-                P(overlay.ovn.uplink#module).
+              - Type of the external network that the uplink connects to. With V(physical), the default gateway is an external router. With
+                V(bridge), the default gateway is the address of a bridge on the hosts.
+              - Each host detects whether C(parent) is an interface or a bridge, so it can be an interface on one host and a bridge on
+                another. See P(overlay.ovn.uplink#module).
             type: str
             choices: [physical, bridge]
             default: physical
@@ -46,7 +46,8 @@ argument_specs:
               - Interface or bridge that connects the gateway hosts to the uplink. A physical, bond or VLAN interface must not have an IP
                 address. A Linux or Open vSwitch bridge keeps its addresses and ports.
               - With C(type=bridge), the parent defaults to the uplink name. Use C(ovn_uplink_parents) to override the parent on a host.
-              - V(none) attaches no host to the uplink. A network with C(flavor=incus) then has no gateways.
+              - With V(none), no host is attached to the uplink. Networks on this uplink that set C(flavor=incus) then have no gateway
+                chassis.
             type: str
           mtu:
             description:
@@ -57,8 +58,8 @@ argument_specs:
             description:
               - VLAN ID of the uplink on the parent interface, V(1) to V(4094). The VLAN is configured on the gateway hosts, not in the OVN
                 networks.
-              - On a physical parent, a VLAN interface is used, and created if necessary. A Linux parent bridge must have VLAN filtering
-                enabled.
+              - If the parent is a physical interface, the role uses a VLAN interface on it, which it creates if necessary. If the parent is
+                a Linux bridge, the bridge must have VLAN filtering enabled.
             type: int
           gvrp:
             description:
@@ -67,13 +68,13 @@ argument_specs:
             type: bool
           ipv4_address:
             description:
-              - For an uplink with C(type=bridge), the IPv4 address of the bridge in CIDR notation, or V(none). Networks use this address as
-                their gateway.
+              - For an uplink with C(ovn_uplinks[].type=bridge), the IPv4 address of the bridge in CIDR notation, or V(none). Networks use
+                this address as their gateway.
             type: str
           ipv4_gateway:
             description:
-              - For an uplink with C(type=physical), the IPv4 address of the upstream gateway in CIDR notation, such as V(198.18.1.1/24). If
-                omitted, networks have no IPv4 connectivity through the uplink.
+              - For an uplink with C(ovn_uplinks[].type=physical), the IPv4 address of the upstream gateway in CIDR notation, such as
+                V(198.18.1.1/24). If omitted, networks have no IPv4 connectivity through the uplink.
             type: str
           ipv4_gateway_hwaddr:
             description:
@@ -95,24 +96,24 @@ argument_specs:
           ipv4_routes:
             description:
               - The IPv4 prefixes that the physical network routes to the uplink, such as V(203.0.113.0/24).
-              - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the
-                subnets of networks without NAT must also be within them.
+              - Port forwards and load balancers take their external addresses from these prefixes.
+              - If you list any prefixes, they must also contain the subnet of every network that uses the uplink without NAT.
             type: list
             elements: str
           ipv4_routes_anycast:
             description:
               - Whether several networks may use the same external IPv4 addresses on the uplink (anycast). Requires
-                C(ovn_ingress_mode=routed).
+                C(ovn_uplinks[].ovn_ingress_mode=routed).
             type: bool
           ipv6_address:
             description:
-              - For an uplink with C(type=bridge), the IPv6 address of the bridge in CIDR notation, or V(none). Networks use this address as
-                their gateway.
+              - For an uplink with C(ovn_uplinks[].type=bridge), the IPv6 address of the bridge in CIDR notation, or V(none). Networks use
+                this address as their gateway.
             type: str
           ipv6_gateway:
             description:
-              - For an uplink with C(type=physical), the IPv6 address of the upstream gateway in CIDR notation, such as V(fd42:18:1::1/64).
-                If omitted, networks have no IPv6 connectivity through the uplink.
+              - For an uplink with C(ovn_uplinks[].type=physical), the IPv6 address of the upstream gateway in CIDR notation, such as
+                V(fd42:18:1::1/64). If omitted, networks have no IPv6 connectivity through the uplink.
             type: str
           ipv6_gateway_hwaddr:
             description:
@@ -123,7 +124,7 @@ argument_specs:
             description:
               - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. If omitted, a router's
                 address is derived from its MAC address.
-              - Routers need these ranges if the uplink's IPv6 prefix is longer than /64.
+              - Routers can get an IPv6 address only from these ranges if the uplink's IPv6 prefix is longer than /64.
             type: list
             elements: str
           ipv6_dhcp_ranges:
@@ -135,14 +136,14 @@ argument_specs:
           ipv6_routes:
             description:
               - The IPv6 prefixes that the physical network routes to the uplink, such as V(2001:db8:77::/64).
-              - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the
-                subnets of networks without NAT must also be within them.
+              - Port forwards and load balancers take their external addresses from these prefixes.
+              - If you list any prefixes, they must also contain the subnet of every network that uses the uplink without NAT.
             type: list
             elements: str
           ipv6_routes_anycast:
             description:
               - Whether several networks may use the same external IPv6 addresses on the uplink (anycast). Requires
-                C(ovn_ingress_mode=routed).
+                C(ovn_uplinks[].ovn_ingress_mode=routed).
             type: bool
           dns_nameservers:
             description:
@@ -159,7 +160,7 @@ argument_specs:
             default: l2proxy
           user:
             description:
-              - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+              - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
             type: dict
           state:
             description:
@@ -174,7 +175,8 @@ argument_specs:
             type: str
       ovn_networks:
         description:
-          - List of OVN networks. The keys are LXD's network options with underscores instead of dots. See P(overlay.ovn.network#module).
+          - List of the OVN networks to manage. Each item defines one network with the options of P(overlay.ovn.network#module). For LXD
+            users, the option names are those of LXD with underscores instead of dots.
         type: raw
         default: []
         options:
@@ -185,23 +187,26 @@ argument_specs:
             required: true
           base_name:
             description:
-              - The prefix of the names of the network's OVN objects. The default is V(overlay-) followed by the network name.
+              - The name prefix of the network's logical router, logical switches and other OVN objects. The default is V(overlay-) followed
+                by the network name.
               - To take over a network that LXD or Incus created, use its prefix, such as V(lxd-net5) or V(incus-net5).
             type: str
           renamed_from:
             description:
-              - The previous name of the network. If a network with that name exists and none is called C(name), the network is renamed.
+              - The old name of a network that you want to rename to C(name). The network is renamed only if no network has the new name
+                yet.
               - Renaming keeps the names and UUIDs of the OVN objects, so traffic is not interrupted. References from NICs, forwards, load
                 balancers, peerings and ACL rules are updated.
-              - After the rename, keep this option or set C(base_name) to the returned base name, so that the OVN objects keep their
-                original names. Omit this option when you create the network from scratch.
+              - Leave this option set after the rename, so that later runs do not rename the OVN objects. Alternatively, set C(base_name) to
+                the existing name prefix of those objects. Omit this option for a new network.
             type: str
           flavor:
             description:
-              - Whether the network follows the behavior of LXD or of Incus where the two differ.
-              - V(incus) reserves the last address of the IPv4 subnet, enables multicast snooping, also sends the DNS search list through
-                DHCPv4, and marks DHCPv6 as stateful or stateless. It also advertises the router as DNS server for an address family in
-                which the uplink has no DNS server.
+              - Selects one of two variants of the network's OVN configuration. The variants match the networks that the container managers
+                LXD and Incus create.
+              - Compared with V(lxd), V(incus) reserves the last address of the IPv4 subnet and enables multicast snooping.
+              - V(incus) also sends the DNS search list through DHCPv4 and marks DHCPv6 as stateful or stateless. If the uplink has no DNS
+                server for an address family, V(incus) advertises the router as the DNS server.
             type: str
             choices: [lxd, incus]
             default: lxd
@@ -210,7 +215,7 @@ argument_specs:
               - The name of the uplink that connects the network to the physical network. The uplink must be listed in C(ovn_uplinks) or
                 already be stored in the northbound database.
               - V(none) creates an isolated network. An isolated network without subnets consists of a logical switch only.
-              - Unlike in LXD, the uplink is never selected automatically, so adding a second uplink does not affect existing networks.
+              - The uplink is never selected automatically, so adding a second uplink does not affect existing networks.
             type: str
             default: none
           chassis_order:
@@ -238,14 +243,15 @@ argument_specs:
             type: int
           encap_ip:
             description:
-              - The IP address of any tunnel endpoint. Only its address family is used, to calculate the Geneve overhead. By default IPv4 is
-                assumed.
+              - The tunnel IP address of any one chassis. The address only indicates whether the Geneve tunnels run over IPv4 or IPv6, which
+                affects the default MTU of the network. If omitted, IPv4 is assumed.
             type: str
           bridge_external_interfaces:
             description:
               - Host interfaces to bridge into the network. Each interface gets its own logical switch port.
-              - On the host, add the interface to the integration bridge with P(overlay.ovn.ovs_port#module), and set C(iface-id) in
-                C(interface_external_ids) to C(BASE-external-CHASSIS-NAME), where BASE is the network's base name.
+              - You must also add each interface to the integration bridge of its host with P(overlay.ovn.ovs_port#module). In
+                C(interface_external_ids), set C(iface-id) to C(BASE-external-CHASSIS-NAME). BASE is the value of C(base_name), CHASSIS is
+                the system ID of the host, and NAME is the interface name.
             type: list
             elements: dict
             options:
@@ -261,13 +267,13 @@ argument_specs:
                 required: true
               parent:
                 description:
-                  - The parent interface, if the external interface is a VLAN interface. The value is only stored, so you must create the
-                    VLAN interface on the host yourself.
+                  - The name of the underlying interface, if the host interface is a VLAN interface. The value is for information only. You
+                    must create the VLAN interface on the host yourself.
                 type: str
               vlan:
                 description:
-                  - The VLAN ID of the external interface on C(parent). The value is only stored, so you must create the VLAN interface on
-                    the host yourself.
+                  - The VLAN ID, if the host interface is a VLAN interface on top of C(parent). The value is for information only. You must
+                    create the VLAN interface on the host yourself.
                 type: int
           bridge_multicast_snooping:
             description:
@@ -318,8 +324,8 @@ argument_specs:
           ipv4_address:
             description:
               - The router's IPv4 address and the network's subnet in CIDR notation, such as V(10.10.1.1/24). V(none) disables IPv4.
-              - The default, V(auto), keeps the subnet of an existing network. A new network gets an unused subnet derived from
-                C(base_name).
+              - With the default, V(auto), an existing network keeps its subnet, and a new network gets an unused subnet that is calculated
+                from C(base_name).
             type: str
           ipv4_dhcp:
             description:
@@ -349,8 +355,8 @@ argument_specs:
           ipv4_l3only:
             description:
               - Whether IPv4 traffic between instances goes through the router (layer 3 only mode). DHCP then advertises a /32 netmask.
-              - OVN sends the subnet's netmask before the /32 netmask. DHCP clients that use the first one, such as dhcpcd and udhcpc, still
-                communicate directly.
+              - The DHCP reply contains both the subnet's netmask and the /32 netmask. Some DHCP clients, such as dhcpcd and udhcpc, use the
+                subnet's netmask, so their traffic still bypasses the router.
             type: bool
             default: false
           ipv4_nat:
@@ -366,15 +372,15 @@ argument_specs:
           ipv6_address:
             description:
               - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
-              - The default, V(auto), keeps the subnet of an existing network. A new network gets an unused subnet derived from
-                C(base_name).
+              - With the default, V(auto), an existing network keeps its subnet, and a new network gets an unused subnet that is calculated
+                from C(base_name).
               - NICs get automatic IPv6 addresses only in a /64 subnet. With any other prefix length, a NIC needs a static IPv6 address.
             type: str
           ipv6_dhcp:
             description:
               - Whether OVN answers DHCPv6 requests from instances. Router advertisements are controlled separately by C(ipv6_ra).
-              - Stateless address autoconfiguration (SLAAC) works only in a /64 subnet. For a longer prefix, set this option to V(false).
-                For a shorter prefix, set it to V(false) or use C(ipv6_dhcp_stateful=true).
+              - If the subnet is not a /64, set this option to V(false), because stateless address autoconfiguration (SLAAC) works only in a
+                /64. In a subnet larger than a /64, you can set C(ipv6_dhcp_stateful=true) instead.
             type: bool
             default: true
           ipv6_dhcp_stateful:
@@ -405,9 +411,12 @@ argument_specs:
             default: true
           l2proxy:
             description:
-              - How the router implements proxy ARP and proxy neighbor discovery on an uplink with C(ovn_ingress_mode=l2proxy).
-              - V(dnat_and_snat) creates one NAT rule per address, which maps the address to itself. This is the default with C(flavor=lxd).
-              - V(arp_proxy) lists all addresses in one port option. This is the default with C(flavor=incus).
+              - The OVN mechanism that the network's router uses to answer ARP and neighbor discovery requests on the uplink for addresses
+                behind the router. Applies only if the uplink has C(ovn_ingress_mode=l2proxy).
+              - V(dnat_and_snat) creates a NAT rule for each proxied address, without changing the address. This is the default with
+                C(flavor=lxd).
+              - V(arp_proxy) lists the proxied addresses in the C(arp_proxy) option of a logical switch port. This is the default with
+                C(flavor=incus).
               - Prefer V(dnat_and_snat) if the network has several gateway chassis. With V(arp_proxy), standby gateways also answer, so a
                 physical switch may send traffic to the wrong chassis until the router next sends a packet.
             type: str
@@ -439,8 +448,9 @@ argument_specs:
             type: bool
           tunnels:
             description:
-              - Definitions of tunnels that extend the network to external hosts, like the C(tunnel.*) options of Incus.
-              - The definitions are only stored and create no OVN objects. You must create the tunnels on the hosts yourself.
+              - A record of the GRE or VXLAN tunnels that extend the network to external hosts.
+              - The list is stored for compatibility with Incus and creates no OVN objects. You must create the tunnels on the hosts
+                yourself.
             type: list
             elements: dict
             options:
@@ -486,12 +496,12 @@ argument_specs:
                 type: int
           user:
             description:
-              - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+              - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
             type: dict
           volatile_bridge_hwaddr:
             description:
-              - The MAC address of the network's router if C(bridge_hwaddr) is not set. A router taken over from LXD or Incus keeps its
-                existing MAC address.
+              - A fallback MAC address for the network's router, used only if C(bridge_hwaddr) is not set.
+              - You do not need this option to take over a router that LXD or Incus created, because such a router keeps its MAC address.
             type: str
           volatile_network_ipv4_address:
             description:
@@ -526,7 +536,8 @@ argument_specs:
             required: true
           id:
             description:
-              - Identifier of the instance in the names of its logical switch ports, such as its LXD UUID. Defaults to the instance name.
+              - Identifier of the instance, such as a UUID, from which the names of its logical switch ports are built. Defaults to the
+                instance name.
             type: str
           host:
             description:
@@ -551,7 +562,7 @@ argument_specs:
               name:
                 description:
                   - The name of the NIC inside the instance.
-                  - An instance can have one regular NIC per network, plus any number of VLAN NICs nested in it, see C(nested).
+                  - An instance can have one regular NIC per network, plus any number of VLAN subinterfaces of that NIC (see C(nested)).
                 type: str
                 default: eth0
               network:
@@ -563,7 +574,8 @@ argument_specs:
                 description:
                   - How the NIC is attached on the host. V(veth) creates a veth pair into the network namespace of a container. V(tap)
                     creates a TAP device for a virtual machine. V(representor) uses the representor of an SR-IOV virtual function. V(link)
-                    uses the interface C(host_name), which the container runtime or hypervisor creates whenever the instance starts.
+                    uses the interface named in C(host_name), which the container runtime or hypervisor creates whenever the instance
+                    starts.
                 type: str
                 choices: [veth, tap, representor, link]
                 default: veth
@@ -576,12 +588,13 @@ argument_specs:
                 description:
                   - Network namespace or container in which to create the NIC. See the C(netns) option of P(overlay.ovn.nic#module) for the
                     accepted forms. The namespace must exist unless C(persistent) is true.
-                  - Only NICs of type V(veth) that are not nested need a namespace.
+                  - A namespace is needed only for NICs of type V(veth) that do not set C(nested).
                 type: str
               persistent:
                 description:
-                  - Whether to create the network namespace C(netns), and to recreate it with the NIC at every boot. Containers that join
-                    the namespace (C(/run/netns/NAME)) keep the NIC across restarts.
+                  - Whether the NIC and its network namespace persist across reboots. With V(true), the namespace named in C(netns) is
+                    created, and is recreated with the NIC at every boot. Containers that join the namespace (C(/run/netns/NAME)) keep the
+                    NIC when they restart.
                 type: bool
                 default: false
               multi_queue:
@@ -610,8 +623,8 @@ argument_specs:
                   - Whether the NIC is active. Set this to V(false) for a stopped instance.
                   - A disabled NIC keeps its port and IP addresses. Its DNS record, routes and port group memberships are removed until it
                     is enabled again.
-                  - In a network with C(flavor=incus), a disabled NIC with C(requested_chassis) keeps its DNS record, port group memberships
-                    and bandwidth limits, as in Incus.
+                  - In a network with C(flavor=incus), a disabled NIC that is assigned to a host with C(requested_chassis) also keeps its
+                    DNS record, port group memberships and bandwidth limits.
                 type: bool
                 default: true
               hwaddr:
@@ -622,17 +635,15 @@ argument_specs:
                 description:
                   - A static IPv4 address for the NIC, within the network's subnet. The network must have C(ipv4_dhcp) enabled or use
                     C(flavor=incus).
-                  - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, C(ipv6_address) must then be an address or
-                    V(none).
-                  - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges) or subnet. Allocation skips the
-                    first host address, the broadcast address, and addresses used by the router, other ports, forwards, load balancers and
-                    health checks.
-                  - If no IPv4 address is free, the task fails without changing anything.
+                  - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, you must then also set C(ipv6_address), either to
+                    an address or to V(none).
+                  - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges), which default to the whole
+                    subnet.
                 type: str
               ipv6_address:
                 description:
-                  - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. In a dual-stack network, both require
-                    C(ipv4_address) to be an address or V(none).
+                  - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. If you set this option in a dual-stack
+                    network, you must also set C(ipv4_address).
                   - For a static IPv6 address, the network must have C(ipv6_dhcp_stateful) enabled or use C(flavor=incus).
                   - If this option is omitted, the NIC gets the EUI-64 IPv6 address derived from its MAC address.
                   - IPv6 addresses are assigned automatically only in a /64 subnet. In other subnets, options such as C(ipv6_routes) require
@@ -641,14 +652,14 @@ argument_specs:
               ipv4_address_external:
                 description:
                   - The IPv4 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-                  - The address must be the listen address of a forward or load balancer in the same network, which does not need to have
-                    targets.
+                  - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without
+                    targets is enough.
                 type: str
               ipv6_address_external:
                 description:
                   - The IPv6 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-                  - The address must be the listen address of a forward or load balancer in the same network, which does not need to have
-                    targets.
+                  - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without
+                    targets is enough.
                 type: str
               ipv4_routes:
                 description:
@@ -663,19 +674,19 @@ argument_specs:
               ipv4_routes_external:
                 description:
                   - IPv4 prefixes to route to the NIC and to make reachable from the uplink.
-                  - The prefixes must be within the uplink's C(ipv4_routes) and outside its C(ipv4_ovn_ranges). No other resource may use
-                    them unless the uplink has anycast routes.
-                  - With C(ovn_ingress_mode=l2proxy), the router answers ARP requests for each address, and a prefix is limited to 64
-                    addresses (C(/26)).
+                  - The prefixes must be within the uplink's C(ipv4_routes) and outside its C(ipv4_ovn_ranges). They must not be in use
+                    elsewhere on the uplink, unless the uplink allows anycast.
+                  - If the uplink has C(ovn_ingress_mode=l2proxy), the router answers ARP requests for each address, and a prefix is limited
+                    to 64 addresses (C(/26)).
                 type: list
                 elements: str
               ipv6_routes_external:
                 description:
                   - IPv6 prefixes to route to the NIC and to make reachable from the uplink.
-                  - The prefixes must be within the uplink's C(ipv6_routes) and outside its C(ipv6_ovn_ranges). No other resource may use
-                    them unless the uplink has anycast routes.
-                  - With C(ovn_ingress_mode=l2proxy), the router answers neighbor discovery requests for each address, and a prefix is
-                    limited to 64 addresses (C(/122)).
+                  - The prefixes must be within the uplink's C(ipv6_routes) and outside its C(ipv6_ovn_ranges). They must not be in use
+                    elsewhere on the uplink, unless the uplink allows anycast.
+                  - If the uplink has C(ovn_ingress_mode=l2proxy), the router answers neighbor discovery requests for each address, and a
+                    prefix is limited to 64 addresses (C(/122)).
                 type: list
                 elements: str
               dns_domain:
@@ -704,12 +715,13 @@ argument_specs:
                 type: int
               nested:
                 description:
-                  - The name of a parent NIC that carries this NIC's traffic, tagged with the VLAN ID C(vlan). The parent must belong to the
-                    same instance and network.
+                  - Makes this NIC a VLAN subinterface of the named parent NIC. The parent carries the traffic, tagged with the VLAN ID in
+                    C(vlan). The parent must belong to the same instance and network.
                 type: str
               vlan:
                 description:
-                  - VLAN ID, V(1) to V(4095), that identifies the traffic of a nested NIC on its parent NIC.
+                  - VLAN ID of a nested NIC, which sends its traffic through another NIC of the instance with this VLAN tag. The range is
+                    V(1) to V(4095).
                 type: int
               security_acls:
                 description:
@@ -744,7 +756,7 @@ argument_specs:
                 default: false
               user:
                 description:
-                  - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+                  - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
                 type: dict
               state:
                 description:

@@ -5,8 +5,9 @@ argument_specs:
   main:
     short_description: Attach gateway hosts to their uplinks
     description:
-      - Maps each uplink to an Open vSwitch bridge on the gateway hosts. Unless the parent is already such a bridge, the role creates one
-        and adds the parent interface, or a veth pair if the parent is a Linux bridge. Hosts that are not gateways are skipped.
+      - Connects the gateway hosts to each uplink through an Open vSwitch bridge. If the uplink's C(parent) is an Open vSwitch bridge, that
+        bridge is used. Otherwise, the role creates a bridge and adds the parent interface to it. A parent that is a Linux bridge is
+        connected with a veth pair. Hosts that are not gateways are skipped.
       - Run this role before the P(overlay.ovn.network#role) role in the same playbook, so that the attached hosts become gateways of the
         networks.
     author:
@@ -30,8 +31,8 @@ argument_specs:
         default: ovn_gateways
       ovn_uplinks:
         description:
-          - List of uplinks, which connect OVN networks to external networks. The keys are LXD's network options with underscores instead of
-            dots.
+          - List of uplinks, which connect OVN networks to external networks. For LXD users, the option names are those of LXD with
+            underscores instead of dots.
         type: raw
         default: []
         options:
@@ -42,10 +43,10 @@ argument_specs:
             required: true
           type:
             description:
-              - Type of the uplink, as in LXD. With V(physical), the default gateway is an external router. With V(bridge), the default
-                gateway is the address of a bridge on the hosts.
-              - Each host detects whether C(parent) is an interface or a bridge, so this can differ between hosts. See
-                P(overlay.ovn.uplink#module).
+              - Type of the external network that the uplink connects to. With V(physical), the default gateway is an external router. With
+                V(bridge), the default gateway is the address of a bridge on the hosts.
+              - Each host detects whether C(parent) is an interface or a bridge, so it can be an interface on one host and a bridge on
+                another. See P(overlay.ovn.uplink#module).
             type: str
             choices: [physical, bridge]
             default: physical
@@ -54,7 +55,8 @@ argument_specs:
               - Interface or bridge that connects the gateway hosts to the uplink. A physical, bond or VLAN interface must not have an IP
                 address. A Linux or Open vSwitch bridge keeps its addresses and ports.
               - With C(type=bridge), the parent defaults to the uplink name. Use C(ovn_uplink_parents) to override the parent on a host.
-              - V(none) attaches no host to the uplink. A network with C(flavor=incus) then has no gateways.
+              - With V(none), no host is attached to the uplink. Networks on this uplink that set C(flavor=incus) then have no gateway
+                chassis.
             type: str
           mtu:
             description:
@@ -65,8 +67,8 @@ argument_specs:
             description:
               - VLAN ID of the uplink on the parent interface, V(1) to V(4094). The VLAN is configured on the gateway hosts, not in the OVN
                 networks.
-              - On a physical parent, a VLAN interface is used, and created if necessary. A Linux parent bridge must have VLAN filtering
-                enabled.
+              - If the parent is a physical interface, the role uses a VLAN interface on it, which it creates if necessary. If the parent is
+                a Linux bridge, the bridge must have VLAN filtering enabled.
             type: int
           gvrp:
             description:
@@ -75,13 +77,13 @@ argument_specs:
             type: bool
           ipv4_address:
             description:
-              - For an uplink with C(type=bridge), the IPv4 address of the bridge in CIDR notation, or V(none). Networks use this address as
-                their gateway.
+              - For an uplink with C(ovn_uplinks[].type=bridge), the IPv4 address of the bridge in CIDR notation, or V(none). Networks use
+                this address as their gateway.
             type: str
           ipv4_gateway:
             description:
-              - For an uplink with C(type=physical), the IPv4 address of the upstream gateway in CIDR notation, such as V(198.18.1.1/24). If
-                omitted, networks have no IPv4 connectivity through the uplink.
+              - For an uplink with C(ovn_uplinks[].type=physical), the IPv4 address of the upstream gateway in CIDR notation, such as
+                V(198.18.1.1/24). If omitted, networks have no IPv4 connectivity through the uplink.
             type: str
           ipv4_gateway_hwaddr:
             description:
@@ -103,24 +105,24 @@ argument_specs:
           ipv4_routes:
             description:
               - The IPv4 prefixes that the physical network routes to the uplink, such as V(203.0.113.0/24).
-              - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the
-                subnets of networks without NAT must also be within them.
+              - Port forwards and load balancers take their external addresses from these prefixes.
+              - If you list any prefixes, they must also contain the subnet of every network that uses the uplink without NAT.
             type: list
             elements: str
           ipv4_routes_anycast:
             description:
               - Whether several networks may use the same external IPv4 addresses on the uplink (anycast). Requires
-                C(ovn_ingress_mode=routed).
+                C(ovn_uplinks[].ovn_ingress_mode=routed).
             type: bool
           ipv6_address:
             description:
-              - For an uplink with C(type=bridge), the IPv6 address of the bridge in CIDR notation, or V(none). Networks use this address as
-                their gateway.
+              - For an uplink with C(ovn_uplinks[].type=bridge), the IPv6 address of the bridge in CIDR notation, or V(none). Networks use
+                this address as their gateway.
             type: str
           ipv6_gateway:
             description:
-              - For an uplink with C(type=physical), the IPv6 address of the upstream gateway in CIDR notation, such as V(fd42:18:1::1/64).
-                If omitted, networks have no IPv6 connectivity through the uplink.
+              - For an uplink with C(ovn_uplinks[].type=physical), the IPv6 address of the upstream gateway in CIDR notation, such as
+                V(fd42:18:1::1/64). If omitted, networks have no IPv6 connectivity through the uplink.
             type: str
           ipv6_gateway_hwaddr:
             description:
@@ -131,7 +133,7 @@ argument_specs:
             description:
               - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. If omitted, a router's
                 address is derived from its MAC address.
-              - Routers need these ranges if the uplink's IPv6 prefix is longer than /64.
+              - Routers can get an IPv6 address only from these ranges if the uplink's IPv6 prefix is longer than /64.
             type: list
             elements: str
           ipv6_dhcp_ranges:
@@ -143,14 +145,14 @@ argument_specs:
           ipv6_routes:
             description:
               - The IPv6 prefixes that the physical network routes to the uplink, such as V(2001:db8:77::/64).
-              - External listen addresses of forwards and load balancers must be within these prefixes. If the list is not empty, the
-                subnets of networks without NAT must also be within them.
+              - Port forwards and load balancers take their external addresses from these prefixes.
+              - If you list any prefixes, they must also contain the subnet of every network that uses the uplink without NAT.
             type: list
             elements: str
           ipv6_routes_anycast:
             description:
               - Whether several networks may use the same external IPv6 addresses on the uplink (anycast). Requires
-                C(ovn_ingress_mode=routed).
+                C(ovn_uplinks[].ovn_ingress_mode=routed).
             type: bool
           dns_nameservers:
             description:
@@ -167,7 +169,7 @@ argument_specs:
             default: l2proxy
           user:
             description:
-              - Custom metadata, like the C(user.*) keys of LXD. It is stored in the northbound database and has no effect on traffic.
+              - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.
             type: dict
           state:
             description:
@@ -182,10 +184,11 @@ argument_specs:
             type: str
       ovn_uplink_parents:
         description:
-          - Per-host overrides of the interface settings in C(ovn_uplinks), keyed by uplink name.
-          - Each value is the name of the parent interface or bridge, or a dictionary with any of C(parent), C(type), C(vlan), C(gvrp),
-            C(mtu) and C(bridge), as in P(overlay.ovn.uplink#module). The C(type) is detected by default. A null C(vlan) or C(mtu) unsets
-            that option on this host.
+          - Interface that this host uses for each uplink, if it differs from the settings in C(ovn_uplinks). Each key is the name of an
+            uplink.
+          - Each value is the name of the parent interface or bridge. To override more settings, use a dictionary with any of the keys
+            C(parent), C(type), C(vlan), C(gvrp), C(mtu) and C(bridge), as in P(overlay.ovn.uplink#module). The C(type) is detected by
+            default. A null C(vlan) or C(mtu) unsets that option on this host.
           - The value V(none) detaches the host from the uplink. The host stops being a gateway of the uplink's networks, and its parent
             interface is released. Removing the last gateway of a network requires C(ovn_evacuate_force=true). Anything else that uses the
             uplink on this host, such as a switch created with M(overlay.ovn.topology), is also disconnected.
@@ -219,8 +222,9 @@ argument_specs:
   warm_neighbours:
     short_description: Warm up the neighbor caches of OVN routers
     description:
-      - After an uplink was attached or a network was created in the same playbook, the gateway hosts ping the uplink address of each router
-        once, as LXD does. Unanswered pings are ignored.
+      - Populates the neighbour (ARP and NDP) caches of the logical routers by pinging each router's uplink address once from the gateway
+        hosts, as LXD does. The pings are sent only if the playbook has attached an uplink or created a network. Unanswered pings are
+        ignored.
       - The C(site) playbook runs this entry point after the P(overlay.ovn.network#role) role.
     author:
       - overlay.ovn contributors
@@ -230,7 +234,8 @@ argument_specs:
   learn:
     short_description: Alias of the warm_neighbours entry point
     description:
-      - Former name of C(warm_neighbours), kept for existing playbooks.
+      - Pings the logical routers to populate their neighbour caches. This is an alias of the C(warm_neighbours) entry point, kept for
+        existing playbooks.
     author:
       - overlay.ovn contributors
     options:
