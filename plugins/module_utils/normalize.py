@@ -144,7 +144,7 @@ class Normalizer:
         if user:
             others = result.get("user") or {}
             if not isinstance(others, dict) or any(others.get(key, value) != value for key, value in user.items()):
-                self._error(path_to(path, "user"), "conflicts with the user.* keys. Use only one of the two forms.")
+                self._error(path_to(path, "user"), "conflicts with the user.* keys. Use either the user dictionary or user.* keys.")
             else:
                 result["user"] = {**others, **user}
         return result

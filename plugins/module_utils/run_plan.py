@@ -28,12 +28,19 @@ MOST_ORPHANS = 20
 # Why a resource that is not in the inventory was kept, by its status.
 KEPT = {
     "reported": "To delete them, run with -e ovn_prune=true.",
-    "unknown_origin": "They are never pruned, because nothing records who created them. List them with state: absent to delete them, "
-                      "or in ovn_prune_ignore to hide them.",
-    "in_use": "They were not pruned, because other resources depend on them.",
-    "type_excluded": "They were not pruned: NICs require the tag nics; uplinks require the tag uplinks and all gateway hosts in service.",
-    "chassis_excluded": "They were not pruned, because their hosts are unreachable, failed, evacuated or not in the inventory. If a host was "
-                        "removed permanently, list its instances with state: absent.",
+    "unknown_origin": (
+        "These resources are never pruned, because it is not recorded whether this inventory created them. "
+        "List them with state: absent to delete them, or in ovn_prune_ignore to hide them."
+    ),
+    "in_use": "These resources were not pruned, because other resources depend on them.",
+    "type_excluded": (
+        "These resources were not pruned. Pruning NICs requires the tag nics. "
+        "Pruning uplinks requires the tag uplinks, and all gateway hosts must be in service."
+    ),
+    "chassis_excluded": (
+        "These resources were not pruned, because their hosts are unreachable, failed, evacuated or not in the inventory. "
+        "If a host was removed permanently, list its instances with state: absent."
+    ),
 }
 
 

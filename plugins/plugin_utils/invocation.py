@@ -65,5 +65,5 @@ def _limit_errors(run: Invocation) -> Iterator[str]:
     if run.limit and run.supports_limit:
         chassis_only = set(run.tags) <= set(run.supported_tags) - {"central"}
         if not set(run.hosts) & {*run.groups[run.chassis_group], *(() if chassis_only else run.groups[run.central_group])}:
-            wanted = "chassis host, which the selected tags require" if chassis_only else "central or chassis host"
-            yield f"--limit {run.limit} matches no {wanted}."
+            wanted = "chassis host, but the selected tags run only on chassis hosts" if chassis_only else "central or chassis host"
+            yield f"--limit {run.limit} matches no {wanted}. Add such a host to --limit."

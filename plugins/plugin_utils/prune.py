@@ -83,8 +83,10 @@ def _obstacle(run: Mapping[str, Any], tags: Collection[str], differing: str) -> 
     unknown = [name for name in run["known"] if name not in run["chassis"].values()
                and not any(fnmatchcase(f"chassis {name}", pattern) for pattern in run["ignore"])]
     if unknown:
-        return (f"the inventory lacks chassis {first_few(unknown)} and may be incomplete, as in a sliced job. Use the full inventory, "
-                f"decommission the chassis, or add 'chassis {unknown[0]}' to ovn_prune_ignore")
+        return (
+            f"the inventory lacks chassis {first_few(unknown)} and may be incomplete, for example because of AWX job slicing. "
+            f"Use the full inventory, decommission the chassis, or add 'chassis {unknown[0]}' to ovn_prune_ignore"
+        )
     return ""
 
 

@@ -164,4 +164,4 @@ def _lines(work: Mapping[str, list[str]], states: Mapping[str, Mapping[str, Any]
     yield from [f"{host}: {state['reason']}." for host, state in states.items() if state["reason"]][:MOST_REASONS]
     yield from (f"The {stage} role must check or update {first_few(hosts)}." for stage, hosts in work.items() if hosts)
     if not any(work.values()):
-        yield "The configuration of all surveyed hosts matches the inventory."
+        yield "The configuration of all checked hosts matches the inventory."

@@ -66,7 +66,7 @@ def _difference(report: Mapping[str, Any]) -> str:
     if result.get("failed"):
         return f"the {kind} check could not be completed"
     if not report["converged"]:
-        return result.get("msg") or f"the {kind} configuration differs"
+        return result.get("msg") or f"the {kind} configuration differs from the inventory"
     if kind == "chassis" and (result["stale"] or result["replaced"] or not result["registered"]):
         return "the chassis is not registered correctly in the southbound database"
     if kind == "nics" and (result["down"] or result["left_out"]):

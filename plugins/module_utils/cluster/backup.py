@@ -49,7 +49,7 @@ def run_database_backup(params: dict, check_mode: bool) -> dict:
     name = params["name"] or time.strftime(STAMP, time.gmtime())
     if not NAME.fullmatch(name):
         raise InvalidInput([Fault("name", (
-            f"{name!r} is not a valid backup name. Use letters, digits and _, and after the first character also . and -."
+            f"{name!r} is not a valid backup name. Use letters, digits, underscores, dots and hyphens, but do not begin with a dot or a hyphen."
         ))])
     if params["keep"] < 1:
         raise InvalidInput([Fault("keep", f"{params['keep']} would delete every backup. Use 1 or more.")])
@@ -159,7 +159,8 @@ def run_database_restore(params: dict, check_mode: bool) -> dict:
                 return result()
             if not params["force"] and (ask_status(place)[0] or read_file(place.file).model == CLUSTERED):
                 raise Refused(
-                    f"{place.database} is running on this host or is a member of a cluster, whose other members would keep their data. "
+                    f"{place.database} is running on this host or is a member of a cluster. "
+                    "Restoring only this host would leave any other members with different data. "
                     "Run the playbook central_restore to restore all hosts, or set force: true to restore only this one."
                 )
             backup = aside(place)

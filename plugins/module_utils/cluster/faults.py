@@ -73,7 +73,7 @@ def _of_clusters(site: Site) -> Iterator[str]:
     for name, hosts in servers.items():
         if len(hosts) > 1:
             yield (
-                f"the database files on {_and(hosts)} have the same server ID, {name}. "
+                f"the database files on {_and(hosts)} have the same server ID, {name}. One file is a copy of another. "
                 "Move the copied file away, then run the playbook site to rejoin its host."
             )
     if site.members and site.filled:
@@ -102,7 +102,7 @@ def _of_beginnings(site: Site) -> Iterator[str]:
     elif len(site.filled) > 1:
         yield (
             f"{_and(site.filled)} each have a standalone database with data, but a cluster can be bootstrapped from only one. "
-            "On the other hosts, stop ovn-central and move the database file away."
+            "Choose the host whose data you want to keep. On the other hosts, stop ovn-central and move the database file away."
         )
     elif unseen:
         yield f"{_and(unseen)} cannot be reached and may hold existing databases. All central hosts must be reachable to bootstrap a cluster."
@@ -116,7 +116,7 @@ def _of_tls(site: Site) -> Iterator[str]:
     left_out = [host for host in site.members if host not in site.running and not all(site.admits(host, each) for each in new)]
     if site.switching and missing:
         yield (
-            f"ovn_tls changes the transport of the cluster, but this run does not reach {_and(missing)}. "
+            f"ovn_tls switches the cluster between TCP and TLS, but this run does not reach {_and(missing)}. "
             "All members must change together. Run the playbook without --limit when all central hosts are reachable."
         )
     elif new and site.switching and scheme(site.addresses[new[0]]) == "tcp" and not site.certified.issuperset(new):

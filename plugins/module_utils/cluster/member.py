@@ -139,7 +139,7 @@ def _standalone(place: Places, params: dict, check_mode: bool) -> dict:
         return result()
     if not params["force"] and len(_member(place).servers) > 1:
         raise Refused(
-            f"The {place.database} cluster has other servers, whose data would diverge from this host. Remove them first. "
+            f"The {place.database} cluster has other servers, whose data would diverge from this host. Remove those servers first. "
             "If they are permanently lost, set force: true."
         )
     if not log_end(place.file):

@@ -19,7 +19,8 @@ LAST = "last"
 def unreached(looks: dict[str, dict | None]) -> Iterator[Fault]:
     if dead := [host for host, look in looks.items() if not look]:
         yield Fault("ovn_central", (
-            f"cannot reach {', '.join(dead)}, whose database servers would keep serving different data. "
+            f"cannot reach {', '.join(dead)}. "
+            "Database servers that are left out of the rebuilt cluster would keep serving their old data. "
             "Remove permanently lost hosts from the group, and keep them powered off."
         ))
 
@@ -49,7 +50,7 @@ def restoration(files: dict[str, list[dict]], asked: str, serving: Collection[st
         return [Fault("ovn_restore_backup", f"{f'no central host has a backup {asked!r}' if asked else 'no backup was selected'}. {remedy}.")], []
     host, folder = backups[name]
     return [], [{"name": database, "host": host, "src": str(folder / f"ovn{short}_db.db"),
-                 "text": f"{database} will be restored from the backup {name} on {host}. All later changes will be lost."}
+                 "text": f"{database} will be restored from the backup {name} on {host}. All changes made after that backup will be lost."}
                 for database, short in DATABASES.items()]
 
 
@@ -86,5 +87,6 @@ def _source(site: Site) -> dict:
     return {"name": site.name, "host": host, "src": None,
             "text": (
                 f"{site.name} will be rebuilt from the data on {host}, which has the most recent RAFT log ({logs}). "
-                "Changes that reached only the lost members will be lost, and a final unacknowledged change may take effect."
+                "Changes that reached only the lost members will be lost, and the last change in the log may take effect even if it was "
+                "never confirmed to the client."
             )}

@@ -81,7 +81,7 @@ def _of_strangers(site: Site, leaving: dict[str, dict | None]) -> Iterator[str]:
         is_other = own and own["model"] == CLUSTERED and own["cluster_id"] and site.cluster_id not in ("", own["cluster_id"])
         if own and (is_other or own["model"] == STANDALONE and own["has_rows"]):
             yield (
-                f"the database on {host} has data that is not in the remaining cluster and would be deleted. "
+                f"the database on {host} has data that is not in the remaining cluster. Removing the host would delete that data. "
                 "If you do not need the data, stop ovn-central on that host and move the database file away."
             )
 

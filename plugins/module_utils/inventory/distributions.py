@@ -45,12 +45,12 @@ def distribution_faults(hostvars: Mapping[str, Mapping], hosts: Iterable[str], c
             unknown.setdefault(name, []).append(host)
         if host in central and not manages(variables, "services") and _is_on(variables, "ovn_tls"):
             yield Fault("ovn_tls", (
-                f"ovn_manage_services is false on {host}, so the roles cannot configure its databases to accept the certificates that "
-                "they issue. Set ovn_tls: false, and set ovn_ca_cert, ovn_certificate and ovn_private_key to your existing files."
+                f"ovn_manage_services is false on {host}, so the roles cannot configure its databases to accept certificates issued by "
+                "this collection. Set ovn_tls: false, and set ovn_ca_cert, ovn_certificate and ovn_private_key to your existing files."
             ))
     for name, some in unknown.items():
         yield Fault("ovn_distribution", (
             f"the OS family {name} on {first_few(some)} is not supported. "
-            f"Set ovn_distribution to the most similar of {', '.join(known)}, or set ovn_manage_packages and ovn_manage_services to "
-            "false."
+            f"Set ovn_distribution to the most similar supported family ({', '.join(known)}), or set ovn_manage_packages and "
+            "ovn_manage_services to false."
         ))

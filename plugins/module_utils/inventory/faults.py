@@ -56,7 +56,7 @@ def _unlinked(networks: list[dict], uplinks: list[dict]) -> Iterable[Fault]:
         if uplink in going:
             yield Fault("ovn_uplinks", (
                 f"uplink {uplink} has state: absent but is still used by these networks: {capped(names)}. "
-                "Move them to another uplink, or keep this one."
+                "Move the networks to another uplink, or remove state: absent."
             ))
             continue
         yield Fault("ovn_networks", (
@@ -114,7 +114,10 @@ def _divided(instances: list[dict], state: str | None) -> Iterable[Fault]:
             hosts.setdefault(str(each.get("id", each["name"])), {})[each["host"]] = None
     lost = [f"{name} is on {' and on '.join(some)}" for name, some in hosts.items() if len(some) > 1]
     if lost:
-        yield Fault("ovn_instances", f"{capped(lost)}. An instance can be on only one host. Correct host, or set a unique id on each instance.")
+        yield Fault("ovn_instances", (
+            f"{capped(lost)}. An instance can be on only one host. Correct its host key. "
+            "If these are different instances, set a unique id on each."
+        ))
 
 
 def _state(instance: dict, nic: dict, state: str | None) -> str | None:

@@ -37,9 +37,11 @@ def texts_for_lists(hostvars: Mapping[str, Mapping], host: str) -> list[str]:
 def with_extra(hostvars: Mapping[str, Mapping], host: str, extra: object, only: str | None = None) -> dict[str, list]:
     """Return a host's resource lists with the items of `extra` appended. `only` selects one list. Raises InvalidInput."""
     if not isinstance(extra, Mapping):
-        raise InvalidInput([Fault("ovn_extra", "must be a dictionary of resource lists. Begin it with a line such as ovn_networks:")])
+        raise InvalidInput([Fault("ovn_extra", (
+            "must be a dictionary that maps variable names to lists. Begin it with a line such as ovn_networks:"
+        ))])
     extra = {name: [] if items is None else items for name, items in extra.items()}
-    faults = [Fault(f"ovn_extra.{name}", f"is not a resource list. Use one of {', '.join(LISTS)}.") for name in extra if name not in LISTS]
+    faults = [Fault(f"ovn_extra.{name}", f"unknown key. Use one of {', '.join(LISTS)}.") for name in extra if name not in LISTS]
     faults += [Fault(f"ovn_extra.{name}", "must be a list. Begin each entry with a dash.") for name, each in extra.items() if not isinstance(each, list)]
     if faults:
         raise InvalidInput(faults)

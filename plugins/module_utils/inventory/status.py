@@ -89,7 +89,9 @@ def site_status(info: dict, hostvars: Mapping[str, Mapping], central: list[str],
     else:
         report = {"lines": [], "faults": [f"cannot read the databases: {info.get('msg', 'unknown error')}"]}
     if traces and "expectations" not in traces:
-        report["faults"].append(f"cannot check whether policy blocks the unanswered pings: {traces.get('msg', 'unknown error')}")
+        report["faults"].append(
+            f"cannot check whether an ACL or a router policy blocks the pings that got no reply: {traces.get('msg', 'unknown error')}"
+        )
     causes = [*_lost_quorum(hostvars, central, "networks" in info), *_unreachable(hostvars, hosts), *_of_members(hostvars, central)]
     return {**report, "faults": [*causes, *report["faults"], *_of_certificates(hostvars, hosts)]}
 
@@ -194,7 +196,10 @@ def _wrong(info: dict) -> Iterator[str]:
     yield from info["findings"]
     if info["drift"]:
         rows = ", ".join(each["after_header"] for each in info["drift"][:5])
-        yield f"{len(info['drift'])} row(s) differ from the stored configuration ({rows}). Run the drift playbook for details, or site to repair them."
+        yield (
+            f"{len(info['drift'])} row(s) differ from the stored configuration ({rows}). "
+            "Run the drift playbook for details, or the site playbook to repair them."
+        )
     for network in info["networks"]:
         if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:
             yield f"network {network['name']} has no gateway: no chassis in its HA chassis group is up."

@@ -299,7 +299,10 @@ class _Reader:
             return
         self.check_kinds(word, symbol, some)
         if relation not in ("==", "!=") and (not symbol.is_ordered or some.braces or any(each.masked for each in some.numbers)):
-            raise word.error(f"the operator {relation} requires an ordinal field and a single unmasked number. Use == or != instead.")
+            raise word.error(
+                f"the operator {relation} requires a field with ordered values, such as tcp.dst, and a single number without a mask. "
+                "Use == or != instead."
+            )
         self.check_nominal(word, symbol, relation, [each.value for each in some.numbers])
 
     @staticmethod

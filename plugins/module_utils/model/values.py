@@ -59,7 +59,10 @@ def mac(value: str) -> str:
     text = value if MAC.fullmatch(value) else canonical_mac(value)
     if text is None:
         if value.isdigit():
-            raise ValueError(f"{value!r} is not a MAC address. YAML can read one as a number, so put it in quotes: '52:54:00:12:34:56'.")
+            raise ValueError(
+                f"{value!r} is not a MAC address. "
+                "YAML can read an unquoted MAC address as a number, so put it in quotes: '52:54:00:12:34:56'."
+            )
         raise ValueError(f"{value!r} is not a MAC address. Use six pairs of hex digits, for example 00:16:3e:01:02:03.")
     return text
 
@@ -164,7 +167,8 @@ def lexable(value: str) -> str:
     """A name that a match can hold after a $ or an @ (ovn-sb(5), Logical_Flow: symbols)."""
     if not LEXABLE.fullmatch(value):
         raise ValueError(
-            f"{value!r} cannot be referenced in a match expression. Use letters, digits, _ and . only, and begin with a letter, _ or ."
+            f"{value!r} cannot be referenced in a match expression. "
+            "Use only letters, digits, underscores and dots, and do not begin with a digit."
         )
     return value
 
@@ -241,7 +245,7 @@ def overlap(port: dict, other: dict) -> tuple[str, str] | None:
     for mine in _networks(port):
         for theirs in _networks(other):
             if mine.version == theirs.version and mine.overlaps(theirs) and not mine.is_link_local:
-                return "networks", f"{mine} overlaps {theirs} of {other['name']} on the same router. Choose another subnet."
+                return "networks", f"{mine} overlaps {theirs} of port {other['name']} on the same router. Choose another subnet."
     return None
 
 

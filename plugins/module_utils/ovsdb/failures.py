@@ -44,7 +44,7 @@ def remedy(endpoint: Endpoint, tls: Tls, exc: Exception, *, connected: bool) -> 
     if isinstance(exc, PermissionError):
         return "run the task with become: true, or as a user that may open the socket"
     if isinstance(exc, RelayDisconnected):
-        return "its data may be out of date; reconnect the relay, or list the source's endpoints too"
+        return "its data may be out of date; reconnect the relay, or also list the endpoints of the database that it relays"
     if isinstance(exc, NotLeader):
         return "list all cluster members, and check that a majority of them is running"
     if endpoint.scheme == "tcp" and connected and isinstance(exc, (ConnectionError, NotSent, TlsRecord)):

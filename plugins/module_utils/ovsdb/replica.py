@@ -59,7 +59,10 @@ def replica(session: Session, columns: dict[str, list[str]]) -> Replica:
     tls = session.tls
     if session.endpoint and session.endpoint.scheme == "ssl":
         if not (tls.certificate and tls.private_key):
-            raise NotReached("Waiting over ssl: needs certificate and private_key. The change was committed.")
+            raise NotReached(
+                "Cannot wait for the change to take effect: an ssl: endpoint needs certificate and private_key. "
+                "The change was committed."
+            )
         Stream.register_method("ssl", _stream(session, session.endpoint.host))
     return Replica(_peer(session), helper, leader_only=False)
 
@@ -89,4 +92,7 @@ def _peer(session: Session) -> str:
     try:
         return session.peer
     except (OvnError, OSError) as exc:
-        raise NotReached(f"The connection to {session.database} was lost while waiting. Committed changes remain in place.") from exc
+        raise NotReached(
+            f"The connection to {session.database} was lost while waiting for the change to take effect. "
+            "Committed changes remain in place."
+        ) from exc

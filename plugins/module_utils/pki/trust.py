@@ -33,7 +33,7 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
     faults = list(_faults(trusted, dead if not kept and not any(before.values()) else []))
     if keeper in seen and _is_retired(seen[keeper], retired):
         faults.append(Fault("", (
-            f"The CAs stored on {keeper} were retired and must not be trusted again. "
+            f"The CAs stored on {keeper} were retired by a CA rotation and must not be trusted again. "
             "Delete the CA directory (ovn_pki_folder) on that host."
         )))
     if is_new and (unaware := [host for host in missed if not force or host in central]):
@@ -77,7 +77,7 @@ def _faults(trusted: dict[str, list[str]], dead: list[str]) -> Iterator[Fault]:
     if set(trusted["central"]) & set(trusted["chassis"]):
         yield Fault("ovn_pki_folder", (
             "the central CA and the chassis CA are identical or share a root, so any chassis could modify the northbound database. "
-            "Use your own CA for only one of them, and delete the directory of the other so that it is generated."
+            "Use your own CA for only one of them, and delete the directory of the other so that a new CA is generated in its place."
         ))
 
 

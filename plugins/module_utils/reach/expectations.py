@@ -74,7 +74,9 @@ def _read(entry: dict, path: str, places: Places, faults: list[Fault], unknown: 
     if not is_negative:  # the outside only has to be reachable in the address families of the uplink
         wanted = [pair for pair in wanted if places.has_uplink(pair.source, pair.target)] or wanted
     if sources and targets and not wanted:
-        unknown.append(Fault(path, "the source and the target are the same, or have no address family in common. Change from or to."))
+        unknown.append(Fault(path, (
+            "the source and the target are the same, or have no address family in common. Change the 'from' or 'to' option."
+        )))
     named = {end.port for end in (*sources, *targets)}
     everybody = [Spot(address, port) for port in places.ports if port.instance for address in port.addresses] if entry.get("only") else []
     others = _pairs([end for end in everybody if end.port not in named], targets, service, places)

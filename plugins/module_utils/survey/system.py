@@ -53,7 +53,7 @@ def _file(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         }
     except (OSError, KeyError) as exc:
         return _result([f"cannot inspect {path}: {getattr(exc, 'strerror', exc)}"])
-    return _result([f"the {name} of {path} differs" for name, is_different in differs.items() if is_different])
+    return _result([f"the {name} of {path} differs from what the role would set" for name, is_different in differs.items() if is_different])
 
 
 def _port(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:

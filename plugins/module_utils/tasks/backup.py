@@ -32,7 +32,9 @@ FORM = "%Y-%m-%dT%H-%M-%S-%fZ"
 def require_folder(params: dict) -> None:
     """Validate C(backup_keep) and create the history directory, before the database is changed."""
     if params["backup_keep"] < 1:
-        raise InvalidInput([Fault("backup_keep", f"{params['backup_keep']} is less than 1. Keep at least 1 change, or set backup: false.")])
+        raise InvalidInput([Fault("backup_keep", (
+            f"{params['backup_keep']} is less than 1. Set the number of changes to keep for rollback to 1 or more, or set backup: false."
+        ))])
     try:
         Path(params["backup_dir"]).mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as exc:
@@ -76,7 +78,7 @@ def recalled(params: dict, kind: str = "") -> list[dict]:
     if name not in files:
         known = "\n".join(f"  {each}  {_summary(path)}" for each, path in files.items())
         problem = "no change is selected" if name == "?" else f"{params['restore']!r} is not in the undo history"
-        raise InvalidInput([Fault("rollback", f"{problem}. Select last or one of these changes (with ovn_undo in the playbook), newest first:\n{known}\n")])
+        raise InvalidInput([Fault("rollback", f"{problem}. Select 'last' or one of these changes (with ovn_undo in the playbook), newest first:\n{known}\n")])
     return [_read(path) for each, path in files.items() if each == name or each > name and params.get("restore_since")]
 
 

@@ -87,7 +87,9 @@ def _taking_back(params: dict) -> dict:
     if len(owners) > 1:
         raise InvalidInput([Fault("rollback_since", f"the selected changes have different owners ({', '.join(owners)}). Roll them back one by one.")])
     if len(kept) > 1 and any(entry.get("renamed_from") for each in kept for entry in each["document"].get("networks", ())):
-        raise InvalidInput([Fault("rollback_since", "one of the selected changes renamed a network. Roll the changes back one by one.")])
+        raise InvalidInput([Fault("rollback_since", (
+            "one of the selected changes renamed a network, so they cannot be rolled back together. Roll the changes back one by one."
+        ))])
     addresses: dict[str, list[str]] = {}
     for name, some in (item for each in kept for item in each["document"].get(UPLINK_ADDRESSES, {}).items()):
         addresses.setdefault(name, []).extend(some)
@@ -146,10 +148,16 @@ def _prune_scope(params: dict) -> PruneScope | None:
     if params["prune"] is None:
         return None
     if params["purge"]:
-        raise InvalidInput([Fault("prune", "cannot be combined with purge, which deletes unlisted resources of every origin. Use only one of them.")])
+        raise InvalidInput([Fault("prune", (
+            "cannot be combined with purge, which also deletes unlisted resources that other tasks or inventories created. "
+            "Use only one of the two options."
+        ))])
     if params["origin"] in (None, "", DEFAULT_ORIGIN, UNKNOWN_ORIGIN):
-        raise InvalidInput([Fault("origin", f"{params['origin']!r} cannot be used with prune. Set origin (ovn_origin in playbooks) to a name that "
-                                            f"identifies this list of resources, other than {DEFAULT_ORIGIN} and {UNKNOWN_ORIGIN}.")])
+        raise InvalidInput([Fault("origin", (
+            f"{params['origin']!r} cannot be used with prune. "
+            "Set origin (ovn_origin in playbooks) to a name that identifies this inventory or task, so that only the resources it "
+            f"created are pruned. The names {DEFAULT_ORIGIN} and {UNKNOWN_ORIGIN} are reserved."
+        ))])
     return PruneScope(params["owner"], params["origin"], allow_empty=params["allow_empty"], **params["prune"])
 
 

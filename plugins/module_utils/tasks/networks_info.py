@@ -116,8 +116,10 @@ def _differences(outcome: Outcome | None, stored: list[Remembered]) -> dict:
     makers = origins(outcome)
     drift, updates = ([{**each, "whose": makers.get(each["after_header"], "")} for each in diff(plan, outcome.have)]
                       for plan in split_plan(outcome.plan, outcome.have, stored))
-    warning = (f"An earlier release of overlay.ovn wrote these networks, and {len(updates)} row(s) need a format update, which may include "
-               "security fixes. This is not drift. Run the site playbook, or the tasks that manage the networks, to apply the update.")
+    warning = (
+        f"An earlier release of overlay.ovn created the networks, and {len(updates)} row(s) need a format update, which may include "
+        "security fixes. This is not drift. Run the site playbook, or the tasks that manage the networks, to apply the update."
+    )
     return {"drift": drift, "format_updates": updates, **({"warnings": [warning]} if updates else {})}
 
 

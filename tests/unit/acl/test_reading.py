@@ -74,8 +74,8 @@ def test_a_name_that_could_be_an_address_or_stands_in_no_rule_is_refused(name):
 
 def test_a_base_name_must_stand_in_a_match():
     _acl, faults = read(base_name="lxd-acl1")
-    assert faults == ["acl.base_name: 'lxd-acl1' cannot be referenced in a match expression. Use letters, digits, _ and . only, and begin with a "
-                      "letter, _ or ."]
+    assert faults == ["acl.base_name: 'lxd-acl1' cannot be referenced in a match expression. Use only letters, digits, underscores and dots, "
+                      "and do not begin with a digit."]
 
 
 TCP = {**ALLOW, "protocol": "tcp"}

@@ -65,7 +65,7 @@ def own(**more) -> dict:
 
 @pytest.mark.parametrize(("looks", "asked", "said"), [
     ((look("host1"), look("host2"), own()), ("host3",), "host3 has data"),
-    ((look("host1"), look("host2"), own(model="clustered", cluster_id="2222")), ("host3",), "would be deleted"),
+    ((look("host1"), look("host2"), own(model="clustered", cluster_id="2222")), ("host3",), "would delete that data"),
     ((look("host1"), look("host2"), own(model="clustered", cluster_id="1111")), ("host1",), "1 of the 2"),
     (tuple(map(look, HOSTS)), (), "ovn_hosts=HOST"),
     (tuple(map(look, HOSTS)), ("host9",), "host9"),

@@ -111,7 +111,7 @@ def test_mapping(host):
 
 def test_a_mapping_is_moved_only_when_told(host):
     host.note(ovn_bridge_mappings="physnet1:br-foreign")
-    with pytest.raises(InvalidInput, match="physnet1 is mapped to the bridge br-foreign"):
+    with pytest.raises(InvalidInput, match="physnet1 is already mapped to the bridge br-foreign"):
         host.run("mapping", network="physnet1", bridge="br-a")
     result = host.run("mapping", network="physnet1", bridge="br-a", force=True)
     assert result["warnings"] == ["physnet1 is mapped to the bridge br-a, which does not exist (yet)."]

@@ -167,7 +167,7 @@ def test_a_name_that_was_removed_first_may_change(host, central, options):
 
 def test_two_hosts_with_one_tunnel_address(host, central, options):
     central.register("host2", "198.18.0.21")
-    with pytest.raises(InvalidInput, match=r"encap_ip: 198.18.0.21 is the tunnel address of the chassis host2 \(host host2\)"):
+    with pytest.raises(InvalidInput, match=r"encap_ip: 198.18.0.21 is already the tunnel address of the chassis host2 \(host host2\)"):
         host.run("chassis", **options)
     assert host.external_ids == {} and host.names("Bridge") == set()
 

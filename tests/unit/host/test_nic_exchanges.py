@@ -105,7 +105,7 @@ def test_a_nic_that_was_not_made_here_stays(ready):
     ip("link", "add", "fv0", "type", "veth", "peer", "name", "fv1")
     ready.run("port", bridge="br-int", name="fv0", interface_external_ids={"iface-id": "vm1"})
     result = ready.run("nic", iface_id="vm1", name="fv0", state="absent")
-    assert not result["changed"] and "fv0: attached as vm1" in result["warnings"][0]
+    assert not result["changed"] and "fv0: this interface is attached as vm1" in result["warnings"][0]
     assert "fv0" in links() and iface_ids(ready)["fv0"] == "vm1"
 
 

@@ -118,7 +118,7 @@ def test_who_cannot_be_served_keeps_nobody_else_from_the_network(ready, namespac
 def test_the_nic_of_an_instance_that_was_renamed_is_named(ready, namespaces):
     space = namespaces.add()
     ready.run("nics", nics=[container("old", space)])
-    with pytest.raises(InvalidInput, match=rf"nics\[0\].guest_name \(new\): eth0 in the namespace {space} is the NIC old"):
+    with pytest.raises(InvalidInput, match=rf"nics\[0\].guest_name \(new\): eth0 in the namespace {space} is already used by the NIC old"):
         ready.run("nics", nics=[container("new", space)])
 
 

@@ -224,7 +224,7 @@ def test_a_kernel_without_vlans_says_what_is_missing_and_nothing_is_changed(wire
 
 def test_a_network_that_is_mapped_elsewhere(wired):
     wired.note(ovn_bridge_mappings="UPLINK:br-ex")
-    with pytest.raises(InvalidInput, match="UPLINK is mapped to the bridge br-ex"):
+    with pytest.raises(InvalidInput, match="UPLINK is already mapped to the bridge br-ex"):
         wired.run("uplink", **PHYSICAL)
     assert not wired.run("uplink", **ABSENT)["changed"]
     wired.four_steps("uplink", **PHYSICAL, force=True)

@@ -52,7 +52,7 @@ def test_values_have_their_form(options, path, words):
 
 @pytest.mark.parametrize(("options", "network", "path", "words"), [
     ({"network": "nope"}, {}, "network", ["there is no network nope"]),
-    ({"base_name": "lxd-net5"}, {}, "base_name", ["'lxd-net5' is not the base name of network net1", "overlay-net1"]),
+    ({"base_name": "lxd-net5"}, {}, "base_name", ["'lxd-net5' differs from the base_name of network net1", "overlay-net1"]),
     ({"ipv4_address": "10.10.2.50"}, {}, "ipv4_address", ["10.10.2.50 is outside the network's subnet 10.10.1.0/24"]),
     ({"ipv4_address": "10.10.1.1"}, {}, "ipv4_address", ["10.10.1.1 is the router"]),
     ({"ipv4_address": "10.10.1.0"}, {}, "ipv4_address", ["10.10.1.0 is the router, network"]),

@@ -30,8 +30,8 @@ def identity_faults(chassis: Chassis, now: dict, known: list[Known] | None) -> l
     before = former(chassis, now)
     if before and now.get("ovn-remote") and (known is None or any(each.name == before for each in known)):
         faults.append(Fault("system_id", (
-            f"this host is already registered as chassis {before}, whose record would keep the tunnel address. "
-            "Use that name again (ovn_system_id), remove that chassis first (state: absent, or the decommission playbook), or set "
+            f"this host is already registered as chassis {before}, and a chassis with a new name cannot share its tunnel address. "
+            "Keep the registered name (ovn_system_id), remove that chassis first (state: absent, or the decommission playbook), or set "
             f"{FORCE} to replace it with {chassis.system_id}."
         )))
     for each in known or []:
@@ -39,8 +39,8 @@ def identity_faults(chassis: Chassis, now: dict, known: list[Known] | None) -> l
         host = f"host {each.hostname or 'unknown'}"
         if each.name not in (chassis.system_id, before) and shared:
             faults.append(Fault("encap_ip", (
-                f"{', '.join(shared)} is the tunnel address of the chassis {each.name} ({host}). Each host needs a unique tunnel address. "
-                f"If that chassis no longer exists, set {FORCE} to delete its record."
+                f"{', '.join(shared)} is already the tunnel address of the chassis {each.name} ({host}). "
+                f"Each host needs a unique tunnel address. If that chassis no longer exists, set {FORCE} to delete its record."
             )))
         if each.name == chassis.system_id and not shared and not _was_here(each, chassis, now):
             faults.append(Fault("system_id", (

@@ -187,7 +187,7 @@ def routing_name(value: str) -> str:
 def type_of_service(value: str) -> str:
     """The mark of the tunnels' packets."""
     if value not in ("inherit", "none") and not (value.isascii() and value.isdigit() and int(value) <= 255):
-        raise ValueError(f"{value!r} is not a valid type of service. Use inherit, none or a number from 0 to 255.")
+        raise ValueError(f"{value!r} is not a valid IP type of service (ToS). Use inherit, none or a number from 0 to 255.")
     return value
 
 

@@ -182,8 +182,8 @@ def _given_steps(context: NicContext, what: str) -> list[Step] | Fault:
     nic = context.nic
     if context.state.addresses:
         return nic.fault("name", (
-            f"{nic.name} has the address {', '.join(context.state.addresses)}, which this host would lose. "
-            f"Specify {what}, or remove the address."
+            f"{nic.name} has the address {', '.join(context.state.addresses)}, which this host would lose if the interface were attached "
+            f"to OVN. Specify {what}, or remove the address."
         ))
     if context.state.bridge:
         return nic.fault("name", (

@@ -51,7 +51,7 @@ def _guest_taken(nic: Nic, netns: Netns, other: str | None) -> str:
     if other is None:
         return f"the namespace {netns} already has an interface {nic.guest_name}. Delete that interface, or choose another guest_name."
     return (
-        f"{nic.guest_name} in the namespace {netns} is the NIC {other}. "
+        f"{nic.guest_name} in the namespace {netns} is already used by the NIC {other}. "
         "If that NIC is obsolete, for example after renaming an instance, list it with state: absent (the old entry in ovn_instances). "
         "To keep both NICs, choose another guest_name."
     )

@@ -177,7 +177,7 @@ def foreign_warnings(view: View) -> list[str]:
     gone = [nic for nic, _state in view.nics if not nic.present]
     others = {nic.iface_id: view.attached.ports(nic.iface_id) - view.attached.made_for(nic.iface_id) - view.names_of_ours for nic in gone}
     return [(
-        f"{', '.join(sorted(names))}: attached as {iface_id} but not managed by this task, so it was not deleted. "
+        f"{', '.join(sorted(names))}: this interface is attached as {iface_id} but is not managed by this task, so it was not deleted. "
         "Delete it with the tool that created it."
     )
             for iface_id, names in others.items() if names]

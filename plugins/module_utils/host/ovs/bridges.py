@@ -36,7 +36,7 @@ def mapping_warnings(database: Session) -> list[str]:
 
 def taken(path: str, network: str, bridge: str) -> Fault:
     return Fault(path, (
-        f"{network} is mapped to the bridge {bridge} on this host. "
+        f"{network} is already mapped to the bridge {bridge} on this host. "
         "Use overlay.ovn.bridge_mapping to remove that mapping (state: absent) or to replace it (force: true)."
     ))
 

@@ -18,7 +18,7 @@ def card_faults(links: Links, path: str, link: Link) -> list[Fault]:
     addresses, master, sharing = links.global_addresses(link), links.at(link.master), links.sharing(link)
     if addresses:
         return [Fault(path, (
-            f"{link.name} has the address {', '.join(addresses)}, which stops working on a bridge port. "
+            f"{link.name} has the address {', '.join(addresses)}, which would stop working when the interface is added to a bridge. "
             "Move the address to the bridge first."
         ))]
     if master and master.kind != OVS_LINK:

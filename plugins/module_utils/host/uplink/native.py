@@ -40,7 +40,7 @@ def native_warnings(links: Links, uplink: Uplink, bridge: Link) -> list[str]:
     if _other_ports(links, uplink, bridge):
         return []
     return [(
-        f"the Linux bridge {bridge.name} has no port other than OVN's, so it has no external connectivity and takes its MTU from that "
+        f"the Linux bridge {bridge.name} has no port other than OVN's, so it has no external connectivity and takes its MTU from OVN's "
         "port. "
         f"Add an external interface (ip link set INTERFACE master {bridge.name}), and make that persistent in the host's network "
         "configuration."

@@ -16,7 +16,7 @@ RUN = Path("/run")
 NETWORKD_DIRECTORIES = ("/usr/lib/systemd/network", "/run/systemd/network", "/etc/systemd/network")
 NM_DEVICE_STATE_UNMANAGED = "10"
 OFF = ("no", "false", "off", "0", "none")
-EFFECT = "It can assign addresses or reset the MTU and IPv6 settings, for example after a reboot."
+EFFECT = "That service can assign addresses to the interface or reset its MTU and IPv6 settings, for example after a reboot."
 
 
 def manager_warnings(link: Link, mtu: int | None) -> list[str]:

@@ -77,13 +77,16 @@ def _ovs_bridge(session: Session, links: Links, uplink: Uplink, link: Link | Non
             "Use type physical, which creates a VLAN interface on the bridge."
         ))
     if uplink.bridge not in (None, name):
-        raise _fault("bridge", f"{uplink.bridge} differs from the parent bridge {name}. Omit the bridge option.")
+        raise _fault("bridge", (
+            f"{uplink.bridge} differs from the parent bridge {name}. An Open vSwitch parent is itself the uplink's bridge. "
+            "Omit the bridge option."
+        ))
     if name == external_ids(session).get("ovn-bridge", "br-int"):
         raise _fault("parent", f"{name} is OVN's integration bridge. Specify a bridge that is connected to the external network.")
     if UPLINK_MARK in known[name]:
         raise _fault("parent", (
-            f"{name} belongs to the uplink {known[name][UPLINK_MARK]} and is deleted with it. "
-            "Specify the parent of that uplink, or another bridge on this host."
+            f"{name} belongs to the uplink {known[name][UPLINK_MARK]} and is deleted with that uplink, so it cannot be the parent of "
+            "another one. Specify the parent of that uplink, or another bridge on this host."
         ))
     return UplinkParent(OVS, name, link)
 
@@ -151,7 +154,7 @@ def _require_whole(session: Session, links: Links, uplink: Uplink, below: Link) 
     holder = master.name if master and master.kind != OVS_LINK else bridge
     if holder not in (None, below.name) and UPLINK_MARK not in marks:
         raise _fault("parent", (
-            f"{below.name} belongs to {holder}, which would lose VLAN {uplink.vlan}. "
+            f"{below.name} belongs to {holder}, which would stop receiving the traffic of VLAN {uplink.vlan}. "
             f"Use {holder} as the parent, or remove {below.name} from it."
         ))
 
@@ -168,7 +171,7 @@ def _require_free(session: Session, links: Links, uplink: Uplink, link: Link) ->
     above = next((each for each in links.vlans_over(link) if uplink.mtu and each.mtu > uplink.mtu), None)
     if above:
         raise _fault("mtu", (
-            f"{uplink.mtu} would also lower the MTU {above.mtu} of {above.name}, a VLAN interface on {name}. "
+            f"{uplink.mtu} is too low, because it would also lower the MTU {above.mtu} of {above.name}, a VLAN interface on {name}. "
             f"Use at least {above.mtu}, or lower the MTU of {above.name} first."
         ))
     _require_no_port(session, uplink, name)

@@ -89,7 +89,7 @@ def template_limits(balancer: dict) -> tuple[str, str] | None:
     if is_on(balancer, "options", "add_route"):
         return "options", "add_route has no effect on a template load balancer. Remove the key."
     if balancer["options"].get("neighbor_responder") == "reachable":
-        return "options", "neighbor_responder cannot be reachable on a template load balancer. Use all or none."
+        return "options", "neighbor_responder cannot be set to 'reachable' on a template load balancer. Use all or none."
     return None
 
 
@@ -109,7 +109,10 @@ def template_is_of_its_family(balancer: dict) -> tuple[str, str] | None:
     wanted = 6 if balancer["options"].get("address-family") == "ipv6" else 4
     for text in (part for value in balancer["vips"].values() for part in value.split(",")):
         if text and not text.startswith(VARIABLE) and version_of(text) not in (None, wanted):
-            return "vips", f"the backend {text} is not IPv{wanted}, the address-family of this template. Correct the backend or address-family."
+            return "vips", (
+                f"the backend {text} is not IPv{wanted}, which options.address-family of this template load balancer requires. "
+                "Correct the backend or address-family."
+            )
     return None
 
 
@@ -127,7 +130,7 @@ def ipv6_ports_have_brackets(balancer: dict) -> tuple[str, str] | None:
     """Warn when a protocol is set and a VIP and all its backends look like IPv6 addresses with ports but without brackets."""
     for key, value in balancer["vips"].items() if balancer["protocol"] else ():
         if all(with_brackets(text) for text in (key, *value.split(",")) if text):
-            return "vips", f"key {key!r}: OVN reads this as an IPv6 address without a port. For a port, use brackets: {with_brackets(key)}."
+            return "vips", f"key {key!r}: OVN reads this VIP as an IPv6 address without a port. For a port, use brackets: {with_brackets(key)}."
     return None
 
 

@@ -68,7 +68,7 @@ def _gateway_name(port: tuple, chassis: tuple) -> dict:
 
 def _route_goes_somewhere(route: dict) -> tuple[str, str] | None:
     if not route.get("nexthop") and not route.get("output_port"):
-        return "nexthop", "must be an IP address or discard, unless output_port is set."
+        return "nexthop", "must be an IP address or 'discard', unless output_port is set."
     if route.get("nexthop") == "discard":
         for name in ("output_port", "bfd"):
             if route.get(name):

@@ -97,8 +97,10 @@ def _problems(acl: Acl, network: str, document: Document) -> list[tuple[str, str
 def _unfit(acl: Acl, network: Network) -> list[tuple[str, str]]:
     """Why an ACL cannot be in force on a network, each with the option that is in the way."""
     names = acl.network_group(network.names)
-    problems = [("name", f"the ACL's port group for network {network.name} would be named {names}, like another of its port groups. "
-                         "Rename the ACL or the network.")] if names in acl.groups else []
+    problems = [("name", (
+        f"the ACL's port group for network {network.name} would be named {names}, but another port group of this ACL already has that "
+        "name. Rename the ACL or the network."
+    ))] if names in acl.groups else []
     return problems + [
         (where, f"@{'/'.join(subject.words)} refers to a peer of network {subject.words[0]}, so it cannot be used in network {network.name}. "
                 "Move this rule to a separate ACL.")

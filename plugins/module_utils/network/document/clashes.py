@@ -83,13 +83,13 @@ def check_bases(given: Iterable[Address], removed: Iterable[Address], readings: 
         former, base = _former_network(address, document), document.entries["networks"][address[1]].names.base
         if former and former.names.base != base:
             readings[address].fault("base_name", (
-                f"network {former.name} has the base name {former.names.base!r}, and its rows cannot be renamed to {base!r}. "
-                f"Remove the network first, or keep base_name {former.names.base!r}."
+                f"network {former.name} already uses {former.names.base!r} as the prefix of its OVN object names, which cannot be renamed "
+                f"to {base!r}. Remove the network first, or keep base_name {former.names.base!r}."
             ))
         elif not former and base in leaving:
             old = leaving[base]
             readings[address].fault("base_name", (
-                f"{base!r} is the base name of network {old}, which the same task deletes. "
+                f"{base!r} is still the OVN name prefix of network {old}, which the same task deletes. "
                 f"Rename that network instead (renamed_from: {old}), delete it in an earlier task, or choose another base_name."
             ))
 

@@ -46,7 +46,7 @@ def names_to_change(entries: Iterable[tuple[str, dict, str]], gone: Iterable[tup
 
 def _wrong(old: str, new: str, spoken: set[str], there: set[str], names: dict[str, str]) -> str | None:
     if old in spoken:
-        return f"this task also lists network {old}. Remove that network from the task, or omit renamed_from."
+        return f"cannot rename the network, because this task also lists network {old}. Remove that network from the task, or omit renamed_from."
     if old in names:
         return f"network {old} is already being renamed to {names[old]}. Rename it only once."
     if old in there and new in there:

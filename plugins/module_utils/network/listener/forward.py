@@ -85,8 +85,10 @@ def _check_replies(forward: Forward, network: Network, document: Document, readi
         return
     hidden = side.nat_address or (network.outer[side.version].ip if side.version in network.outer else None)
     if address == hidden:
-        reading.fault("target_address", f"would capture the replies to the network's outgoing connections, whose NAT address is {address} "
-                                        f"(ipv{side.version}_nat). Use ports instead, or a different listen_address.")
+        reading.fault("target_address", (
+            f"forwarding all ports would capture the replies to the network's outgoing connections, whose NAT address is {address} "
+            f"(ipv{side.version}_nat). Forward selected ports with the ports option, or use a different listen_address."
+        ))
 
 
 def forward_rows(forward: Forward, document: Document) -> list[Row]:

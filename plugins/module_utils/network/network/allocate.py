@@ -192,7 +192,10 @@ def _allocated(
     if address:
         return address
     if not side.ranges:
-        reading.fault("network", f"the router cannot derive an address in {gateway.network}. Set ipv{version}_ovn_ranges on uplink {uplink.name}.")
+        reading.fault("network", (
+            f"the router cannot derive an address in {gateway.network} from its MAC address. "
+            f"Set ipv{version}_ovn_ranges on uplink {uplink.name}."
+        ))
         return None
     ranges = ", ".join(map(str, side.ranges))
     reading.fault("network", (

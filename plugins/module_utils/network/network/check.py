@@ -82,7 +82,7 @@ def _check_at_uplink(settings: Settings, version: int, side: Side, document: Doc
     if side.nat_address and not uplink.is_routed:
         reading.fault(f"ipv{version}_nat_address", (
             f"needs an uplink whose ovn_ingress_mode is routed, but uplink {uplink.name} uses {uplink.ingress_mode}. "
-            "Replies to the NAT address would not reach the router."
+            "In that mode, replies to the NAT address would not reach the router."
         ))
     elif side.nat_address and outer and side.nat_address == outer.ip:
         reading.fault(f"ipv{version}_nat_address", f"{outer.ip} is the gateway of uplink {uplink.name}. Choose another address.")

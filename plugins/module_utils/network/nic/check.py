@@ -49,7 +49,7 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
 def _check_base(nic: Nic, reading: Reading) -> None:
     given = reading.get("base_name")
     if given and given != nic.names.base:
-        reading.fault("base_name", f"{given!r} is not the base name of network {nic.network}, which is {nic.names.base}. Omit base_name.")
+        reading.fault("base_name", f"{given!r} differs from the base_name of network {nic.network}, which is {nic.names.base}. Omit base_name.")
 
 
 def _check_identity(nic: Nic, others: Neighbours, reading: Reading) -> None:
@@ -63,7 +63,7 @@ def _check_identity(nic: Nic, others: Neighbours, reading: Reading) -> None:
     if beside and not nic.nested:
         reading.fault("name", (
             f"instance {nic.instance} already has NIC {beside.device} in network {nic.network}. "
-            "Choose another network, or set nested on one of the NICs."
+            "Choose another network, or make one NIC a VLAN on the other with the nested option."
         ))
     holder = others.other(others.ports, nic.port, nic)
     if holder:
@@ -84,7 +84,7 @@ def _check_denied(nic: Nic, settings: Settings, reading: Reading) -> None:
     for version in VERSIONS:
         if version in _left_open(nic, settings):
             reading.fault(f"ipv{version}_address", (
-                "must be none or a static address when the other IP version is none. "
+                f"must be none or a static address when ipv{6 if version == 4 else 4}_address is none. "
                 "A dynamic address cannot be allocated for only one IP version."
             ))
         for option in BEHIND if version in nic.denied else ():

@@ -170,7 +170,9 @@ def _usable(each: Range, gateway: Interface) -> None:
 def _may_choose(gateway: Interface) -> None:
     """Without ranges a router's address follows from its Ethernet address."""
     if gateway.network.prefixlen > 64:
-        raise ValueError(f"is required with {gateway}, because routers can derive their own address only in a prefix of /64 or shorter.")
+        raise ValueError(
+            f"is required with the gateway {gateway}, because routers can derive their own address only in a prefix of /64 or shorter."
+        )
 
 
 def _check_apart(reading: Reading, version: int, ranges: list[tuple[str, Range]], leased: list[tuple[str, Range]]) -> None:

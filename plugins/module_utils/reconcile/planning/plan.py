@@ -217,7 +217,7 @@ class _Planner:
         own = existing.columns["external_ids"].get(ID_MARK) if row.ref.table.edited and not (row.ref.id or row.ref.pinned) else None
         if own and not has_key(row.ref.table, existing.columns, row.ref.key):
             self._fault(row, "id", (
-                f"the row originally created as {row.ref} has the id {own!r} and has since been edited. "
+                f"the new row conflicts with a row that was created as {row.ref}, has the id {own!r} and has since been edited. "
                 "Set a different id for the new row."
             ))
             return False

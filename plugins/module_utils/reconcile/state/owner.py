@@ -35,7 +35,7 @@ class Owner:
         if not sign:
             return None
         return row.fault("", (
-            f"{row.ref} belongs to another system ({sign}); will not {verb} it. "
+            f"{row.ref} belongs to another system ({sign}), so this task will not {verb} it. "
             "Manage the row in that system, or adopt it with overlay.ovn.topology and adopt: true."
         ))
 

@@ -83,7 +83,11 @@ def _faults(params: dict, gateways: Gateways) -> list[Fault]:
     joins = params["state"] == "present"
     for option in MEANINGLESS[params["state"]]:
         if params[option]:
-            remedy = "The chassis rejoins the groups that it left" if joins else "The chassis leaves all of its networks"
+            remedy = (
+                "With this state, the chassis rejoins the HA chassis groups that it left"
+            ) if joins else (
+                "With this state, the chassis stops being a gateway for all networks"
+            )
             faults.append(Fault(option, f"cannot be used with state: {params['state']}. {remedy}; remove this option."))
     if params["state"] != "absent" and params["name"] not in gateways.known():
         faults.append(unknown("name", params["name"], gateways))

@@ -62,9 +62,12 @@ def _faults(name: str, gateways: Gateways) -> list[Fault]:
     places = gateways.of(name)
     if not places:
         return []
-    return [Fault("name", f"{name} is still a member of {', '.join(map(str, places))}. Remove these memberships first "
-                          "(chassis_membership, state: absent, with ha_chassis_groups and router_ports for those that this "
-                          "collection did not create), or set force: true.")]
+    return [Fault("name", (
+        f"{name} is still a member of {', '.join(map(str, places))}. "
+        "Remove the chassis from them first with chassis_membership and state: absent. "
+        "In that task, list any that this collection did not create in ha_chassis_groups or router_ports. "
+        "To delete the chassis anyway, set force: true."
+    ))]
 
 
 def _want(database: Session, name: str) -> Want:
