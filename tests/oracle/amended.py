@@ -99,28 +99,28 @@ AMENDMENTS = [
     ),
     Amendment(
         "Logical_Switch_Port, DNS, NAT", "lxd",
-        "In a network without DHCP, the collection allocates an address to a NIC only if the NIC has routes. As in LXD 6, a NIC without "
-        "an address has no DNS record and is not published on an `l2proxy` uplink. LXD 5.0 creates DNS records and NAT rules for "
-        "addresses that the instance never learns.",
+        "In a network without DHCP, the collection allocates an address to a NIC only if static routes point to the NIC. As in LXD 6, a "
+        "NIC without an address has no DNS record and the router does not answer for the NIC on an uplink in `l2proxy` mode. LXD 5.0 "
+        "creates DNS records and NAT rules for addresses that the instance never learns.",
         _without_unserved,
     ),
     Amendment(
         "Address_Set", "incus",
-        "The collection removes a network's former subnet from the source addresses that the router accepts. Incus keeps the old subnet "
-        "if an IP version is disabled or another setting changes at the same time.",
+        "When a network's subnet changes, the collection removes the old subnet from the source addresses that the router accepts. Incus "
+        "keeps the old subnet if an IP version is disabled or another setting changes at the same time.",
         _without_left_prefixes,
     ),
     Amendment(
         "Logical_Switch_Port", "incus",
-        "The collection sets no DHCP options on switch ports of type `router`, because routers do not use DHCP. Incus sets them when it "
-        "updates the DHCP options of a switch's ports.",
+        "The collection sets no DHCP options on switch ports of type `router`, because routers do not use DHCP. Incus sets DHCP options "
+        "on `router` ports whenever it updates the other ports of the switch.",
         _without_dhcp_at_routers,
     ),
     *(Amendment(
         "Logical_Switch_Port", daemon,
-        "LXD and Incus write `MAC dynamic` and wait for ovn-northd to assign addresses. The collection allocates addresses by the same "
-        "rules and writes them to `addresses`, so that a port and its DNS record need only one transaction and ovn-northd handles the "
-        "port incrementally.",
+        "LXD and Incus set a port's `addresses` column to `MAC dynamic` and wait for ovn-northd to assign IP addresses. The collection "
+        "chooses the IP addresses itself, by the same rules as ovn-northd. A port and its DNS record can therefore be created in one "
+        "transaction, and ovn-northd does not have to recompute all flows.",
         _with_allocated,
     ) for daemon in ("lxd", "incus")),
 ]

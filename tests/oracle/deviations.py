@@ -125,8 +125,8 @@ DEVIATIONS = [
     ),
     Deviation(
         "Logical_Switch",
-        "LXD 5.0 and Incus add static NIC addresses to `exclude_ips`. The collection and LXD 6 omit them, because the ports already "
-        "record their addresses and concurrent NIC changes would conflict on that one value.",
+        "LXD 5.0 and Incus add static NIC addresses to `exclude_ips`. The collection and LXD 6 leave static addresses out of "
+        "`exclude_ips`, because the ports already record their addresses and concurrent NIC tasks would conflict when updating the list.",
         _without_fixed,
     ),
     Deviation(
@@ -142,49 +142,52 @@ DEVIATIONS = [
     ),
     Deviation(
         "Load_Balancer",
-        "The collection keeps an empty, unattached load balancer to store the configuration of a forward without ports. LXD and Incus "
-        "create no load balancer for a forward that has no target or, in Incus, only a default target.",
+        "If a forward lists no ports, the collection keeps an empty, unattached load balancer to store the forward's configuration. LXD "
+        "and Incus create no load balancer for a forward without any target. Incus also creates no load balancer for a forward that has "
+        "only a `target_address`.",
         lambda row: "vips" not in row,
     ),
     Deviation(
         "Load_Balancer",
-        "The NAT rule that Incus writes for a forward's default target applies only to packets from the uplink. The collection adds a load "
-        "balancer to the network's switch, so that the network's own instances reach the target too.",
+        "Incus forwards a whole IP address to an instance with a NAT rule, which applies only to packets from the uplink. The collection "
+        "adds a load balancer to the network's switch, so that instances in the same network can also use the forwarded address.",
         lambda row: row["name"].endswith("-default"),
         "incus",
     ),
     Deviation(
         "Copp",
-        "The collection stores each uplink's configuration in an unreferenced `Copp` row without meters, which OVN ignores. LXD and "
-        "Incus store uplinks in their own database.",
+        "The collection stores each uplink's configuration in a row of the `Copp` (control plane protection) table. OVN ignores the row, "
+        "because it has no meters and nothing references it. LXD and Incus store uplinks in their own database.",
         lambda row: row["name"].startswith("overlay-uplink-") and "meters" not in row,
     ),
     Deviation(
         "Load_Balancer",
         # Upstream report: canonical/lxd#12814
-        "On an `l2proxy` uplink, the collection sets `neighbor_responder` so that the router answers ARP and neighbor solicitations for "
-        "every listen address. By default, OVN does not answer for addresses outside the uplink's subnet.",
+        "On an uplink with `ovn_ingress_mode: l2proxy`, the collection sets `neighbor_responder` so that the router answers ARP and "
+        "neighbor solicitations for the address of every forward and load balancer. By default, OVN does not answer for addresses "
+        "outside the uplink's subnet.",
         _without_keys("options", lambda key: key == "neighbor_responder"),
     ),
     Deviation(
         "Port_Group",
         "LXD and Incus mistake an IP address in an ACL rule for an unknown ACL name and create unused port groups such as `lxd_acl0`. "
-        "The collection does not create those groups.",
+        "The collection does not create the unused port groups.",
         lambda row: STRAY.fullmatch(row["name"]),
     ),
     Deviation(
         "ACL",
         # Upstream report: lxc/incus#2851
-        "If the default action of a NIC is `allow`, the collection writes `allow-related` so that replies are allowed too. LXD's default "
-        "rule is stateless unless another rule is stateful, so the default action of the opposite direction can block replies.",
+        "If a NIC's default ACL action is `allow`, the collection writes the stateful OVN action `allow-related` so that replies are "
+        "allowed too. LXD allows the traffic statelessly unless another rule is stateful, so replies can be blocked by the NIC's default "
+        "action for the opposite direction.",
         _track_default,
     ),
     Deviation(
         "ACL",
         # Upstream report: lxc/incus#1423
-        "The collection matches the NICs of an ACL or network by IP address, like Incus 7. LXD matches by port group, which misses "
-        "senders on other chassis because each chassis knows only its local members. An LXD rule also has no effect if it names an ACL "
-        "that has no NIC in the same network.",
+        "When an ACL rule refers to the NICs of an ACL or network, the collection identifies those NICs by IP address, like Incus 7. LXD "
+        "identifies NICs by port group, which misses senders on other chassis because each chassis knows only the group's local ports. "
+        "In LXD, a rule that refers to another ACL also has no effect unless a NIC in the same network uses that ACL.",
         lambda row: row.update(match=by_ports(row["match"])),
     ),
     Deviation(
@@ -196,13 +199,14 @@ DEVIATIONS = [
     Deviation(
         "Logical_Switch_Port",
         "The collection keeps the port of a stopped instance, like LXD 6 and Incus, to preserve the NIC's addresses and configuration. "
-        "LXD 5.0 deletes the port.",
+        "LXD 5.0 deletes the port when the instance stops.",
         _is_stopped,
         "lxd",
     ),
     Deviation(
         "Logical_Switch",
-        "The collection leaves the empty DNS row of a stopped instance attached to the switch. LXD 5.0 detaches the row.",
+        "The collection leaves the empty DNS row of a stopped instance attached to the switch. LXD 5.0 detaches the DNS row from the "
+        "switch when the instance stops.",
         _without_empty_records,
         "lxd",
     ),

@@ -30,7 +30,7 @@ HOST_DEVIATIONS = [
               "the uplink's bridges and ports. Unlike in LXD and Incus, deleting the uplink restores those interface "
               "settings.", _without_marks),
     Deviation("Bridge", "No deviation: patches are ovn-controller's.", _one_is_no_list),
-    Deviation("Interface", "The collection gives a bridge's local interface the type `internal`, like ovs-vsctl and "
-              "LXD. Incus leaves the type empty.",
+    Deviation("Interface", "The collection gives a bridge's local interface the type `internal`, like ovs-vsctl and LXD. Incus leaves "
+              "the interface type empty.",
               _without_type, "incus"),
 ]

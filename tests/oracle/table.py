@@ -52,64 +52,74 @@ SUBJECTS = {
 }
 # How those begin that only level what the recordings cannot show.
 NONE = "No deviation"
-LAZY = ("Port_Group, ACL", "The collection creates the port groups of an ACL as soon as the ACL is defined, because they store its "
-        "configuration. LXD and Incus create the groups when the ACL is first applied, or without rules when another ACL references it.")
+LAZY = ("Port_Group, ACL", "The collection creates the port groups of an ACL as soon as the ACL is defined, because the port groups "
+        "store the ACL's configuration. LXD and Incus create the port groups when the ACL is first applied to a network or NIC. If an "
+        "ACL is only referenced by another ACL, LXD and Incus create its port groups without rules.")
 # Upstream report: canonical/lxd#17672
-HUSHED = ("ACL, Logical_Switch", "With `l2proxy` and `dnat_and_snat` rules, LXD's router also answers for instance addresses inside the "
-          "network, so duplicate address detection fails. The collection adds an ACL that keeps those probes from reaching the router.")
+HUSHED = ("ACL, Logical_Switch", "With `ovn_ingress_mode: l2proxy`, `dnat_and_snat` rules make the router answer address resolution "
+          "requests on behalf of instances. In LXD, the router also answers inside the network, so the instances' duplicate address "
+          "detection fails. The collection adds an ACL that keeps duplicate address detection probes from reaching the router.")
 # What is chosen, allowed or refused: no row of a recording shows it, or all of them do.
 BESIDE = [
-    ("Port_Group, ACL", "Egress rules and rules that name an ACL are written per network, and match only the addresses of NICs in that network "
-     "and its peers (port groups GROUP__NETWORK). The priority 0 rule matches ports only. Incus matches the addresses of all NICs that have the "
-     "ACL, although the subnets of unrelated networks can overlap."),
-    ("ACL", "With `flavor: incus`, the copies of ACL rules for the reverse direction have priorities 499 (allow) and 301 (drop). Incus "
-     "uses 500 and 300, which tie with rules that have the opposite action and make the verdict undefined."),
-    ("Logical_Router_Policy", "A network that uses ACLs drops packets from the uplink whose source address is in its own subnet, because rules "
-     "would mistake them for packets from a NIC."),
-    ("Logical_Switch", "A forward or load balancer is also attached to the switch of each peer network that cannot reach it through the uplink."),
-    ("Load_Balancer, NAT", "With flavor incus, the default target of a forward on an address of the network's own subnet is a load balancer, as "
-     "with flavor lxd. A NAT rule would never match."),
-    ("Logical_Router_Port", "One peering resource configures both networks. LXD and Incus require a peer definition on each network."),
-    ("Load_Balancer_Health_Check", "A load balancer backend that matches no NIC gets no health check, because OVN needs a logical port "
-     "for the probes."),
+    ("Port_Group, ACL", "The collection writes a separate copy of some ACL rules for each network, in a port group named "
+     "`GROUP__NETWORK`. The copied rules are egress rules and rules that have an ACL name as their source or destination. Each copy "
+     "matches only the addresses of NICs in its own network and in peered networks. The ACL's fallback rule, at priority 0, matches "
+     "logical ports instead of addresses. Incus matches the addresses of all NICs that use the ACL, which can match the wrong NIC if two "
+     "unrelated networks have overlapping subnets."),
+    ("ACL", "With `flavor: incus`, each ACL rule has a second copy for NICs that allow traffic by default. The collection gives these "
+     "copies priority 499 for allow rules and 301 for drop rules. Incus uses 500 and 300, so an allow rule and a drop rule can have the "
+     "same priority, and OVN may apply either one."),
+    ("Logical_Router_Policy", "A network that uses ACLs drops packets from the uplink if their source address is in the network's own "
+     "subnet. The ACL rules would otherwise treat such spoofed packets as traffic from one of the network's NICs."),
+    ("Logical_Switch", "If a peered network cannot reach a forward or load balancer through the uplink, the collection also attaches the "
+     "OVN load balancer to the peered network's switch."),
+    ("Load_Balancer, NAT", "With `flavor: incus`, a forward normally uses a NAT rule to send all traffic to its `target_address`. If the "
+     "listen address is inside the network's own subnet, a NAT rule would never match, so the collection uses a load balancer, as it "
+     "does with `flavor: lxd`."),
+    ("Logical_Router_Port", "In the collection, a single peering definition connects two networks in both directions. LXD and Incus "
+     "require a peer definition on each network."),
+    ("Load_Balancer_Health_Check", "A load balancer backend whose address does not belong to a NIC gets no health check, because OVN "
+     "needs a logical port for the probes."),
     ("HA_Chassis", "The collection derives gateway priorities from the network and chassis names, so that check mode can predict them. "
-     "LXD and Incus use random numbers."),
-    ("Logical_Router_Port", "The collection derives router MAC addresses and automatic subnets from the network name. LXD and Incus use "
-     "random numbers."),
-    ("Load_Balancer", "The collection rejects a default target for a forward on the network's SNAT address, because the target would "
-     "receive replies meant for other instances. Forwarding individual ports on the SNAT address is allowed."),
-    ("Logical_Router", "A network without the `network` option has no uplink. LXD selects the uplink if only one exists, so adding a "
-     "second uplink changes the meaning of the same input."),
-    ("Logical_Switch", "A network can name a DNS zone that does not exist yet, because zones are stored on the name servers instead of "
-     "in OVN. LXD and Incus require the zone to exist."),
+     "LXD and Incus choose gateway priorities at random."),
+    ("Logical_Router_Port", "The collection derives router MAC addresses and automatic subnets from the network name. LXD and Incus "
+     "choose MAC addresses and subnets at random."),
+    ("Load_Balancer", "The collection does not allow forwarding all traffic for a network's SNAT address to one instance, because that "
+     "instance would receive replies meant for other instances. Forwarding individual ports on the SNAT address is allowed."),
+    ("Logical_Router", "A network without the `network` option has no uplink. LXD automatically uses the uplink if exactly one exists, "
+     "so the same LXD command behaves differently after a second uplink is added."),
+    ("Logical_Switch", "A network can refer to a DNS zone that does not exist yet, because zones are stored on the name servers instead "
+     "of in OVN. LXD and Incus require the zone to exist."),
     ("Logical_Router_Port", "A bridge uplink can have `ipv4_ovn_ranges` without `ipv4_dhcp_ranges`, because the collection, unlike LXD, "
-     "runs no DHCP server on the bridge. If both options are set, their ranges must not overlap, as in LXD."),
+     "runs no DHCP server on the bridge. If you set both `ipv4_ovn_ranges` and `ipv4_dhcp_ranges`, the ranges must not overlap, as in "
+     "LXD."),
     ("Static_MAC_Binding", "A bridge uplink accepts `ovn_ingress_mode`, `dns_nameservers` and the gateway's MAC address. LXD supports "
      "those settings only on physical uplinks."),
-    ("Logical_Router_Port", "An IPv6 prefix longer than /64 requires `ipv6_dhcp: false`, whereas LXD enables SLAAC although it cannot "
-     "work. A prefix shorter than /64 gives a warning unless DHCPv6 is disabled or stateful. NICs get automatic IPv6 addresses only in a "
-     "/64 subnet."),
-    ("Logical_Router_Port", "Unlike LXD and Incus, the collection rejects multicast, loopback, link-local IPv6 and 0.0.0.0/8 subnets, "
-     "and a broadcast address as router address. A router is never allocated the network or broadcast address of its uplink. In a /31 or "
-     "/127 subnet, both addresses are usable."),
+    ("Logical_Router_Port", "A network with an IPv6 prefix longer than /64 requires `ipv6_dhcp: false`. LXD enables SLAAC on such a "
+     "network, although SLAAC works only with a /64. For a prefix shorter than /64, the collection prints a warning if the network uses "
+     "stateless DHCPv6. NICs get automatic IPv6 addresses only in a /64 subnet."),
+    ("Logical_Router_Port", "Unlike LXD and Incus, the collection rejects multicast, loopback, link-local IPv6 and 0.0.0.0/8 subnets. "
+     "The collection also rejects a subnet's broadcast address as the router address. A router is never allocated the network or "
+     "broadcast address of its uplink. In a /31 or /127 subnet, both addresses are usable."),
     ("Logical_Router_Port", "An uplink with an IPv6 prefix longer than /64 needs `ipv6_ovn_ranges`, and the collection warns if that "
-     "option is missing. LXD and Incus derive an EUI-64 router address, which lies outside such a prefix."),
+     "option is missing. LXD and Incus derive an EUI-64 router address, which does not fit in a prefix longer than /64."),
     ("Logical_Router_Port, DHCP_Options", "The default MTU of a network is the underlay MTU minus the tunnel overhead, up to 1500; an "
      "underlay MTU of 1400 gives 1342. LXD uses either 1500 or 1442 (1422 over IPv6), even if the underlay MTU is too small."),
-    ("Logical_Switch_Port", "If no address is free, the collection rejects a new NIC before writing anything. LXD and Incus create the "
-     "port and then delete it."),
+    ("Logical_Switch_Port", "If a network has no free IP address, the collection rejects a new NIC before writing anything. LXD and "
+     "Incus create the port and then delete it."),
     ("Logical_Router", "A network without NAT can use an uplink that defines no routes. LXD requires the network's subnet to be within "
      "the uplink's routes."),
-    ("DHCP_Options", "The collection omits the DHCP option `dns_server` if no name server has the matching IP version. LXD may write an "
-     "empty `{}`."),
-    ("Bridge", "The bridge of an uplink is named `ovn` plus eight characters derived from the uplink name, and is created with the "
-     "uplink. LXD and Incus number their bridges and create them when the first network uses the uplink."),
-    ("Bridge", "The collection does not delete an uplink's bridge while the bridge has unmanaged ports."),
-    ("Open_vSwitch", "The collection records each mapping that it adds for an existing bridge, so that it later changes or removes only "
-     "its own bridge mappings."),
-    ("Interface", "The veth pair that connects an uplink to a Linux bridge has at least the bridge's MTU, whereas LXD and Incus use "
-     "1500, which lowers the MTU of the bridge. If the uplink has a VLAN, its bridge port carries only that VLAN, as in Incus, and the "
-     "bridge must have VLAN filtering enabled."),
+    ("DHCP_Options", "The collection omits the DHCP option `dns_server` for IPv4 or IPv6 if the network has no name server of that IP "
+     "version. LXD may instead set `dns_server` to the empty list `{}`."),
+    ("Bridge", "The collection creates an uplink's Open vSwitch bridge as soon as the uplink is configured. The bridge name is `ovn` "
+     "followed by eight characters derived from the uplink name. LXD and Incus number their bridges and create them when the first "
+     "network uses the uplink."),
+    ("Bridge", "The collection does not delete an uplink's bridge while the bridge has ports that the collection did not create."),
+    ("Open_vSwitch", "When the collection adds an existing bridge to `ovn-bridge-mappings`, it records that it added the mapping. The "
+     "collection later changes or removes only the bridge mappings that it added."),
+    ("Interface", "The veth pair that connects an uplink to a Linux bridge has at least the bridge's MTU. LXD and Incus give the veth "
+     "pair an MTU of 1500, which can lower the MTU of the bridge. If the uplink has a VLAN, the Linux bridge must have VLAN filtering "
+     "enabled. As in Incus, the uplink's port on the bridge then carries only that VLAN."),
 ]
 
 

@@ -18,8 +18,9 @@ pytestmark = pytest.mark.once
 ROOT = Path(__file__).parents[3]
 UTILS = ROOT / "plugins" / "module_utils"
 PAGE = ROOT / "docs/docsite/rst/guide_architecture.rst"
-LINE = re.compile(r"^\* ``(?P<place>[\w/]+)``: .*?(May\s+import\s+(?P<allowed>.*?)|No\s+internal\s+imports)\.$", re.MULTILINE | re.DOTALL)
-RULES = {line["place"]: re.findall(r"`([\w/]+)`", line["allowed"] or "") for line in LINE.finditer(PAGE.read_text())}
+TABLE = PAGE.read_text().partition("- Allowed imports\n")[2].partition("\n\n")[0]
+ROWS = [row.split("\n     - ") for row in TABLE.split("   * - ")[1:]]
+RULES = {place.strip("`"): re.findall(r"``([\w/]+)``", allowed) for place, _purpose, allowed in ROWS}
 # Each file by its place, without the ending: network/nic/rows.
 FILES = {path.relative_to(UTILS).with_suffix("").as_posix(): path for path in UTILS.rglob("*.py") if path.name != "__init__.py"}
 
@@ -50,7 +51,7 @@ def test_what_imports_what():
     for place in sorted(FILES):
         rule = rule_of(place)
         if not rule:
-            wrong.append(f"{place}.py has no line in guide_architecture.rst. Say there what it is, and what it may import.")
+            wrong.append(f"{place}.py is missing from the import rules in guide_architecture.rst. Add a table row for it.")
             continue
         for line, other in imports(place):
             if rule_of(other) != rule and not any(is_in(other, allowed) for allowed in RULES[rule]):
