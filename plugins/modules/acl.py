@@ -56,14 +56,14 @@ options:
     required: true
   tier:
     description:
-      - The tier of the ACL, from V(0) (OVN's default) to V(3). OVN evaluates tier V(0) first, and continues with the next tier if no ACL
-        gives a verdict. Requires OVN 23.06 or later.
+      - The evaluation stage (tier) of the ACL, from V(0) (OVN's default) to V(3). OVN evaluates tier V(0) first, and continues with the
+        next tier if no ACL allows or blocks the packet. Requires OVN 23.06 or later.
     type: int
   action:
     description:
       - The action for packets that match the ACL. Required when creating the ACL.
-      - V(allow-related) allows the packet and its replies. V(allow) behaves the same on a switch that has stateful ACLs, and otherwise
-        allows only the packet itself.
+      - V(allow-related) allows the packet and its replies.
+      - V(allow) allows the packet. It also allows the replies if the switch has any stateful ACL.
       - V(allow-stateless) takes precedence over the other actions and bypasses connection tracking, so replies and load-balanced traffic
         need their own ACLs.
       - V(drop) discards the packet silently. V(reject) also sends a TCP reset or an ICMP error to the sender.
@@ -105,8 +105,8 @@ options:
     description:
       - A number, from V(0) to V(4294967295), to store in the connection tracking entries of connections that the ACL allows. V(0) means no
         label.
-      - A label requires O(action=allow), O(action=allow-related), O(sample_new) or O(sample_est). In packet samples, the label overrides
-        the C(metadata) value.
+      - A label is accepted only if the ACL allows traffic (O(action=allow), O(action=allow-related)) or samples it (O(sample_new),
+        O(sample_est)). Packet samples then carry the label instead of the C(metadata) value of the sampling option.
     type: int
   sample_new:
     description:
@@ -116,8 +116,8 @@ options:
     suboptions:
       metadata:
         description:
-          - The observation point ID that collectors receive with each sample, from V(1) to V(4294967295). ACLs with the same value share
-            one C(Sample) row, so they must list the same collectors.
+          - A number that identifies the ACL in its packet samples (the IPFIX observation point ID), from V(1) to V(4294967295). ACLs with
+            the same number share one C(Sample) row, so they must list the same collectors.
         type: int
       collectors:
         description:
@@ -133,8 +133,8 @@ options:
     suboptions:
       metadata:
         description:
-          - The observation point ID that collectors receive with each sample, from V(1) to V(4294967295). ACLs with the same value share
-            one C(Sample) row, so they must list the same collectors.
+          - A number that identifies the ACL in its packet samples (the IPFIX observation point ID), from V(1) to V(4294967295). ACLs with
+            the same number share one C(Sample) row, so they must list the same collectors.
         type: int
       collectors:
         description:
@@ -144,24 +144,24 @@ options:
         elements: int
   network_function_group:
     description:
-      - The name of the network function group to redirect matching traffic through. See M(overlay.ovn.network_function_group). Requires
-        O(action=allow) or O(action=allow-related).
+      - The name of the network function group (a set of appliances, such as firewalls) through which OVN redirects the traffic that matches
+        the ACL. See M(overlay.ovn.network_function_group). Requires O(action=allow) or O(action=allow-related).
       - Requires OVN 26.03 or later. Use an empty string to clear the value.
     type: str
   options:
     description:
-      - The settings in the C(options) column of the ACL. Each key is a boolean that defaults to V(false).
+      - Additional settings for the ACL, stored in its C(options) column. Each key is a boolean that defaults to V(false).
       - V(apply-after-lb) evaluates the ACL after load balancing, so that it matches backend addresses. Requires O(direction=from-lport).
         The priorities of such ACLs are independent of those of other ACLs.
       - V(log-related) also logs reply packets. Requires O(log=true) and a unique O(label).
       - V(persist-established) keeps established connections allowed when O(match) changes. Requires O(action=allow-related) and OVN 25.03
         or later.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the ACL.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch
@@ -240,7 +240,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set ACL 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'action=\"reject\"'"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -251,9 +251,10 @@ diff:
       after: {action: reject}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -37,8 +37,8 @@ options:
   logical_port:
     description:
       - The name of the logical router port that the BFD session runs on.
-      - The port must exist on an enabled router, or be created in the same M(overlay.ovn.topology) task, and cannot be deleted while a BFD
-        session references it. These restrictions prevent a crash of ovn-northd.
+      - The router port must already exist, unless the same M(overlay.ovn.topology) task creates it, and its router must be enabled. The
+        port cannot be deleted while a BFD session references it. These restrictions prevent a crash of ovn-northd.
     type: str
     required: true
   dst_ip:
@@ -61,13 +61,14 @@ options:
     type: int
   options:
     description:
-      - The C(options) column of the BFD session. OVN reserves the column for future use and currently ignores it.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Key-value pairs to store in the C(options) column of the BFD session. OVN reserves the column for future use and currently ignores
+        it.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the BFD session.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.static_route
@@ -113,7 +114,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set BFD 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 min_tx=300"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -124,9 +125,10 @@ diff:
       after: {min_tx: 300}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

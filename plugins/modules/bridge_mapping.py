@@ -32,11 +32,12 @@ options:
   bridge:
     description:
       - The Open vSwitch bridge that connects the host to the physical network. Required with O(state=present).
-      - With O(state=absent), the mapping is kept if it points to a different bridge.
+      - With O(state=absent), the mapping is deleted only if it points to this bridge.
     type: str
   force:
     description:
-      - Whether to replace an existing mapping of the physical network to a different bridge. If V(false), such a mapping is an error.
+      - Whether to overwrite the mapping if the physical network is already mapped to a different bridge. If V(false), the task fails in
+        that case.
     type: bool
     default: false
 seealso:
@@ -67,16 +68,17 @@ commands:
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
+  description: The before and after values of each changed database row and host interface. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 plan:
   description:
-    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
-      mode returns the same value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In
+      check mode, it shows what would change.
+    - The key C(kinds) counts the changes for each type of object. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

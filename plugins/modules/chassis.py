@@ -31,6 +31,10 @@ description:
     C(external_ids:overlay_left) on the host. The next run with O(state=absent) retries the deletion.
 requirements:
   - ovsdbapp (Python library), to wait until changes are applied
+notes:
+  - In OVN 23.03 and later, a key in O(external_ids) can end with a chassis name, so that several ovn-controller processes can share a host.
+    For example, C(ovn-encap-ip-host1) overrides C(ovn-encap-ip) for the chassis C(host1). The module warns if such a key overrides an
+    option of the task.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -71,8 +75,8 @@ options:
     type: int
   monitor_all:
     description:
-      - Whether ovn-controller monitors the whole southbound database. This uses more memory on the host but reduces the load on the
-        database server.
+      - Whether ovn-controller monitors the whole southbound database instead of only the rows that this host needs. Monitoring everything
+        uses more memory on the host but reduces the load on the database server.
       - OVN's default is V(false). Use V(true) if most hosts have instances in most networks.
     type: bool
   match_northd_version:
@@ -82,7 +86,8 @@ options:
     type: bool
   integration_bridge:
     description:
-      - The name of the integration bridge. A missing bridge is created with the settings that ovn-controller would use.
+      - The name of the integration bridge, the Open vSwitch bridge that VMs and containers attach to. If the bridge does not exist, the
+        module creates it with the settings that ovn-controller would use.
       - The default for a new chassis is C(br-int). Use the same name on all hosts. The bridge cannot be changed while NICs are attached.
     type: str
   datapath_type:
@@ -151,8 +156,8 @@ options:
     type: bool
   transport_zones:
     description:
-      - The transport zones of the chassis. Tunnels are created only between chassis that share a zone. An empty list selects the default
-        zone, which contains all chassis without zones.
+      - The transport zones (named groups of chassis) that this chassis belongs to. Tunnels are created only between chassis that share a
+        zone. An empty list selects the default zone, which contains all chassis without zones.
     type: list
     elements: str
   is_interconn:
@@ -170,7 +175,8 @@ options:
     type: dict
   cms_options:
     description:
-      - Options for a cloud management system (C(ovn-cms-options)). They are merged with the existing options.
+      - Options that the chassis publishes for a cloud management system such as OpenStack (C(ovn-cms-options)). They are merged with the
+        options already set on the host.
       - Use the value V(true) for a flag that has no value, such as C(enable-chassis-as-gw).
     type: dict
   enable_lflow_cache:
@@ -187,13 +193,13 @@ options:
     type: int
   trim_limit_lflow_cache:
     description:
-      - The number of entries that the logical flow cache must reach before ovn-controller releases memory when the cache shrinks. OVN's
-        default is V(10000).
+      - The minimum size of the logical flow cache, in entries, at which memory trimming is enabled. Trimming releases the unused memory of
+        ovn-controller when the cache shrinks. OVN's default is V(10000).
     type: int
   trim_wmark_perc_lflow_cache:
     description:
-      - Release memory when the logical flow cache shrinks below this percentage of its peak size, from V(0) to V(100). OVN's default is
-        V(50).
+      - The threshold for releasing unused memory, as a percentage (V(0) to V(100)) of the peak size of the logical flow cache.
+        ovn-controller releases memory when the cache shrinks below the threshold. OVN's default is V(50).
     type: int
   trim_timeout_ms:
     description:
@@ -207,7 +213,8 @@ options:
     type: int
   garp_max_timeout_sec:
     description:
-      - Send gratuitous ARP announcements on physical networks continuously, at most this many seconds apart.
+      - The maximum interval between gratuitous ARP announcements on physical networks, in seconds. With a nonzero value, OVN repeats the
+        announcements indefinitely.
       - OVN's default is V(0), which sends only a few initial announcements. A value such as V(30) helps if physical switches age out the
         addresses.
       - Requires OVN 23.09 or later.
@@ -226,8 +233,8 @@ options:
     type: str
   dynamic_routing_port_mapping:
     description:
-      - A dictionary that maps the C(dynamic-routing-port-name) values of router ports to the host interfaces on which routes are learned.
-        It is merged with the existing mappings.
+      - The host interfaces on which OVN learns dynamic routes. Each key is the C(dynamic-routing-port-name) of a router port, and each
+        value is an interface name. The dictionary is merged with the existing mappings.
       - Requires OVN 25.03 or later.
     type: dict
   cleanup_on_exit:
@@ -244,7 +251,8 @@ options:
     elements: str
   evpn_local_ip:
     description:
-      - The source IP addresses of EVPN tunnels, each as C(ADDRESS), or as C(VNI-ADDRESS) for a single VXLAN network.
+      - The source IP addresses of EVPN tunnels. Write each item as C(ADDRESS). To use an address for only one VXLAN network, write
+        C(VNI-ADDRESS).
       - Requires OVN 25.09 or later. More than one address requires OVN 26.03 or later.
     type: list
     elements: str
@@ -264,27 +272,26 @@ options:
     description:
       - Additional keys for the C(external_ids) column of the host's Open_vSwitch table. They are merged with the existing keys. A null
         value deletes a key, even one that has its own module option.
-      - In OVN 23.03 and later, a chassis-specific key C(KEY-CHASSIS), such as C(ovn-encap-ip-host1), overrides C(KEY) so that several
-        ovn-controller processes can share a host. The module warns if such a key overrides an option of the task.
-      - Unknown C(ovn-*) keys and likely misspellings are stored with a warning.
+      - The module warns about unknown C(ovn-*) keys and keys that look misspelled, but still stores them.
     type: dict
   other_config:
     description:
       - Additional settings for the C(other_config) column of the host's Open_vSwitch table. They are merged with the existing keys, and a
-        null value deletes a key. Likely misspellings are stored with a warning.
+        null value deletes a key. The module warns about keys that look misspelled, but still stores them.
     type: dict
   force:
     description:
-      - Allow renaming the chassis, or using a system ID or tunnel address that another chassis has.
+      - Whether to allow renaming the chassis, and taking over a system ID or tunnel address that another chassis already uses.
       - Conflicting chassis are deleted from the southbound database. A deleted chassis registers again if its host is still running.
-      - With O(state=absent), remove the host's settings even if C(ovn-remote) names no usable database from which to delete the chassis.
+      - With O(state=absent), V(true) removes the host's OVN settings even if the chassis cannot be unregistered because C(ovn-remote) names
+        no usable southbound database.
     type: bool
     default: false
   rbac:
     description:
       - Set this to V(true) if the southbound database uses role-based access control (RBAC), which lets a host modify only its own chassis.
-      - The module then returns conflicting chassis records in RV(stale) instead of deleting them, and does not wait for registration while
-        any exist.
+      - If another chassis record conflicts with this host, the module then returns that record in RV(stale) instead of deleting it, and
+        does not wait for the host to register.
     type: bool
     default: false
   system_id_file:
@@ -298,7 +305,7 @@ options:
       - The southbound database endpoints that the module uses to check for conflicting chassis.
       - If this option is not set, the comma-separated endpoints in the environment variable E(OVN_SB_DB) are used. If neither is set,
         O(remote) is used.
-      - An unreachable database is an error if the endpoints were set explicitly, and a warning if they come from O(remote).
+      - If the database is unreachable, the task fails. If the endpoints were taken from O(remote), the module only warns.
     type: list
     elements: str
   wait:
@@ -377,16 +384,17 @@ commands:
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
+  description: The before and after values of each changed database row and host interface. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 plan:
   description:
-    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
-      mode returns the same value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In
+      check mode, it shows what would change.
+    - The key C(kinds) counts the changes for each type of object. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -402,7 +410,9 @@ ovn_version:
   type: str
   sample: 25.03.0
 replaced:
-  description: The previous system ID of a renamed host, and the names of conflicting chassis that O(force=true) deleted.
+  description:
+    - The names of the chassis that this host replaced. The list includes the host's previous system ID after a rename, and any conflicting
+      chassis that O(force=true) deleted.
   returned: when O(state=present)
   type: list
   elements: str
@@ -413,8 +423,8 @@ registered:
   type: bool
 stale:
   description:
-    - With O(rbac=true), the conflicting chassis records that you must delete with M(overlay.ovn.chassis_removal) before this host can
-      register.
+    - The southbound chassis records that conflict with this host and that it may not delete itself (O(rbac=true)). Delete them with
+      M(overlay.ovn.chassis_removal) so that the host can register.
   returned: when O(state=present)
   type: list
   elements: str

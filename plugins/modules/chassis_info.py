@@ -63,7 +63,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 settings:
-  description: The current chassis settings, as options of M(overlay.ovn.chassis). Keys without a corresponding option are omitted.
+  description:
+    - The host's current OVN settings, as a dictionary keyed by the option names of M(overlay.ovn.chassis). Settings for which that module
+      has no option are omitted.
   returned: success
   type: dict
   sample: {system_id: host1, encap_ip: [198.18.0.21], encap_type: [geneve], bridge_mappings: {physnet1: br-ex}}
@@ -86,17 +88,17 @@ versions:
       description: The Open vSwitch version, as recorded in the database by the Open vSwitch service.
       type: str
     database:
-      description: The database schema version, as recorded by the Open vSwitch service.
+      description: The schema version of the host's Open vSwitch database, as recorded by the Open vSwitch service.
       type: str
 vswitchd_is_behind:
   description:
-    - Whether ovs-vswitchd has not yet applied the latest database changes. If the value stays V(true), the daemon is stopped or
-      unresponsive.
+    - Whether the Open vSwitch database contains changes that ovs-vswitchd has not applied yet. If the value stays V(true), the daemon is
+      stopped or unresponsive.
   returned: success
   type: bool
   sample: false
 registration:
-  description: The registration of the chassis in the southbound database. Null without O(sb_connection).
+  description: The registration of the chassis in the southbound database. Null if O(sb_connection) is not set.
   returned: success
   type: dict
   contains:
@@ -120,7 +122,9 @@ bridges:
   elements: dict
   sample: [{name: br-int, datapath_type: system, fail_mode: secure, ports: [br-int]}]
 bridge_mappings:
-  description: The bridge mappings, with their C(network) and C(bridge), and whether the bridge C(exists).
+  description:
+    - The host's mappings of physical networks to Open vSwitch bridges. Each item has the keys C(network), C(bridge) and C(exists) (whether
+      the bridge exists).
   returned: success
   type: list
   elements: dict
@@ -159,8 +163,8 @@ tunnels:
       type: dict
 ports:
   description:
-    - The logical ports that have an interface on the host, followed by ports that are bound to the chassis without an interface, such as
-      gateway ports.
+    - The OVN logical ports on this host. Ports with a host interface are listed first, followed by ports without one, such as gateway
+      ports.
   returned: success
   type: list
   elements: dict
@@ -188,13 +192,14 @@ ports:
       type: bool
     type:
       description:
-        - The OVN port type, which is empty for an instance port. Null without O(sb_connection), or if the port does not exist in OVN.
+        - The OVN port type, which is empty for the port of a VM or container. Null if O(sb_connection) is not set, or if the port does not
+          exist in OVN.
       type: str
     chassis:
-      description: The chassis that the port is bound to. Null without O(sb_connection), or if the port is unbound.
+      description: The chassis that the port is bound to. Null if O(sb_connection) is not set, or if the port is unbound.
       type: str
     up:
-      description: Whether the port is up. Null without O(sb_connection).
+      description: Whether the port is up. Null if O(sb_connection) is not set.
       type: bool
 """
 

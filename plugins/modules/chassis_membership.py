@@ -16,6 +16,9 @@ description:
     and are removed only if O(ha_chassis_groups) or O(router_ports) lists them.
   - The memberships of an evacuated chassis are recorded in C(NB_Global:external_ids:overlay_evacuated_NAME). While that record exists,
     M(overlay.ovn.network) and M(overlay.ovn.networks) do not add the chassis as a gateway.
+notes:
+  - With O(state=absent), names in O(networks) that do not exist are ignored. An evacuated chassis remains evacuated and does not rejoin the
+    listed networks later.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -33,10 +36,12 @@ options:
     required: true
   state:
     description:
-      - V(evacuated) removes the gateway memberships of the chassis and records them for V(present).
-      - V(present) restores the recorded memberships. In a network's HA chassis group, the chassis gets the priority that
-        M(overlay.ovn.network) assigns. Elsewhere it gets its previous priority.
-      - V(absent) removes the gateway memberships permanently and deletes the evacuation record.
+      - Whether the chassis may act as a gateway.
+      - V(evacuated) temporarily removes the chassis from its HA chassis groups and router ports, so that other chassis take over. The
+        module saves the list of these groups and ports.
+      - V(present) adds the chassis back to the saved groups and ports, with its previous priority. For networks that M(overlay.ovn.network)
+        manages, the chassis gets the priority assigned by that module instead.
+      - V(absent) removes the chassis from the groups and ports permanently, and deletes the saved list.
     type: str
     choices:
       - present
@@ -45,25 +50,29 @@ options:
     default: present
   networks:
     description:
-      - With O(state=present), additional networks for which the chassis becomes a gateway, such as networks created while it was evacuated.
-      - With O(state=absent), remove the chassis only from these networks, for example because it is no longer connected to their uplink.
-        Networks that do not exist are ignored. An evacuated chassis remains evacuated and does not rejoin these networks later.
+      - The names of networks to add the chassis to, or remove it from, as a gateway.
+      - With O(state=present), the chassis joins these networks in addition to those it was evacuated from. Use this for networks that were
+        created during the evacuation.
+      - With O(state=absent), the chassis is removed only from these networks, for example because it is no longer connected to their
+        uplink.
     type: list
     elements: str
   ha_chassis_groups:
     description:
-      - HA chassis groups to remove the chassis from, even though this collection did not create them.
+      - The names of additional HA chassis groups to remove the chassis from. By default, the module changes only the groups that this
+        collection created.
     type: list
     elements: str
   router_ports:
     description:
-      - Router ports to remove the chassis from, even though this collection did not create their C(Gateway_Chassis) rows.
+      - The names of additional router ports from which to remove the chassis as a gateway. By default, the module removes only the
+        C(Gateway_Chassis) rows that this collection created.
     type: list
     elements: str
   force:
     description:
-      - Allow removing the chassis from an HA chassis group that has no other registered member. The affected networks lose their uplink
-        connectivity.
+      - Whether to remove the chassis from an HA chassis group even if no other registered chassis can take over as the gateway. The
+        affected networks lose their uplink connectivity.
     type: bool
     default: false
   wait:
@@ -120,7 +129,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- remove HA_Chassis_Group 1d3f1b5a-8d1c-5c0d-9a0a-6f5a5b1f2c11 ha_chassis 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -131,9 +140,10 @@ diff:
       after: {}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each type of object. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -144,7 +154,8 @@ plan:
     names: {add: ["HA_Chassis host3"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add HA_Chassis host3)."
 gateways:
-  description: The gateways that the chassis was removed from or is now a member of, each with its active chassis.
+  description:
+    - The gateway ports that the chassis was removed from or can now serve. Each item shows which chassis is currently active for the port.
   returned: success
   type: list
   elements: dict

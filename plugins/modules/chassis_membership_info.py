@@ -35,7 +35,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 chassis:
-  description: All chassis that are registered, have a gateway membership, or are evacuated.
+  description:
+    - All known chassis. A chassis is listed if it is registered in the southbound database, is assigned as a gateway, or is evacuated.
   returned: success
   type: list
   elements: dict
@@ -50,7 +51,7 @@ chassis:
       description: Whether the chassis belongs to another OVN interconnection zone, which has its own databases.
       type: bool
     evacuated:
-      description: Whether the chassis was evacuated with M(overlay.ovn.chassis_membership).
+      description: Whether the chassis was evacuated (temporarily taken out of service as a gateway) with M(overlay.ovn.chassis_membership).
       type: bool
     left:
       description: The HA chassis groups and router ports that the chassis was removed from during evacuation.
@@ -61,7 +62,7 @@ chassis:
       type: list
       elements: str
     active_for:
-      description: The southbound ports for which the chassis is the active gateway.
+      description: The gateway ports on which this chassis is currently active, by their names in the southbound database.
       type: list
       elements: str
 gateways:

@@ -32,7 +32,7 @@ options:
     required: true
   force:
     description:
-      - Whether to delete the chassis even if it still has gateway memberships.
+      - Whether to delete the chassis even if an HA chassis group or a router port still lists it as a gateway.
     type: bool
     default: false
   missing_ok:
@@ -42,8 +42,8 @@ options:
     default: false
   settle:
     description:
-      - The number of seconds to watch for the deleted chassis registering again. V(0) skips this check, which requires the Python libraries
-        C(ovs) and C(ovsdbapp).
+      - The number of seconds to wait after the deletion, to check that the chassis does not register again. The check requires the Python
+        libraries C(ovs) and C(ovsdbapp). V(0) skips the check.
     type: int
     default: 5
 seealso:
@@ -73,7 +73,7 @@ commands:
     - "ovn-sbctl \\"
     - "  -- destroy Chassis 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -84,9 +84,10 @@ diff:
       after: {}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each type of object. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

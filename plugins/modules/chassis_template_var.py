@@ -36,12 +36,12 @@ options:
       - A dictionary that maps template variable names, without the C(^) prefix, to their values on the chassis.
       - Put IPv6 addresses in brackets in a variable that lists load balancer backends, but not in a variable that holds a virtual IP
         address.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the template variable row.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.load_balancer
@@ -80,7 +80,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Chassis_Template_Var 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'variables:NODE_IP=\"198.18.0.21\"'"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -91,9 +91,10 @@ diff:
       after: {variables: {NODE_IP: 198.18.0.21}}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

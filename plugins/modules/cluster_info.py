@@ -23,12 +23,14 @@ extends_documentation_fragment:
 options:
   configuration_only:
     description:
-      - Return only RV(configuration). This does not contact the database servers and does not require root privileges.
+      - Whether to return only the host's configuration (RV(configuration)) and skip the database status. The module then does not contact
+        the database servers and does not require root privileges.
     type: bool
     default: false
   rows:
     description:
-      - Whether to check if standalone databases contain user data, see RV(databases[].has_rows). This reads the whole database files.
+      - Whether to check each standalone (non-clustered) database for user data, and return the result in RV(databases[].has_rows). The
+        check reads the whole database file.
     type: bool
     default: false
   logs:
@@ -39,15 +41,17 @@ options:
     default: false
   peers:
     description:
-      - IP addresses of other hosts. RV(sources) returns the local source addresses that this host uses to reach them.
+      - The IP addresses of other hosts for which to look up the route. The source addresses that this host uses to reach them are returned
+        in RV(sources).
     type: list
     elements: str
     default: []
   wait_for:
     description:
-      - The condition to wait for, for up to O(wait_timeout) seconds.
-      - V(leader) waits until the host's running RAFT members know their leader and have caught up with it. V(members) also waits for
-        stopped members to start. V(all) also waits for standalone databases and ovn-northd.
+      - The state that the host's database servers must reach before the module returns. The module waits for up to O(wait_timeout) seconds.
+      - V(leader) waits until each running clustered server knows its RAFT leader and has caught up with it.
+      - V(members) also waits for stopped clustered servers to start.
+      - V(all) also waits for standalone database servers and ovn-northd.
     type: str
     choices: [leader, members, all]
     default: leader
@@ -58,20 +62,20 @@ options:
     default: 0
   options_file:
     description:
-      - The file that contains the startup options of the OVN central daemons. Daemons started before it was last modified are returned in
-        RV(behind).
+      - The file that contains the startup options of the OVN database servers and ovn-northd. If the file changed after a daemon started,
+        RV(behind) reports that the daemon needs a restart.
     type: path
     default: /etc/default/ovn-central
   northd_options_file:
     description:
-      - The file that contains the database endpoints of ovn-northd. If it was modified after ovn-northd started, the daemon is returned in
-        RV(behind).
+      - The file that contains the database endpoints of ovn-northd. If the file changed after ovn-northd started, RV(behind) reports that
+        ovn-northd needs a restart.
     type: path
     default: /etc/ovn/ovn-northd-db-params.conf
   certificate_folder:
     description:
-      - The directory in which M(overlay.ovn.pki_certificate) stores the certificate of the central daemons. It is used for RV(behind) and
-        RV(has_certificate).
+      - The directory in which M(overlay.ovn.pki_certificate) stores the certificate of the central daemons. The module reads the directory
+        to report whether a certificate exists (RV(has_certificate)) and whether a daemon needs a restart (RV(behind)).
     type: path
     default: /etc/ovn/pki/central
 notes:
@@ -93,18 +97,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 configuration:
-  description: How the central host is configured. With O(configuration_only=true), no other value is returned.
+  description:
+    - Facts about the database host that are available without contacting its servers, such as whether clients connect with TLS. With
+      O(configuration_only=true), no other value is returned.
   returned: success
   type: dict
   contains:
     transport:
       description:
-        - V(tls) for TLS with certificates of the P(overlay.ovn.pki#role) role, V(tcp) for plain TCP, or V(custom) if C(ovn_central_options)
-          disables both default listeners. Null if the host is not configured.
-        - Read from O(options_file). If its default path does not exist, C(/etc/sysconfig/ovn-northd) is read instead.
+        - How clients connect to the databases on this host. Null if the host is not configured.
+        - V(tls) means TLS with certificates from the P(overlay.ovn.pki#role) role, and V(tcp) means plain TCP. V(custom) means that the
+          variable C(ovn_central_options) disables both default listeners.
+        - The module reads this value from O(options_file). If the default file does not exist, the module reads
+          C(/etc/sysconfig/ovn-northd) instead.
       type: str
     interrupted_restore:
-      description: The name of the backup that an interrupted run of the C(central_restore) playbook was restoring, or null.
+      description: If the C(central_restore) playbook was interrupted, the name of the backup that it was restoring. Otherwise null.
       type: str
     root:
       description: Whether the module ran as root.
@@ -122,11 +130,13 @@ databases:
       description: The type of the database file, which is V(absent), V(standalone), V(clustered), or V(damaged) if the file cannot be read.
       type: str
     has_rows:
-      description: Whether a standalone database contains data beyond the rows that the daemons create automatically. Null without O(rows).
+      description:
+        - Whether a standalone database contains data beyond the rows that the daemons create automatically. Null unless O(rows=true).
       type: bool
     spoilt:
       description:
-        - Whether a corrupt RAFT log prevents the server from starting, because entries are missing or committed entries are truncated.
+        - Whether the RAFT log is corrupt, so that the database server cannot start. The log is corrupt if entries are missing or committed
+          entries were truncated.
       type: bool
     running:
       description: Whether the database server is running.
@@ -143,8 +153,8 @@ databases:
       sample: tcp:198.18.0.11:6643
     status:
       description:
-        - The membership status, which is V(cluster member) or the reason why the server is not a member. Null if the server is stopped or
-          standalone.
+        - The RAFT membership status of the database server, which is V(cluster member) or the reason why the server is not a member. Null
+          if the server is stopped or standalone.
       type: str
     role:
       description: The RAFT role of the server, which is V(leader), V(follower) or V(candidate).
@@ -168,7 +178,7 @@ databases:
       description: The number of RAFT log entries that are not yet applied to the database.
       type: int
     log_end:
-      description: The C(term) and C(index) of the last RAFT log entry in the database file. Null without O(logs).
+      description: The C(term) and C(index) of the last RAFT log entry in the database file. Null unless O(logs=true).
       type: dict
     file_size:
       description: The size of the database file, in bytes.
@@ -181,12 +191,15 @@ databases:
       type: str
     servers:
       description:
-        - The members of the RAFT cluster, each with C(id) (the first four characters), C(address), and whether this server is C(connected)
-          to the member. The leader also reports each member's C(lag) in log entries.
+        - The members of the RAFT cluster. Each item has C(id) (the first four characters of the server ID), C(address) and C(connected)
+          (whether this server is connected to the member). On the leader, C(lag) is the number of log entries by which the member is
+          behind.
       type: list
       elements: dict
     remotes:
-      description: The listeners set in the server's startup options. A V(db:) item refers to listeners that are configured in the database.
+      description:
+        - The endpoints that the database server listens on, as set in its startup options. An item that begins with V(db:) tells the server
+          to read further endpoints from the database.
       type: list
       elements: str
       sample: ["db:OVN_Southbound,SB_Global,connections", "ptcp:6642:198.18.0.11", "punix:/var/run/ovn/ovnsb_db.sock"]
@@ -216,8 +229,8 @@ ready:
   type: bool
 guarded:
   description:
-    - Whether the firewall rules that the P(overlay.ovn.central#role) role creates for the cluster are loaded. Null if the role has not
-      created any.
+    - Whether the firewall rules that protect the database cluster are loaded. Null if the P(overlay.ovn.central#role) role has not created
+      such rules.
   returned: success
   type: bool
 has_certificate:
@@ -230,14 +243,14 @@ admitted:
   type: list
   elements: str
 sources:
-  description: The local source addresses that this host uses to connect to O(peers).
+  description: The local source addresses that this host uses to connect to the hosts listed in O(peers).
   returned: success
   type: list
   elements: str
 behind:
   description:
-    - The daemons that need a restart because their options changed or a CA was retired after they started. Each item is V(ovn-northd) or a
-      database name.
+    - The daemons that need a restart. A daemon is listed if its startup options changed, or a CA was removed from its trust list, after it
+      started. Each item is V(ovn-northd) or a database name.
   returned: success
   type: list
   elements: str

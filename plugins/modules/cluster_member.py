@@ -24,7 +24,7 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The name of the database whose cluster membership to manage.
+      - The name of the OVN database, northbound or southbound, whose RAFT cluster the task manages.
     type: str
     choices:
       - OVN_Northbound
@@ -43,12 +43,12 @@ options:
     default: []
   cluster_id:
     description:
-      - The expected RAFT cluster ID. A cluster with a different ID is rejected.
+      - The ID of the RAFT cluster that the host should belong to. The task fails if the actual cluster has a different ID.
     type: str
   discard:
     description:
-      - The ID of a server that was removed from the cluster. If the local database file belongs to that server, the host rejoins as a new
-        member.
+      - The RAFT server ID that this host had before it was removed from the cluster. If the local database file still has this ID, the
+        module replaces the file, and the host rejoins as a new member.
     type: str
   election_timer:
     description:
@@ -57,6 +57,7 @@ options:
     default: 4000
   state:
     description:
+      - The desired RAFT cluster membership.
       - V(present) makes the host's database a cluster member.
       - V(absent) removes the member O(server_id) from the cluster. This works for any member, including one whose host has failed.
       - V(left) makes the local server leave its cluster, stops the server, and moves its database file to a backup.
@@ -76,8 +77,10 @@ options:
     type: str
   force:
     description:
-      - With O(state=left), move the database file to a backup regardless of its contents, without notifying the cluster.
-      - With O(state=standalone), convert the database even if the cluster has other members or the local server is stopped.
+      - Whether to skip the safety checks when the host leaves the cluster.
+      - With O(state=left), the module moves the database file to a backup regardless of its contents, and does not notify the other
+        members.
+      - With O(state=standalone), the module converts the database even if the cluster has other members or the local server is stopped.
     type: bool
     default: false
 attributes:

@@ -32,7 +32,8 @@ options:
     type: str
   keep:
     description:
-      - The number of timestamp-named backups to keep. Backups with other names are never deleted.
+      - The number of backups to keep. Older backups are deleted. Only backups that are named with a timestamp (the default) are counted or
+        deleted.
     type: int
     default: 14
   compact:

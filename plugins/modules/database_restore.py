@@ -40,7 +40,8 @@ options:
     default: false
   preview:
     description:
-      - Compare the backup with the running database and return RV(preview), without restoring it.
+      - Whether to only show what a restore would change. The module compares the backup with the running database, returns the differences
+        in RV(preview), and restores nothing.
     type: bool
     default: false
   force:
@@ -68,14 +69,15 @@ EXAMPLES = r"""
 RETURN = r"""
 preview:
   description:
-    - The rows that the restore would delete, recreate or revert, as one line per table and action, with up to ten row names each.
+    - A summary of the database rows that the restore would delete, recreate or revert. Each line covers one table and one action, and names
+      up to ten rows.
     - In the southbound database, only the list of chassis is compared.
   returned: when O(preview=true)
   type: list
   elements: str
   sample: ["OVN_Northbound Logical_Switch: 1 to delete (web)"]
 tls:
-  description: Whether the backup contains a TLS listener.
+  description: Whether the database in the backup is configured to accept TLS connections.
   returned: when O(preview=true)
   type: bool
 backup:

@@ -36,19 +36,19 @@ options:
       - A dictionary that maps DNS names to IP addresses. Write multiple addresses as a YAML list, or separate them with spaces or commas.
         For reverse (PTR) records under V(in-addr.arpa) and V(ip6.arpa), the value is a host name.
       - DNS names are converted to lowercase, as OVN requires.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   options:
     description:
-      - The settings in the C(options) column of the DNS record set. Requires OVN 24.03 or later.
-      - If V(ovn-owned) is V(true), OVN rejects queries for an address family that a listed name lacks, such as AAAA queries for an
-        IPv4-only name, so that clients do not wait for a timeout.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Additional settings for the DNS record set, stored in its C(options) column. Requires OVN 24.03 or later.
+      - If V(ovn-owned) is V(true), OVN itself rejects a query when the name has no address of the requested type, such as an AAAA query for
+        an IPv4-only name. Clients then do not have to wait for a timeout.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the DNS record set.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch
@@ -88,7 +88,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set DNS 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'records={\"c1.ovn\"=\"10.0.0.11\"}'"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -99,9 +99,10 @@ diff:
       after: {records: {c1.ovn: 10.0.0.11}}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -43,7 +43,7 @@ options:
       - If V(template) is enabled in O(options), VIPs and backends can contain template variables, such as V(^VIP:^PORT) and
         V(^BACKEND1:8080,^BACKEND2:8080). Define the variables with M(overlay.ovn.chassis_template_var). The module warns about a variable
         that no chassis defines.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   protocol:
     description:
@@ -55,14 +55,14 @@ options:
       - sctp
   ip_port_mappings:
     description:
-      - A dictionary that maps each backend IP address to V(PORT:ADDRESS), where C(PORT) is the backend's logical switch port and C(ADDRESS)
-        is the source address for health checks. Put IPv6 addresses in brackets in both keys and values, as in V([fd42::2]) and
-        V(c1-eth0:[fd42::1]).
+      - The logical switch port of each backend, and the source address of its health checks.
+      - Each key is a backend IP address, and each value has the form V(PORT:ADDRESS). Put IPv6 addresses in brackets, as in the key
+        V([fd42::2]) and the value V(c1-eth0:[fd42::1]).
       - The source address must be an unused address in the backend's subnet, or the address of the router port on the same switch.
       - For a backend in another availability zone, use V(PORT:ADDRESS:ZONE) (OVN 26.03 or later).
       - The mappings are required for health checks and for V(distributed) in O(options). A distributed load balancer without health checks
         needs only V(PORT) as the value.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   selection_fields:
     description:
@@ -82,7 +82,7 @@ options:
       - tp_dst
   options:
     description:
-      - The settings in the C(options) column of the load balancer.
+      - Additional settings for the load balancer, stored in its C(options) column.
       - V(reject) (boolean, default V(false)) answers with a TCP reset or an ICMP error if a virtual IP address (VIP) has no backends.
       - V(event) (boolean, default V(false)) raises a controller event for packets to a VIP without backends. Mutually exclusive with
         V(reject).
@@ -103,12 +103,12 @@ options:
         25.03 or later.
       - V(distributed) (boolean, default V(false)) sends connections only to backends on the local chassis. Requires O(ip_port_mappings) and
         OVN 26.03 or later.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the load balancer.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.chassis_template_var
@@ -169,7 +169,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Load_Balancer 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 options:affinity_timeout=600"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -180,9 +180,10 @@ diff:
       after: {options: {affinity_timeout: "600"}}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

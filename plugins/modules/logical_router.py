@@ -13,6 +13,11 @@ description:
   - Creates, updates or deletes a logical router in the C(Logical_Router) table of the OVN northbound database.
   - The logical router is identified by its name. OVN allows duplicate names, so if more than one logical router has the name, the task
     fails and lists their UUIDs.
+notes:
+  - Before OVN 25.03.2 and 25.09.1, role-based access control (RBAC) in the southbound database prevents chassis from storing learned
+    routes. To use TLS without RBAC, set C(ovn_rbac=false) in the inventory and run the C(overlay.ovn.site) playbook.
+  - The module warns if you enable V(dynamic-routing) while RBAC blocks learned routes. This check requires O(sb_connection), unless the
+    C(overlay.ovn.central) role manages the deployment.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -56,7 +61,7 @@ options:
     type: str
   options:
     description:
-      - The settings in the C(options) column of the logical router.
+      - Additional settings for the logical router, stored in its C(options) column.
       - V(chassis) makes the router a gateway router that is bound to the chassis with the given C(system-id). OVN then ignores the gateway
         chassis of the router's ports.
       - On a gateway router, V(dnat_force_snat_ip) and V(lb_force_snat_ip) set the source address of packets after DNAT and after load
@@ -76,20 +81,16 @@ options:
       - V(dynamic-routing-redistribute-local-only) advertises a route only on the chassis that hosts the route's port (OVN 25.09 or later).
         OVN 26.03 adds V(dynamic-routing-vrf-id), V(dynamic-routing-no-learning), V(dynamic-routing-v4-prefix-nexthop) and
         V(dynamic-routing-v6-prefix-nexthop).
-      - Before OVN 25.03.2 and 25.09.1, role-based access control (RBAC) in the southbound database prevents chassis from storing learned
-        routes. The module warns if you enable V(dynamic-routing) on an affected deployment. To use TLS without RBAC, set C(ovn_rbac=false)
-        in the inventory and run the C(overlay.ovn.site) playbook. The RBAC check requires O(sb_connection), unless the
-        C(overlay.ovn.central) role manages the deployment.
       - For OVN interconnection, V(ic-route-filter-adv) and V(ic-route-filter-learn) list the comma-separated prefixes that may be
         advertised and learned (OVN 25.09 or later). V(ic-route-deny-adv) and V(ic-route-deny-learn) list the prefixes to exclude (OVN 26.03
         or later).
       - V(requested-tnl-key) requests a specific tunnel key for the router, from V(1) to V(16777215).
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the logical router.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router_port
@@ -131,7 +132,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- --id=4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 create Logical_Router 'name=\"r0\"'"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -142,9 +143,10 @@ diff:
       after: {name: r0}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

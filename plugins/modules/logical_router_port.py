@@ -80,11 +80,11 @@ options:
         of DNS search domains.
       - V(router_preference) is V(HIGH), V(MEDIUM) or V(LOW). V(route_info) lists the routes to advertise, such as
         V(HIGH-fd42:1::/48,LOW-fd42:2::/48).
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   options:
     description:
-      - The settings in the C(options) column of the logical router port. Boolean keys take V(true) or V(false).
+      - Additional settings for the logical router port, stored in its C(options) column. Boolean keys take V(true) or V(false).
       - V(gateway_mtu) is the maximum size of outgoing packets, from V(68) to V(65535) bytes. OVN answers larger packets with an ICMP error,
         unless they match the expression in V(gateway_mtu_bypass).
       - On VLAN-backed networks, packets can reach the gateway chassis over the physical network instead of a tunnel. Either change
@@ -97,20 +97,20 @@ options:
         V(mcast_flood) forwards all multicast traffic to the port.
       - V(routing-protocols) is a comma-separated list of V(BGP) and V(BFD). OVN redirects these protocols to a routing daemon on the switch
         port named in V(routing-protocol-redirect) (OVN 24.09 or later).
-      - On a router with dynamic routing (OVN 25.03 or later), V(dynamic-routing-redistribute), V(dynamic-routing-redistribute-local-only)
-        (OVN 25.09 or later) and V(dynamic-routing-no-learning) (OVN 26.03 or later) override the settings of the router.
+      - Three keys override the router's dynamic routing settings for this port. They are V(dynamic-routing-redistribute) (OVN 25.03 or
+        later), V(dynamic-routing-redistribute-local-only) (OVN 25.09 or later) and V(dynamic-routing-no-learning) (OVN 26.03 or later).
       - V(dynamic-routing-maintain-vrf) lets ovn-controller manage the VRF. V(dynamic-routing-port-name) restricts route learning to the
         interface of the named port.
       - OVN interconnection uses V(ic-route-tag) and V(ic-route-filter-tag) (OVN 25.03 or later), V(ic-route-filter-adv) and
         V(ic-route-filter-learn) (OVN 25.09 or later), and V(ic-route-deny-adv) and V(ic-route-deny-learn) (OVN 26.03 or later).
         V(requested-chassis) binds a transit router port to a remote chassis (OVN 25.03 or later).
       - V(requested-tnl-key) requests a specific tunnel key for the port, from V(1) to V(32767).
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the logical router port.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router
@@ -156,7 +156,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Logical_Router_Port 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'mac=\"00:16:3e:00:00:01\"'"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -167,9 +167,10 @@ diff:
       after: {mac: "00:16:3e:00:00:01"}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

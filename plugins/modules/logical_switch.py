@@ -34,7 +34,7 @@ options:
     required: true
   other_config:
     description:
-      - The settings in the C(other_config) column of the logical switch.
+      - Additional settings for the logical switch, stored in its C(other_config) column.
       - For dynamic address assignment, set V(subnet) to an IPv4 subnet such as V(10.0.0.0/24), and V(ipv6_prefix) to a prefix such as
         V(fd42::). V(exclude_ips) lists addresses and ranges that OVN must not assign, such as V(10.0.0.1 10.0.0.100..10.0.0.199).
         V(mac_only) assigns only MAC addresses.
@@ -54,9 +54,9 @@ options:
         Related EVPN keys are V(dynamic-routing-redistribute) (V(fdb), V(ip)) and V(dynamic-routing-fdb-prefer-local). OVN 26.03 adds
         V(dynamic-routing-bridge-ifname), V(dynamic-routing-vxlan-ifname), V(dynamic-routing-advertise-ifname) and
         V(dynamic-routing-arp-prefer-local).
-      - V(requested-tnl-key) requests a specific tunnel key for the switch, from V(1) to V(16777215). ovn-ic maintains V(interconn-ts) and
-        V(ic-vxlan_mode).
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - V(requested-tnl-key) requests a specific tunnel key for the switch, from V(1) to V(16777215).
+      - The interconnection daemon ovn-ic sets the keys V(interconn-ts) and V(ic-vxlan_mode).
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   load_balancer:
     description:
@@ -85,7 +85,7 @@ options:
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the logical switch.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch_port
@@ -129,7 +129,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- --id=4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 create Logical_Switch 'name=\"sw0\"'"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -140,9 +140,10 @@ diff:
       after: {name: sw0}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

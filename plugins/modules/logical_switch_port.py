@@ -15,6 +15,11 @@ description:
     fails instead of moving the port.
   - The module ignores the columns that OVN maintains, which are C(up), C(dynamic_addresses), and C(tag) if it is derived from
     O(tag_request).
+notes:
+  - A duplicate IP address on a switch causes a warning, or an error with O(strict=true). If the database has more than 1,000 ports, the
+    module skips the comparison with existing ports, unless O(strict=true) is set or the task lists more than 50 ports.
+  - OVN does not clear O(tag) when O(tag_request) is removed. To clear both columns, omit both from the port in a M(overlay.ovn.topology)
+    task with C(state=replaced).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -64,12 +69,11 @@ options:
   addresses:
     description:
       - The MAC and IP addresses of the device attached to the logical switch port. The list replaces the existing list.
-      - Each item is a MAC address followed by any number of IP addresses, or a keyword. With V(unknown), the port receives packets for
-        unknown MAC addresses. With V(router), a port of O(type=router) uses the addresses of the connected router port.
+      - Each item is normally a MAC address followed by any number of IP addresses.
+      - The item V(unknown) makes the port receive packets for unknown MAC addresses. The item V(router) makes a port of O(type=router) use
+        the addresses of the connected router port.
       - One item can be V(dynamic), V(dynamic IP) or V(MAC dynamic). OVN then assigns the missing addresses, using the V(subnet) or
         V(ipv6_prefix) of the switch.
-      - A duplicate IP address on the switch causes a warning, or an error with O(strict=true). If the database has more than 1,000 ports,
-        existing ports are checked for duplicates only with O(strict=true) or in a task with more than 50 ports.
     type: list
     elements: str
   port_security:
@@ -90,7 +94,8 @@ options:
     type: str
   parent_name:
     description:
-      - The name of the parent port of a nested port, such as the port of the VM that a container runs in. Requires O(tag_request).
+      - The name of the logical switch port that carries this port's traffic in a VLAN. For a container that runs inside a VM, use the port
+        of the VM. Requires O(tag_request).
       - Use an empty string to clear the value.
     type: str
   tag_request:
@@ -98,8 +103,7 @@ options:
       - The VLAN ID to request for the port, from V(0) to V(4095). With O(parent_name), the VLAN ID identifies the traffic of the nested
         port, and V(0) lets OVN allocate an ID.
       - For V(localnet) and V(l2gateway) ports, the value is the VLAN ID on the physical network.
-      - OVN copies the requested ID to O(tag), and does not clear O(tag) when the request is removed. To clear both columns, omit both from
-        the port in a M(overlay.ovn.topology) task with C(state=replaced).
+      - OVN copies the requested ID to O(tag).
     type: int
   tag:
     description:
@@ -160,8 +164,8 @@ options:
         type: str
       options:
         description:
-          - The timing and thresholds of the health check. V(interval) and V(timeout) are in seconds. V(success_count) and V(failure_count)
-            are the numbers of consecutive successful or failed probes after which the port is considered online or offline.
+          - The timing and thresholds of the health check. V(interval) and V(timeout) are in seconds. The port is considered online after
+            V(success_count) consecutive successful probes, and offline after V(failure_count) consecutive failed probes.
         type: dict
   ha_chassis_group:
     description:
@@ -170,15 +174,16 @@ options:
     type: str
   options:
     description:
-      - The settings in the C(options) column of the logical switch port. The supported keys depend on O(type). Boolean keys take V(true) or
-        V(false).
+      - Additional settings for the logical switch port, stored in its C(options) column. The supported keys depend on O(type). Boolean keys
+        take V(true) or V(false).
       - For VM and container ports, V(requested-chassis) is a comma-separated list of the chassis that may bind the port, with the main
         chassis first. V(activation-strategy) (V(rarp), V(garp), V(na)) selects the packets that activate the port on the additional
         chassis.
       - V(qos_min_rate) and V(qos_max_rate) (bit/s) and V(qos_burst) (bits) shape the traffic that a VM or container sends. V(hostname) sets
         the DHCPv4 host name. V(iface-id-ver) must match the key of the same name on the Open vSwitch interface. V(vif-plug-type) and
         V(vif-plug-mtu-request) let OVN attach the interface.
-      - V(mcast_flood) and V(mcast_flood_reports) forward all multicast traffic and all membership reports, respectively, to the port.
+      - V(mcast_flood) forwards all multicast traffic to the port. V(mcast_flood_reports) forwards all multicast membership reports to the
+        port.
       - OVN 24.09 adds the keys V(force_fdb_lookup), V(disable_garp_rarp), V(disable_arp_nd_rsp), V(ct-zone-limit) and V(pkt_clone_type)
         (value V(mc_unknown)). OVN 26.03 adds V(lsp_learn_fdb), V(receive_multicast) and, for network functions, V(is-nf) and
         V(nf-linked-port).
@@ -194,12 +199,12 @@ options:
         may claim the address.
       - For V(vtep) ports, V(vtep-physical-switch) and V(vtep-logical-switch) name the VTEP gateway and its logical switch.
       - V(requested-tnl-key) requests a specific tunnel key for the port, from V(1) to V(32767).
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the logical switch port.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch
@@ -276,7 +281,7 @@ commands:
     - "  -- --id=4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 create Logical_Switch_Port 'name=\"c1-eth0\"' \\"
     - "  -- add Logical_Switch 0b1f4c0e-5a53-5d0e-8d8e-6a9f2f3b7c21 ports 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -287,9 +292,10 @@ diff:
       after: {name: c1-eth0, parent: Logical_Switch sw0}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

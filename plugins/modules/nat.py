@@ -56,8 +56,8 @@ options:
   external_port_range:
     description:
       - The range of source ports that NAT translates connections to, as V(LOW-HIGH) or a single port, from V(1) to V(65535).
-      - The range does not filter traffic. V(dnat) and V(dnat_and_snat) rules forward every port of O(external_ip), so a range on these
-        types causes a warning, or an error with O(strict=true). To forward selected ports, use M(overlay.ovn.load_balancer).
+      - The range does not filter traffic. V(dnat) and V(dnat_and_snat) rules always forward every port of O(external_ip). Setting a range
+        on such a rule causes a warning, or an error with O(strict=true). To forward selected ports, use M(overlay.ovn.load_balancer).
     type: str
   external_mac:
     description:
@@ -100,15 +100,15 @@ options:
     type: int
   options:
     description:
-      - The settings in the C(options) column of the NAT rule.
+      - Additional settings for the NAT rule, stored in its C(options) column.
       - If V(stateless) is V(true), a V(dnat_and_snat) rule works without connection tracking.
       - If V(add_route) is V(true), neighbouring logical routers get a route to the external address of a V(dnat) or V(dnat_and_snat) rule.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the NAT rule.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router
@@ -164,7 +164,7 @@ commands:
     - "  -- --id=4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 create NAT 'external_ip=\"198.18.1.100\"' 'logical_ip=\"10.0.0.0/24\"' 'type=\"snat\"' \\"
     - "  -- add Logical_Router 0b1f4c0e-5a53-5d0e-8d8e-6a9f2f3b7c21 nat 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -175,9 +175,10 @@ diff:
       after: {external_ip: 198.18.1.100, logical_ip: 10.0.0.0/24, type: snat, parent: Logical_Router r0}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -73,14 +73,14 @@ options:
         V(-default) include default routes, and with the suffix V(-lb) include load balancer routes (OVN 25.09 or later).
         V(ic-route-denylist) (V(ic-route-blacklist) before OVN 24.09) is a comma-separated list of prefixes that are never advertised or
         learned.
-      - ovn-northd maintains V(max_tunid) and V(northd_internal_version).
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null. Even O(replace=true) keeps V(mac_prefix),
-        V(max_tunid), V(northd_internal_version), V(svc_monitor_mac) and V(svc_monitor_mac_dst).
+      - ovn-northd sets the keys V(max_tunid) and V(northd_internal_version) automatically.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null. Even
+        O(replace=true) keeps V(mac_prefix), V(max_tunid), V(northd_internal_version), V(svc_monitor_mac) and V(svc_monitor_mac_dst).
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the C(NB_Global) row.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.nb_connection
@@ -120,7 +120,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set NB_Global 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 options:northd_probe_interval=60000"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -131,9 +131,10 @@ diff:
       after: {options: {northd_probe_interval: "60000"}}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

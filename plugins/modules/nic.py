@@ -43,15 +43,15 @@ options:
     required: true
   type:
     description:
-      - The type of interface that connects the instance to the integration bridge.
+      - The type of interface that connects the instance (a container or virtual machine) to the OVN integration bridge.
       - V(veth) creates a veth pair with one end in the network namespace O(netns), for a container.
       - V(tap) creates the TAP device O(name), for a virtual machine. A systemd unit recreates the device at boot.
-      - V(nested) creates no host interface and removes any that an earlier run created. The instance must create a VLAN interface on the
-        parent NIC.
+      - V(nested) sends the traffic through another NIC (the parent), on which the instance must create a VLAN interface. The module creates
+        no host interface, and removes one left by an earlier run.
       - V(representor) attaches the representor of an SR-IOV virtual function on a network adapter in switchdev mode. You must pass the
         virtual function to the instance separately. This type has not been tested on real hardware.
       - V(link) attaches the host interface O(name), which a tool such as LXC, Incus or systemd-nspawn creates each time the instance
-        starts. The interface is attached whenever it appears, but with the userspace datapath only the first time.
+        starts. The interface is attached whenever it appears. With the userspace datapath, it is attached only the first time.
     type: str
     choices: [veth, tap, nested, representor, link]
     default: veth
@@ -70,8 +70,8 @@ options:
     type: str
   persistent:
     description:
-      - Whether to create the network namespace O(netns), and a systemd unit that recreates the namespace and the NIC at boot. O(netns) must
-        be an C(ip netns) name.
+      - Whether the NIC and its network namespace survive a reboot of the host. If V(true), the module creates the namespace O(netns) and a
+        systemd unit that recreates the namespace and the NIC at boot. O(netns) must be an C(ip netns) name.
       - Containers that join the namespace, for example with C(podman run --network ns:/run/netns/NAME), keep the NIC across restarts.
       - O(state=absent) removes only the NIC. The namespace remains until the host reboots or you run C(ip netns delete).
     type: bool
@@ -88,8 +88,8 @@ options:
     type: str
   mtu:
     description:
-      - The MTU of the interface inside the instance.
-      - The host-side interface gets at least this MTU and at least the MTU of the integration bridge.
+      - The MTU of the interface inside the container or virtual machine.
+      - The MTU of the host-side interface is never lower than this value or the MTU of the integration bridge.
       - A virtual machine gets its MTU from the hypervisor, see RV(host_mtu).
     type: int
   multi_queue:
@@ -177,16 +177,17 @@ commands:
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
+  description: The before and after values of each changed database row and host interface. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 plan:
   description:
-    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
-      mode returns the same value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In
+      check mode, it shows what would change.
+    - The key C(kinds) counts the changes for each type of object. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

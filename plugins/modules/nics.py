@@ -19,6 +19,9 @@ description:
 requirements:
   - ovsdbapp (Python library), to wait until changes are applied
   - pyroute2 (Python library), 0.6.4 or later
+notes:
+  - OVN 26.03.1 and earlier can lose track of an interface after one of its nested NICs is removed. With O(wait=true), the module therefore
+    makes ovn-controller process the interfaces again if they are still down after a few seconds.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -41,15 +44,15 @@ options:
         required: true
       type:
         description:
-          - The type of interface that connects the instance to the integration bridge.
+          - The type of interface that connects the instance (a container or virtual machine) to the OVN integration bridge.
           - V(veth) creates a veth pair with one end in the network namespace O(nics[].netns), for a container.
           - V(tap) creates the TAP device O(nics[].name), for a virtual machine. A systemd unit recreates the device at boot.
-          - V(nested) creates no host interface and removes any that an earlier run created. The instance must create a VLAN interface on
-            the parent NIC.
+          - V(nested) sends the traffic through another NIC (the parent), on which the instance must create a VLAN interface. The module
+            creates no host interface, and removes one left by an earlier run.
           - V(representor) attaches the representor of an SR-IOV virtual function on a network adapter in switchdev mode. You must pass the
             virtual function to the instance separately. This type has not been tested on real hardware.
           - V(link) attaches the host interface O(nics[].name), which a tool such as LXC, Incus or systemd-nspawn creates each time the
-            instance starts. The interface is attached whenever it appears, but with the userspace datapath only the first time.
+            instance starts. The interface is attached whenever it appears. With the userspace datapath, it is attached only the first time.
         type: str
         choices: [veth, tap, nested, representor, link]
         default: veth
@@ -70,8 +73,9 @@ options:
         type: str
       persistent:
         description:
-          - Whether to create the network namespace O(nics[].netns), and a systemd unit that recreates the namespace and the NIC at boot.
-            O(nics[].netns) must be an C(ip netns) name.
+          - Whether the NIC and its network namespace survive a reboot of the host. If V(true), the module creates the namespace
+            O(nics[].netns) and a systemd unit that recreates the namespace and the NIC at boot. O(nics[].netns) must be an C(ip netns)
+            name.
           - Containers that join the namespace, for example with C(podman run --network ns:/run/netns/NAME), keep the NIC across restarts.
           - O(nics[].state=absent) removes only the NIC. The namespace remains until the host reboots or you run C(ip netns delete).
         type: bool
@@ -88,8 +92,8 @@ options:
         type: str
       mtu:
         description:
-          - The MTU of the interface inside the instance.
-          - The host-side interface gets at least this MTU and at least the MTU of the integration bridge.
+          - The MTU of the interface inside the container or virtual machine.
+          - The MTU of the host-side interface is never lower than this value or the MTU of the integration bridge.
           - A virtual machine gets its MTU from the hypervisor, see RV(nics[].host_mtu).
         type: int
       multi_queue:
@@ -124,7 +128,8 @@ options:
         default: present
   purge:
     description:
-      - Whether to detach all NICs on the host that belong to O(owner) and are not listed in O(nics).
+      - Whether to detach the NICs on the host that are not listed in O(nics). Only NICs that were attached with the same O(owner) label are
+        detached.
     type: bool
     default: false
   partial:
@@ -137,12 +142,14 @@ options:
     default: false
   max_deletes:
     description:
-      - The maximum number of NICs that O(purge) may detach, as a count or as a percentage of the owner's NICs on the host, such as V(20%).
+      - A safety limit on the number of NICs that O(purge) may detach. Specify a count, or a percentage such as V(20%). A percentage refers
+        to the host's NICs that have the task's owner label.
       - If the limit would be exceeded, the task fails without changing anything. By default there is no limit.
     type: str
   allow_empty:
     description:
-      - Allow O(purge=true) with an empty O(nics) list, which detaches all NICs of O(owner) from the host.
+      - Whether to accept an empty O(nics) list together with O(purge=true). That combination detaches every NIC on the host that has the
+        task's O(owner) label.
     type: bool
     default: false
   integration_bridge:
@@ -155,8 +162,6 @@ options:
       - Whether to wait until ovn-controller has installed the flows of all NICs, as indicated by C(ovn-installed) on their interfaces.
       - On timeout, the error lists the NICs that are still down. A logical switch port that is assigned to another chassis never comes up
         on this host.
-      - After a few seconds of waiting, the module makes ovn-controller process the interfaces again. OVN 26.03.1 and earlier can lose track
-        of an interface after one of its nested NICs is removed.
     type: bool
     default: false
   wait_timeout:
@@ -199,30 +204,33 @@ commands:
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
+  description: The before and after values of each changed database row and host interface. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 busy:
   description:
-    - The unlisted NICs from RV(others) whose instance is running. A NIC counts as in use if its TAP device is open, its persistent
-      namespace has a process, or the interface that its container manager creates exists.
+    - The NICs on the host that the task does not list (see RV(others)) but that a running container or virtual machine still uses.
+    - A TAP device is in use while it is open. A NIC in a persistent namespace is in use while a process runs there. An interface that a
+      container manager creates is in use while it exists.
   returned: success
   type: list
   elements: str
   sample: []
 down:
-  description: The logical switch ports of the NICs whose flows ovn-controller had not installed before the task ran.
+  description:
+    - The NICs that were down before the task ran, by logical switch port name. A NIC is down until ovn-controller has installed its flows.
   returned: success
   type: list
   elements: str
   sample: [overlay-net1-instance-c1-eth0]
 plan:
   description:
-    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
-      mode returns the same value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In
+      check mode, it shows what would change.
+    - The key C(kinds) counts the changes for each type of object. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -233,7 +241,7 @@ plan:
     names: {add: ["Bridge br-ex"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Bridge br-ex)."
 left_out:
-  description: The NICs that were skipped because of O(partial=true), each with the reason.
+  description: The NICs that could not be attached and were skipped, each with the reason. NICs are skipped only with O(partial=true).
   returned: success
   type: list
   elements: dict
@@ -247,7 +255,9 @@ left_out:
       type: str
       sample: no network namespace c2
 nics:
-  description: The processed NICs, in the order of O(nics). Skipped NICs are omitted.
+  description:
+    - One result for each NIC in the O(nics) option, in the same order. NICs that were skipped because they could not be attached are
+      omitted.
   returned: success
   type: list
   elements: dict
@@ -268,8 +278,8 @@ nics:
       sample: 1442
 others:
   description:
-    - Identifiers of the NICs on the host that the task does not list. Each is an C(iface-id), an identifier from an interface alias, or a
-      generated interface name (C(ovn) followed by twelve hexadecimal digits).
+    - The NICs that exist on the host but are not listed in the task. Each NIC is identified by its C(iface-id), by the identifier stored in
+      its Linux interface alias, or by its generated interface name (C(ovn) followed by twelve hexadecimal digits).
   returned: success
   type: list
   elements: str

@@ -38,13 +38,13 @@ options:
   bridge:
     description:
       - The bridge that contains the bond. Required with O(state=present).
-      - With O(state=absent), the bond is kept if it is on a different bridge.
+      - With O(state=absent), the bond is deleted only if it is on this bridge.
     type: str
   interfaces:
     description:
       - The member interfaces of the bond, at least two. Required with O(state=present).
-      - An interface is rejected if it has a routable IP address, belongs to a Linux bridge or bond, or is shared, for example with a
-        macvlan interface. Two names for the same interface are also rejected.
+      - A member must not have a routable IP address, and must not belong to a Linux bridge or bond. It must not be shared, for example with
+        a macvlan interface. The same interface must not be listed under two names.
     type: list
     elements: str
   interface_type:
@@ -161,16 +161,17 @@ commands:
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Port 7d0c lacp=active"]
 diff:
-  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
+  description: The before and after values of each changed database row and host interface. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Port bond0", "after_header": "Port bond0", "before": {"lacp": null}, "after": {"lacp": "active"}}]
 plan:
   description:
-    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
-      mode returns the same value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In
+      check mode, it shows what would change.
+    - The key C(kinds) counts the changes for each type of object. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

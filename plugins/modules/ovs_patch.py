@@ -32,7 +32,7 @@ options:
     required: true
   bridge:
     description:
-      - The first bridge to connect. With O(state=absent), the port O(name) is kept if it is on a different bridge.
+      - The bridge at one end of the patch connection. With O(state=absent), the port O(name) is deleted only if it is on this bridge.
     type: str
     required: true
   peer:
@@ -42,7 +42,7 @@ options:
     required: true
   peer_bridge:
     description:
-      - The second bridge to connect. With O(state=absent), the port O(peer) is kept if it is on a different bridge.
+      - The bridge at the peer end of the patch connection. With O(state=absent), the port O(peer) is deleted only if it is on this bridge.
     type: str
     required: true
 seealso:
@@ -78,16 +78,17 @@ commands:
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Interface 7d0c type=patch options:peer=dc-to-ex"]
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Port ex-to-dc", "after_header": "Port ex-to-dc", "before": {}, "after": {"name": "ex-to-dc"}}]
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each type of object. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -58,8 +58,8 @@ ansible_facts:
   contains:
     ovn_installed_packages:
       description:
-        - The sorted names of the installed packages that match O(names). Packages that are only unpacked, or removed with their
-          configuration files remaining, are excluded.
+        - The sorted names of the installed packages that match O(names). A package does not count as installed if it is only unpacked, or
+          if only its configuration files remain.
       type: list
       elements: str
       sample: [ovn-common, ovn-host]

@@ -44,7 +44,7 @@ options:
     default: 3650
   renew:
     description:
-      - Whether to replace a CA that this module created with a new CA.
+      - Whether to generate a new CA that replaces the existing one. Applies only to a CA that this module created.
     type: bool
     default: false
   requests:

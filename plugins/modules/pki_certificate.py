@@ -102,11 +102,13 @@ common_name:
   type: str
 differs:
   description:
-    - Whether the certificate files differed from the desired state. Use this value in tasks that override C(changed) with C(changed_when).
+    - Whether the certificate files on the host needed an update. Unlike C(changed), this value is not affected by C(changed_when).
   returned: success
   type: bool
 usable:
-  description: Whether the host already had a certificate that peers accept, even if it expires soon.
+  description:
+    - Whether the host had a certificate that its TLS peers accept before the task ran. A certificate that expires soon still counts as
+      usable.
   returned: success
   type: bool
 reason:

@@ -22,7 +22,8 @@ extends_documentation_fragment:
 options:
   folder:
     description:
-      - The directory that contains the C(central) and C(chassis) certificate directories of M(overlay.ovn.pki_certificate).
+      - The parent directory of the host's certificates. It contains the subdirectories C(central) and C(chassis), which
+        M(overlay.ovn.pki_certificate) writes.
     type: path
     default: /etc/ovn/pki
   authorities_folder:
@@ -32,13 +33,14 @@ options:
     default: /etc/overlay-ovn/authorities
   endpoints:
     description:
-      - TLS endpoints on this host that must present the host's current C(central) certificate. The task fails if an endpoint does not.
+      - The TLS endpoints on this host to check. The task fails unless each endpoint presents the currently installed certificate of the
+        database servers (the C(central) certificate).
     type: list
     elements: str
     default: []
   wait_timeout:
     description:
-      - The maximum time to wait for each of O(endpoints) to present the current certificate, in seconds.
+      - The maximum time, in seconds, to wait for each TLS endpoint in O(endpoints) to present the currently installed certificate.
     type: int
     default: 30
 notes:
@@ -63,17 +65,20 @@ authorities:
   returned: success
   type: dict
 trusted:
-  description: The CA certificates that the host's central daemons trust, in the two lists C(central) and C(chassis).
+  description:
+    - The CA certificates that the OVN database servers and ovn-northd on this host trust. The key C(central) lists the CAs for database
+      hosts, and the key C(chassis) lists the CAs for chassis.
   returned: success
   type: dict
 retired:
-  description: The CA certificates that were removed from the trust list of the host's central daemons.
+  description: The CA certificates that the OVN database servers and ovn-northd on this host used to trust and no longer do.
   returned: success
   type: list
   elements: str
 ends:
   description:
-    - The expiry of each host certificate and trusted CA, with C(kind), C(name), the expiry C(date) and the number of remaining C(days).
+    - The expiry dates of the host's certificates and trusted CAs. Each item has C(kind), C(name), C(date) (the expiry date) and C(days)
+      (the number of days left).
   returned: success
   type: list
   elements: dict

@@ -58,19 +58,19 @@ options:
       - V(dscp) sets the DSCP field of the IP header, from V(0) to V(63).
       - V(mark) sets the packet mark, from V(1) to V(4294967295) (OVN 24.03 or later). The mark is local to the chassis and is not
         transmitted.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   bandwidth:
     description:
       - The bandwidth limit for packets that match the QoS rule. Traffic above the limit is dropped.
       - V(rate) is the limit in kbit/s, and V(burst) is the burst size in kilobits. Each value ranges from V(1) to V(4294967295). V(burst)
         requires V(rate).
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the QoS rule.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_switch
@@ -119,7 +119,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set QoS 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'action={dscp=46}'"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -130,9 +130,10 @@ diff:
       after: {action: {dscp: 46}}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

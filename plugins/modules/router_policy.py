@@ -15,6 +15,11 @@ description:
   - The module does not support the deprecated C(nexthop) column, because OVN ignores policies that use it. Use O(nexthops).
   - When a policy is created or updated, the module checks that O(nexthops) are in the subnets of the router's ports. The check is not
     repeated when a router port is deleted.
+notes:
+  - In OVN 24.03 and later, role-based access control (RBAC) in the southbound database prevents BFD sessions on distributed gateway ports
+    from being reported as up. To use TLS without RBAC, set C(ovn_rbac=false) in the inventory and run the C(overlay.ovn.site) playbook.
+  - If the C(overlay.ovn.central) role manages the deployment, a task that adds a BFD session fails if RBAC would block the session. On
+    other deployments, the module only warns, and needs O(sb_connection) to detect the problem.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -45,8 +50,8 @@ options:
     required: true
   chain:
     description:
-      - The name of the chain that the routing policy belongs to. Evaluation starts in the default, unnamed chain, and enters other chains
-        through O(action=jump). Requires OVN 25.03 or later.
+      - The name of the chain (a named group of policies) that the routing policy belongs to. Evaluation starts in the default, unnamed
+        chain, and enters other chains through O(action=jump). Requires OVN 25.03 or later.
     type: str
   action:
     description:
@@ -74,11 +79,6 @@ options:
     description:
       - The BFD sessions that monitor the addresses in O(nexthops). See M(overlay.ovn.bfd). OVN does not use a next hop while its session is
         down, and ignores sessions for other addresses. The list replaces the existing list. Requires OVN 24.03 or later.
-      - In OVN 24.03 and later, role-based access control (RBAC) in the southbound database prevents BFD sessions on distributed gateway
-        ports from being reported as up. To use TLS without RBAC, set C(ovn_rbac=false) in the inventory and run the C(overlay.ovn.site)
-        playbook.
-      - On deployments that the C(overlay.ovn.central) role manages, the task fails if it adds a BFD session that RBAC blocks. On other
-        deployments, the RBAC check requires O(sb_connection) and only warns.
     type: list
     elements: dict
     suboptions:
@@ -97,14 +97,14 @@ options:
     type: str
   options:
     description:
-      - The settings in the C(options) column of the routing policy. With the actions V(allow) and V(reroute), V(pkt_mark) sets a packet
-        mark from V(1) to V(4294967295), which is local to the chassis.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Additional settings for the routing policy, stored in its C(options) column. With the actions V(allow) and V(reroute), V(pkt_mark)
+        sets a packet mark from V(1) to V(4294967295), which is local to the chassis.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the routing policy.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router
@@ -149,7 +149,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Logical_Router_Policy 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'action=\"drop\"' 'nexthops=[]'"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -160,9 +160,10 @@ diff:
       after: {action: drop, nexthops: []}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -28,7 +28,7 @@ extends_documentation_fragment:
 options:
   type:
     description:
-      - The type of packet sample that the ID is assigned to.
+      - The type of packet sample to assign an application ID to. Collectors use the ID to tell the types of sample apart.
       - V(drop) covers packets that any OVN flow drops. Dropped packets are sampled only if C(debug_drop_collector_set) is set in the
         O(overlay.ovn.nb_global#module:options) of M(overlay.ovn.nb_global).
       - V(acl-new) covers new connections that match an ACL. V(acl-est) covers established connections that an ACL allowed.
@@ -40,14 +40,14 @@ options:
       - acl-est
   id:
     description:
-      - The ID of the sampling application, from V(1) to V(255). OVN puts the ID in the 8 most significant bits of each sample's observation
-        domain ID. The other 24 bits identify the logical switch or router.
+      - The application ID by which collectors recognize this type of packet sample, from V(1) to V(255). OVN puts the ID in the 8 most
+        significant bits of each sample's observation domain ID. The other 24 bits identify the logical switch or router.
       - Required when creating the sampling application.
     type: int
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the sampling application.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.acl
@@ -85,7 +85,7 @@ commands:
     - "ovn-nbctl \\"
     - "  -- set Sampling_App 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 id=11"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -96,9 +96,10 @@ diff:
       after: {id: 11}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -16,6 +16,11 @@ description:
     warning that a new route looks like an edited copy of an existing one.
   - When a route is created or updated, the module checks that O(nexthop) is in a subnet of one of the router's ports. The check is not
     repeated when a router port is deleted.
+notes:
+  - In OVN 24.03 and later, role-based access control (RBAC) in the southbound database prevents BFD sessions on distributed gateway ports
+    from being reported as up. To use TLS without RBAC, set C(ovn_rbac=false) in the inventory and run the C(overlay.ovn.site) playbook.
+  - If the C(overlay.ovn.central) role manages the deployment, a task that adds a BFD session fails if RBAC would block the session. On
+    other deployments, the module only warns, and needs O(sb_connection) to detect the problem.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -70,11 +75,6 @@ options:
         session for any other address.
       - If the BFD session is deleted, the route remains and is no longer monitored.
       - Use an empty dictionary to detach the BFD session from the route.
-      - In OVN 24.03 and later, role-based access control (RBAC) in the southbound database prevents BFD sessions on distributed gateway
-        ports from being reported as up. To use TLS without RBAC, set C(ovn_rbac=false) in the inventory and run the C(overlay.ovn.site)
-        playbook.
-      - On deployments that the C(overlay.ovn.central) role manages, the task fails if it adds a BFD session that RBAC blocks. On other
-        deployments, the RBAC check requires O(sb_connection) and only warns.
     type: dict
     suboptions:
       logical_port:
@@ -104,15 +104,15 @@ options:
       - tp_dst
   options:
     description:
-      - The settings in the C(options) column of the static route.
-      - If V(ecmp_symmetric_reply) is V(true), a gateway router sends replies through the next hop that the connection arrived from. ovn-ic
-        maintains V(origin).
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Additional settings for the static route, stored in its C(options) column.
+      - If V(ecmp_symmetric_reply) is V(true), a gateway router sends replies through the next hop that the connection arrived from.
+      - The interconnection daemon ovn-ic sets the key V(origin).
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:
     description:
       - Custom key-value metadata to store in the C(external_ids) column of the static route.
-      - Unlisted keys are kept unless O(replace=true). To remove a key, set its value to null.
+      - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
 seealso:
   - module: overlay.ovn.logical_router
@@ -162,7 +162,7 @@ commands:
     - "  -- --id=4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 create Logical_Router_Static_Route 'ip_prefix=\"0.0.0.0/0\"' 'nexthop=\"198.18.1.1\"' \\"
     - "  -- add Logical_Router 0b1f4c0e-5a53-5d0e-8d8e-6a9f2f3b7c21 static_routes 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10"
 diff:
-  description: The before and after values of each changed database row. Check mode returns the same value.
+  description: The before and after values of each changed database row. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
@@ -173,9 +173,10 @@ diff:
       after: {ip_prefix: 0.0.0.0/0, nexthop: 198.18.1.1, parent: Logical_Router r0}
 plan:
   description:
-    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check mode returns the same
-      value.
-    - C(kinds) has the counts by table, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In check mode, it shows
+      what would change.
+    - The key C(kinds) counts the changes for each database table. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:

@@ -27,17 +27,19 @@ attributes:
 options:
   checks:
     description:
-      - The checks to run, in order.
+      - The read-only checks to run on the host, in order. Each check tests whether something, such as a package, service or file, is in the
+        desired state.
     type: list
     elements: dict
     required: true
     suboptions:
       type:
         description:
-          - The kind of check. The name of a module of this collection runs that module in check mode.
+          - What to check on the host. Use one of the values below, or the name of a module in this collection to run that module in check
+            mode.
           - V(packages) checks that the packages in the argument C(names) are installed.
-          - V(services) checks that the systemd units in the argument C(units) are running. Each unit has a C(name), and C(enabled) if it
-            must start at boot.
+          - V(services) checks that the systemd units in the argument C(units) are running. Each unit is a dictionary with the key C(name).
+            Also set C(enabled) if the unit must start at boot.
           - V(file) compares the file at C(path) with the optional arguments C(content), C(mode) and C(owner).
           - V(port) checks that the address C(host) accepts TCP connections on C(port).
         type: str
@@ -50,11 +52,11 @@ options:
         type: raw
       stage:
         description:
-          - A label that is copied to the report of the check, for grouping the reports.
+          - A label of your choice for grouping checks. The module returns it unchanged with the result of the check.
         type: str
       item:
         description:
-          - A value that is copied to the report of the check, to identify what was checked.
+          - A value of your choice that identifies what is checked. The module returns it unchanged with the result of the check.
         type: raw
   timeout:
     description:
@@ -77,7 +79,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 checks:
-  description: One report for each item of O(checks), in the same order.
+  description: The results of the checks, one for each item of the O(checks) option, in the same order.
   returned: success
   type: list
   elements: dict
@@ -86,10 +88,10 @@ checks:
       description: The kind of check, as given in O(checks[].type).
       type: str
     stage:
-      description: The label of the check, as given in O(checks[].stage).
+      description: The label for grouping checks, copied unchanged from O(checks[].stage).
       type: str
     item:
-      description: The value of O(checks[].item).
+      description: The value that identifies what was checked, copied unchanged from O(checks[].item).
       type: raw
     converged:
       description: Whether the check ran and found the host in the desired state.

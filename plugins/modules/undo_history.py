@@ -25,21 +25,24 @@ attributes:
 options:
   path:
     description:
-      - Directory that holds the undo history. A missing directory is treated as an empty history.
+      - The directory in which M(overlay.ovn.networks) saves the history of network changes, so that they can be undone. A missing directory
+        is treated as an empty history.
     type: path
     default: /var/lib/overlay-ovn/backups
   records:
     description:
-      - Undo records to import, as returned in RV(records) on another host. Existing files are never overwritten.
+      - Saved network changes to copy into this host's undo history. Pass the RV(records) value that this module returned on another host.
+        Existing files are never overwritten.
     type: dict
   keep:
     description:
-      - Number of undo records to keep after importing O(records). The oldest are deleted.
+      - The number of saved network changes to keep in the host's undo history. The oldest are deleted after O(records) is imported.
     type: int
     default: 50
   export:
     description:
-      - Return the host's undo records, except those given in O(records).
+      - Whether to return the host's saved history of network changes, so that it can be copied to another host. Changes that were passed in
+        O(records) are not returned.
     type: bool
     default: false
   timeout:
@@ -65,13 +68,15 @@ EXAMPLES = r"""
 
 RETURN = r"""
 files:
-  description: The files of the undo history, oldest first.
+  description: The files in the host's saved history of network changes, oldest first.
   returned: success
   type: list
   elements: dict
   sample: [{"path": "/var/lib/overlay-ovn/backups/2026-12-21T11-30-05-301174Z.json"}]
 records:
-  description: The exported undo records by file name, in an opaque encoding. Empty without O(export).
+  description:
+    - The host's saved history of network changes, for importing on another host. Each key is a file name, and each value is the file's
+      content in an internal encoding. Empty unless O(export=true).
   returned: success
   type: dict
 """

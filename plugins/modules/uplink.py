@@ -31,6 +31,15 @@ description:
 requirements:
   - ovsdbapp (Python library), to wait until changes are applied
   - pyroute2 (Python library), 0.6.4 or later
+notes:
+  - A VLAN interface that the module creates for O(vlan) is deleted with the uplink. The module brings the parent of the VLAN interface up
+    and leaves it up.
+  - The module does not create a VLAN interface on an interface that belongs to a bond or to a bridge that it does not manage. The bond or
+    bridge would stop receiving that VLAN. Use the bond or bridge itself as O(parent) instead.
+  - If the parent is a Linux bridge, the uplink's veth pair gets at least the MTU of that bridge even if O(mtu) is lower, so that the
+    bridge's MTU does not drop.
+  - If the parent has VLAN interfaces, O(mtu) must not be lower than their MTU, because lowering the parent's MTU would lower theirs too.
+  - Internal ports of O(bridge) that have no explicit MTU use the smallest MTU of the bridge's ports.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -42,7 +51,7 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The name of the uplink. It is also the physical network name in OVN.
+      - The name of the uplink, which connects OVN networks to a physical network. OVN also uses this name for the physical network.
     type: str
     required: true
   type:
@@ -60,17 +69,16 @@ options:
     default: auto
   parent:
     description:
-      - The host interface or bridge that connects to the physical network. Required with O(state=present). Open vSwitch fake bridges are
-        not supported.
+      - The host interface or bridge that connects to the physical network. Required with O(state=present). Open vSwitch fake bridges (VLAN
+        sub-bridges of another bridge) are not supported.
     type: str
   vlan:
     description:
       - The VLAN ID of the uplink on the parent interface, from V(1) to V(4094).
-      - On a physical interface or bond, the module uses the existing VLAN interface with this ID, or creates C(PARENT.VLAN) and deletes it
-        again with the uplink. The parent is brought up and left up.
-      - No VLAN interface is created on a member of a bond or of an unmanaged bridge, because the bond or bridge would stop receiving that
-        VLAN. Use the bond or bridge as O(parent) instead.
-      - A Linux bridge must have VLAN filtering enabled. The uplink's veth port becomes an untagged access port for the VLAN.
+      - If the parent is a physical interface or bond, the module uses its VLAN interface with this ID, and creates C(PARENT.VLAN) if there
+        is none.
+      - If the parent is a Linux bridge, it must have VLAN filtering enabled. The uplink connects to it through a veth port that is an
+        untagged access port for the VLAN.
     type: int
   gvrp:
     description:
@@ -81,17 +89,15 @@ options:
     description:
       - The MTU of the uplink's physical interface, VLAN interface or veth pair, from V(576) to V(65535). By default the MTU of a physical
         interface is not changed.
-      - A veth pair gets at least the MTU of the Linux bridge, so that the bridge's MTU does not drop.
-      - A value below the MTU of a VLAN interface on top of the parent is rejected, because it would lower that MTU too.
-      - The MTU is ignored if the parent is an Open vSwitch bridge. Internal ports of O(bridge) that have no explicit MTU use the smallest
-        MTU of the bridge's ports.
+      - This option is ignored if the parent is an Open vSwitch bridge.
     type: int
   bridge:
     description:
       - The name of the Open vSwitch bridge to create for the uplink. The default is C(ovn) followed by eight hexadecimal digits derived
         from O(name).
-      - An existing bridge is reused unchanged, as is a parent that is already one of its ports. The integration bridge and the bridges of
-        other uplinks are not allowed.
+      - If the bridge already exists, the module uses it without changing it. If the parent interface is already a port of that bridge, the
+        port is not changed either.
+      - You cannot use the integration bridge or the bridge of another uplink.
     type: str
   datapath_type:
     description:
@@ -113,8 +119,9 @@ options:
     default: false
   force:
     description:
-      - With O(state=absent), remove the uplink even if networks still use it on this host.
-      - With O(state=present), replace an existing bridge mapping for the uplink name that this module did not create.
+      - Whether to override the safety checks for removing or replacing an uplink.
+      - With O(state=absent), the module removes the uplink even if networks still use it on this host.
+      - With O(state=present), the module replaces an existing bridge mapping of the same name even if it did not create that mapping.
     type: bool
     default: false
   wait_timeout:
@@ -161,16 +168,17 @@ commands:
   elements: str
   sample: ["ovs-vsctl \\", "  -- set Bridge 7d0c 'fail_mode=\"secure\"'"]
 diff:
-  description: The before and after values of each changed database row and host interface. Check mode returns the same value.
+  description: The before and after values of each changed database row and host interface. In check mode, it shows what would change.
   returned: unless O(report_rows=0)
   type: list
   elements: dict
   sample: [{"before_header": "Bridge br-ex", "after_header": "Bridge br-ex", "before": {}, "after": {"name": "br-ex"}}]
 plan:
   description:
-    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). Check
-      mode returns the same value.
-    - C(kinds) has the counts by type, C(names) has up to 20 names per action, and C(text) is a one-line summary.
+    - Summary of the database rows and host interfaces that the task creates (C(add)), updates (C(change)) and deletes (C(destroy)). In
+      check mode, it shows what would change.
+    - The key C(kinds) counts the changes for each type of object. The key C(names) lists the names of the affected objects, up to 20 for
+      each action. The key C(text) is a one-line summary.
   returned: success
   type: dict
   sample:
@@ -186,12 +194,14 @@ bridge:
   type: str
   sample: ovn1f0d3a52
 type:
-  description: The detected or specified type of the parent interface.
+  description: The type of the uplink's parent interface, as set in the task or detected by the module.
   returned: when O(state=present)
   type: str
   sample: physical
 parent:
-  description: The bridge or interface that the uplink uses. If the uplink uses a VLAN interface, this is its name.
+  description:
+    - The name of the host bridge or interface that connects the uplink to the physical network. If the uplink uses a VLAN interface, the
+      name of the VLAN interface is returned.
   returned: when O(state=present)
   type: str
   sample: bond0.100
