@@ -91,7 +91,7 @@ membership:
   description:
     - The chassis and the routers for which they can act as gateways. The keys C(chassis), C(gateways) and C(evacuated) have the same format
       as in M(overlay.ovn.chassis_membership_info).
-  returned: when O(membership=true)
+  returned: when O(membership=true) and the southbound database is reachable
   type: dict
 pending:
   description:
