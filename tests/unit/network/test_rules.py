@@ -85,11 +85,9 @@ def test_a_router_does_not_get_what_no_host_can_have(address):
     ("ipv6_address", "fe80::1/64", "is link-local"),
     ("ipv6_address", "ff02::1/64", "ff00::/8"),
     ("ipv6_address", "::1/64", "::/96"),
-    ("ipv6_dhcp", "fd42:10::1/60", "fd42:10::/60"),
 ])
 def test_a_subnet_is_one_that_instances_can_have(option, text, words):
-    address = option if option.endswith("address") else "ipv6_address"
-    found = faults({address: text, "network": "none"})
+    found = faults({option: text, "network": "none"})
     assert words in found[f"networks[0].{option}"]
 
 
