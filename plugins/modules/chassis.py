@@ -35,6 +35,8 @@ notes:
   - In OVN 23.03 and later, a key in O(external_ids) can end with a chassis name, so that several ovn-controller processes can share a host.
     For example, C(ovn-encap-ip-host1) overrides C(ovn-encap-ip) for the chassis C(host1). The module warns if such a key overrides an
     option of the task.
+  - The task fails if the database given in O(sb_connection) or E(OVN_SB_DB) is unreachable. If only O(remote) is set, an unreachable
+    database causes a warning.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -193,8 +195,8 @@ options:
     type: int
   trim_limit_lflow_cache:
     description:
-      - The minimum size of the logical flow cache, in entries, at which memory trimming is enabled. Trimming releases the unused memory of
-        ovn-controller when the cache shrinks. OVN's default is V(10000).
+      - The number of entries that the logical flow cache must reach before ovn-controller starts releasing unused memory when the cache
+        shrinks. OVN's default is V(10000).
     type: int
   trim_wmark_perc_lflow_cache:
     description:
@@ -281,17 +283,17 @@ options:
     type: dict
   force:
     description:
-      - Whether to allow renaming the chassis, and taking over a system ID or tunnel address that another chassis already uses.
-      - Conflicting chassis are deleted from the southbound database. A deleted chassis registers again if its host is still running.
-      - With O(state=absent), V(true) removes the host's OVN settings even if the chassis cannot be unregistered because C(ovn-remote) names
-        no usable southbound database.
+      - Whether to allow renaming the chassis, or reusing the system ID or tunnel address of another chassis.
+      - The conflicting chassis is deleted from the southbound database, but registers again if its host is still running.
+      - With O(state=absent), V(true) removes the host's OVN settings even if the host has no usable southbound database address
+        (C(ovn-remote)).
     type: bool
     default: false
   rbac:
     description:
-      - Set this to V(true) if the southbound database uses role-based access control (RBAC), which lets a host modify only its own chassis.
-      - If another chassis record conflicts with this host, the module then returns that record in RV(stale) instead of deleting it, and
-        does not wait for the host to register.
+      - Whether the southbound database uses role-based access control (RBAC), which lets a host modify only its own chassis record.
+      - With V(true), the module cannot delete a conflicting chassis record, such as an old one with this host's tunnel address. It returns
+        such a record in RV(stale) and skips waiting for the host to register.
     type: bool
     default: false
   system_id_file:
@@ -302,10 +304,9 @@ options:
     default: /etc/openvswitch/system-id.conf
   sb_connection:
     description:
-      - The southbound database endpoints that the module uses to check for conflicting chassis.
-      - If this option is not set, the comma-separated endpoints in the environment variable E(OVN_SB_DB) are used. If neither is set,
-        O(remote) is used.
-      - If the database is unreachable, the task fails. If the endpoints were taken from O(remote), the module only warns.
+      - The southbound database endpoints. The module uses them to check whether another chassis has this host's system ID or tunnel
+        address.
+      - The default is the comma-separated list in the environment variable E(OVN_SB_DB). If that variable is not set, O(remote) is used.
     type: list
     elements: str
   wait:

@@ -50,11 +50,10 @@ options:
     default: present
   networks:
     description:
-      - The names of networks to add the chassis to, or remove it from, as a gateway.
-      - With O(state=present), the chassis joins these networks in addition to those it was evacuated from. Use this for networks that were
-        created during the evacuation.
-      - With O(state=absent), the chassis is removed only from these networks, for example because it is no longer connected to their
-        uplink.
+      - The names of the networks for which the chassis should start or stop being a gateway.
+      - With O(state=present), the chassis becomes a gateway of the listed networks as well as its previous networks. List any networks that
+        were created while the chassis was evacuated for maintenance.
+      - With O(state=absent), the chassis is removed only from the listed networks.
     type: list
     elements: str
   ha_chassis_groups:
@@ -65,8 +64,8 @@ options:
     elements: str
   router_ports:
     description:
-      - The names of additional router ports from which to remove the chassis as a gateway. By default, the module removes only the
-        C(Gateway_Chassis) rows that this collection created.
+      - The names of router ports, configured outside this collection, for which the chassis should also stop being a gateway.
+      - By default, the module removes only the gateway assignments (C(Gateway_Chassis) rows) that this collection created.
     type: list
     elements: str
   force:

@@ -25,9 +25,9 @@ extends_documentation_fragment:
 options:
   document:
     description:
-      - The desired network configuration to compare with the database. List all resources that belong to O(owner). The returned messages
-        call this configuration "the inventory".
-      - If omitted, the database rows are compared only with the configuration that earlier tasks stored in the database.
+      - The desired network configuration to compare with the database. Include every resource that was created with the O(owner) label.
+        Messages in the result refer to this configuration as "the inventory".
+      - If omitted, the module reports only how the database differs from the configuration that was last applied.
     type: dict
     suboptions:
       uplinks:

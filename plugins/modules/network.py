@@ -21,6 +21,22 @@ description:
   - The module deletes the network's database rows that the options no longer require. Unmanaged rows are not modified.
 notes:
   - The suboptions of O(uplinks) correspond to the options of LXD's C(physical) and C(bridge) network types.
+  - A rollback uses O(chassis_absent) to remove newly added gateways from the network's HA chassis group. A network without gateways cannot
+    reach its uplink.
+  - The gateways form an HA chassis group, in which the available chassis with the highest priority is active. Priorities are derived from
+    the network and chassis names, unless O(chassis_order) lists the chassis.
+  - A chassis that M(overlay.ovn.chassis_membership) has evacuated for maintenance is not added as a gateway. Use that module to remove a
+    chassis from all networks.
+  - Unlike O(flavor=lxd), O(flavor=incus) reserves the last address of the IPv4 subnet and enables multicast snooping. It also sends the DNS
+    search list through DHCPv4 and marks DHCPv6 as stateful or stateless. If the uplink has no DNS server for an address family, it
+    advertises the router as the DNS server.
+  - With O(l2proxy=arp_proxy), standby gateways also answer ARP and neighbor discovery requests. A physical switch may then send traffic to
+    the wrong chassis until the router next sends a packet.
+  - A router that you take over from LXD or Incus keeps its MAC address, even without O(volatile_bridge_hwaddr).
+  - A network with O(flavor=incus) gets no gateway chassis if its uplink has O(uplinks[].parent=none).
+  - O(renamed_from) takes effect only if no network has the new name yet. References from NICs, forwards, load balancers, peerings and ACL
+    rules are updated. You can remove the option once you set O(base_name) to the existing name prefix of the OVN objects.
+  - Automatically chosen subnets are calculated from O(base_name).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -46,19 +62,15 @@ options:
     type: str
   renamed_from:
     description:
-      - The old name of a network that you want to rename to O(name). The network is renamed only if no network has the new name yet.
-      - Renaming keeps the names and UUIDs of the OVN objects, so traffic is not interrupted. References from NICs, forwards, load
-        balancers, peerings and ACL rules are updated.
-      - Leave this option set after the rename, so that later runs do not rename the OVN objects. Alternatively, set O(base_name) to the
-        existing name prefix of those objects. Omit this option for a new network.
+      - The old name of a network that you want to rename to O(name). Renaming does not interrupt traffic.
+      - The network's OVN routers and switches keep their old names and UUIDs. Leave this option set afterwards, or the next run will rename
+        them too.
     type: str
   flavor:
     description:
-      - Selects one of two variants of the network's OVN configuration. The variants match the networks that the container managers LXD and
-        Incus create.
-      - Compared with V(lxd), V(incus) reserves the last address of the IPv4 subnet and enables multicast snooping.
-      - V(incus) also sends the DNS search list through DHCPv4 and marks DHCPv6 as stateful or stateless. If the uplink has no DNS server
-        for an address family, V(incus) advertises the router as the DNS server.
+      - Whether the network behaves like the OVN networks of the container manager LXD or like those of Incus. The two differ in details of
+        DHCP, DNS and multicast.
+      - To manage an existing network that Incus created, use V(incus).
     type: str
     choices: [lxd, incus]
     default: lxd
@@ -94,24 +106,23 @@ options:
         default: physical
       parent:
         description:
-          - The host interface or bridge that carries the uplink, see M(overlay.ovn.uplink).
-          - This is a host setting and normally does not change the network's OVN configuration. As an exception, a network with
-            O(flavor=incus) gets no gateway chassis if the value is V(none).
+          - The host interface or bridge that connects the uplink to the physical network. The value takes effect when the uplink is
+            configured on the hosts, see M(overlay.ovn.uplink).
         type: str
       mtu:
         description:
-          - The MTU of the uplink's host interface, from V(576) to V(65535) bytes. This is a host setting and does not change the network's
-            OVN configuration.
+          - The MTU of the uplink's host interface, from V(576) to V(65535) bytes.
+          - The value takes effect when the uplink is configured on the hosts, see M(overlay.ovn.uplink).
         type: int
       vlan:
         description:
-          - The VLAN ID of the uplink on its host interface, from V(1) to V(4094). This is a host setting and does not change the network's
-            OVN configuration.
+          - The VLAN ID of the uplink on its host interface, from V(1) to V(4094).
+          - The value takes effect when the uplink is configured on the hosts, see M(overlay.ovn.uplink).
         type: int
       gvrp:
         description:
-          - Whether the hosts register the uplink's VLAN through GVRP. This is a host setting and does not change the network's OVN
-            configuration.
+          - Whether the hosts register the uplink's VLAN with the physical switch through GVRP.
+          - The value takes effect when the uplink is configured on the hosts, see M(overlay.ovn.uplink).
         type: bool
       ipv4_address:
         description:
@@ -168,9 +179,8 @@ options:
         type: str
       ipv6_ovn_ranges:
         description:
-          - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. If omitted, a router's
-            address is derived from its MAC address.
-          - Routers can get an IPv6 address only from these ranges if the uplink's IPv6 prefix is longer than /64.
+          - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink.
+          - If omitted, each router derives its address from its MAC address, which works only if the uplink's prefix is /64 or shorter.
         type: list
         elements: str
       ipv6_dhcp_ranges:
@@ -213,20 +223,16 @@ options:
         type: dict
   chassis:
     description:
-      - The system IDs of the chassis (hosts) that can act as the network's gateway to the uplink. They are added to the network's HA
-        chassis group. Existing gateways are kept unless the network moves to another uplink.
-      - The available chassis with the highest priority carries the network's uplink traffic, and the others stand by for failover.
-        Priorities are derived from the network and chassis names, unless O(chassis_order) lists the chassis.
-      - A chassis that M(overlay.ovn.chassis_membership) has evacuated for maintenance is not added. Use that module to remove a chassis
-        from all networks.
+      - The system IDs of the chassis (hosts) to add as gateways between the network and its uplink.
+      - One gateway carries the traffic, and the rest stand by for failover. Use O(chassis_order) to choose the preferred gateway.
+      - Existing gateways are kept unless the network moves to another uplink.
     type: list
     elements: str
   chassis_absent:
     description:
-      - The system IDs of the chassis that must no longer act as gateways of the network. They are removed from the network's HA chassis
-        group. A rollback uses this option to remove newly added gateways.
-      - The module warns instead of removing the last gateways, because the network would lose its uplink. To remove the last gateways
-        anyway, set O(chassis) to an empty list.
+      - The system IDs of the chassis (hosts) to remove from the network's gateways.
+      - If no gateway would remain, the module keeps the gateways and warns. To allow the removal of all gateways, also set O(chassis) to an
+        empty list.
     type: list
     elements: str
   chassis_order:
@@ -238,7 +244,8 @@ options:
     elements: str
   bridge_hwaddr:
     description:
-      - The MAC address of the network's router. By default it is derived from O(base_name).
+      - The MAC address of the network's router. By default it is generated from the name prefix of the network's OVN objects
+        (O(base_name)).
     type: str
   bridge_mtu:
     description:
@@ -254,8 +261,9 @@ options:
     type: int
   encap_ip:
     description:
-      - The tunnel IP address of any one chassis. The address only indicates whether the Geneve tunnels run over IPv4 or IPv6, which affects
-        the default MTU of the network. If omitted, IPv4 is assumed.
+      - The tunnel endpoint address of one of your hosts. It is used only to tell whether the tunnels run over IPv4 or IPv6, which
+        determines the default MTU.
+      - Set this option if the tunnels run over IPv6. If omitted, IPv4 is assumed.
     type: str
   bridge_external_interfaces:
     description:
@@ -312,8 +320,8 @@ options:
     elements: str
   dns_mode:
     description:
-      - Whether OVN answers DNS queries for instance names (V(managed)) or not (V(none)). In both modes, instances are published in the
-        network's DNS zones.
+      - Whether OVN answers DNS queries for instance names (V(managed)) or not (V(none)).
+      - This option does not affect the zone files that M(overlay.ovn.network_zone) writes.
     type: str
     choices: [managed, none]
     default: managed
@@ -334,8 +342,7 @@ options:
   ipv4_address:
     description:
       - The router's IPv4 address and the network's subnet in CIDR notation, such as V(10.10.1.1/24). V(none) disables IPv4.
-      - With the default, V(auto), an existing network keeps its subnet, and a new network gets an unused subnet that is calculated from
-        O(base_name).
+      - The default, V(auto), picks an unused subnet for a new network and keeps the subnet of an existing network.
     type: str
   ipv4_dhcp:
     description:
@@ -365,8 +372,8 @@ options:
   ipv4_l3only:
     description:
       - Whether IPv4 traffic between instances goes through the router (layer 3 only mode). DHCP then advertises a /32 netmask.
-      - The DHCP reply contains both the subnet's netmask and the /32 netmask. Some DHCP clients, such as dhcpcd and udhcpc, use the
-        subnet's netmask, so their traffic still bypasses the router.
+      - Some DHCP clients, such as dhcpcd and udhcpc, still bypass the router. They use the subnet's real netmask, which OVN also includes
+        in the DHCP reply.
     type: bool
     default: false
   ipv4_nat:
@@ -382,15 +389,14 @@ options:
   ipv6_address:
     description:
       - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
-      - With the default, V(auto), an existing network keeps its subnet, and a new network gets an unused subnet that is calculated from
-        O(base_name).
-      - NICs get automatic IPv6 addresses only in a /64 subnet. With any other prefix length, a NIC needs a static IPv6 address.
+      - The default, V(auto), picks an unused subnet for a new network and keeps the subnet of an existing network.
+      - If the subnet is not a /64, NICs need static IPv6 addresses.
     type: str
   ipv6_dhcp:
     description:
       - Whether OVN answers DHCPv6 requests from instances. Router advertisements are controlled separately by O(ipv6_ra).
-      - If the subnet is not a /64, set this option to V(false), because stateless address autoconfiguration (SLAAC) works only in a /64. In
-        a subnet larger than a /64, you can set O(ipv6_dhcp_stateful=true) instead.
+      - Stateless DHCPv6 requires a /64 subnet. Stateful DHCPv6 (O(ipv6_dhcp_stateful=true)) also works in larger subnets. For a subnet
+        smaller than a /64, set this option to V(false).
     type: bool
     default: true
   ipv6_dhcp_stateful:
@@ -421,13 +427,11 @@ options:
     default: true
   l2proxy:
     description:
-      - The OVN mechanism that the network's router uses to answer ARP and neighbor discovery requests on the uplink for addresses behind
-        the router. Applies only if the uplink has C(ovn_ingress_mode=l2proxy).
-      - V(dnat_and_snat) creates a NAT rule for each proxied address, without changing the address. This is the default with O(flavor=lxd).
-      - V(arp_proxy) lists the proxied addresses in the C(arp_proxy) option of a logical switch port. This is the default with
-        O(flavor=incus).
-      - Prefer V(dnat_and_snat) if the network has several gateway chassis. With V(arp_proxy), standby gateways also answer, so a physical
-        switch may send traffic to the wrong chassis until the router next sends a packet.
+      - How the network's router implements proxy ARP and proxy NDP on the uplink. Applies only if the uplink has
+        C(ovn_ingress_mode=l2proxy).
+      - V(dnat_and_snat) creates a NAT rule that maps each proxied address to itself. This is the default with O(flavor=lxd), and is
+        recommended for networks with several gateway chassis.
+      - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with O(flavor=incus).
     type: str
     choices: [dnat_and_snat, arp_proxy]
   security_acls:
@@ -457,8 +461,9 @@ options:
     type: bool
   tunnels:
     description:
-      - A record of the GRE or VXLAN tunnels that extend the network to external hosts.
-      - The list is stored for compatibility with Incus and creates no OVN objects. You must create the tunnels on the hosts yourself.
+      - Descriptions of the GRE or VXLAN tunnels that extend the network to external hosts.
+      - The list is only stored, so that a configuration from the Incus container manager can be reused. You must create the tunnels on the
+        hosts yourself.
     type: list
     elements: dict
     suboptions:
@@ -512,8 +517,7 @@ options:
     type: dict
   volatile_bridge_hwaddr:
     description:
-      - A fallback MAC address for the network's router, used only if O(bridge_hwaddr) is not set.
-      - You do not need this option to take over a router that LXD or Incus created, because such a router keeps its MAC address.
+      - A fallback MAC address for the network's router, used only if O(bridge_hwaddr) is not set. You do not normally need this option.
     type: str
   volatile_network_ipv4_address:
     description:

@@ -45,6 +45,10 @@ notes:
     of the sender also apply in the second check. With O(flavor=lxd), V(@external) matches these packets.
   - With either value of O(flavor), rules also match packets from NICs on other chassis. The rules that LXD itself writes do not recognize
     such senders.
+  - With O(flavor=lxd), OVN stores the ACL as one port group that holds all NICs that use the ACL. With O(flavor=incus), the ACL also has
+    two port groups for ingress rules and two for egress rules.
+  - When you take over an ACL from LXD or Incus, take over all networks and NICs that use the ACL in the same task. A NIC that is left out
+    is not matched by egress rules or by rules that reference an ACL by name.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -64,17 +68,13 @@ options:
   base_name:
     description:
       - The name prefix of the OVN port groups that implement the ACL. The default is C(overlay_acl_NAME).
-      - To take over an ACL from LXD or Incus, use the name of its port group, such as V(lxd_acl1) or V(incus_acl1).
-      - In the same task, take over all networks and NICs that use the ACL. Otherwise, egress rules and rules that reference an ACL by name
-        do not match those NICs.
+      - To manage an existing ACL that LXD or Incus created, specify the name of its port group, such as V(lxd_acl1) or V(incus_acl1).
     type: str
   flavor:
     description:
-      - Selects which rule wins when several rules match, and how the ACL is stored in OVN. The choices match the behavior of the container
-        managers LXD and Incus.
-      - With V(lxd), a V(drop) or V(reject) rule always wins over an V(allow) rule. One port group holds all NICs that use the ACL.
-      - With V(incus), an V(allow) rule wins over V(reject) and V(drop) rules on NICs that allow unmatched traffic by default. The ACL has
-        one port group for all its NICs, two for ingress rules and two for egress rules.
+      - Which rule wins when several ACL rules match a packet. The choices are named after the container managers LXD and Incus.
+      - With V(lxd), a V(drop) or V(reject) rule always wins over an V(allow) rule.
+      - With V(incus), an V(allow) rule wins instead if the NIC allows unmatched traffic by default.
     type: str
     choices:
       - lxd

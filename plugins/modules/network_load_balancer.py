@@ -53,8 +53,8 @@ options:
     required: true
   volatile_listen_address:
     description:
-      - The IP address to assign when O(listen_address) requests automatic allocation with V(0.0.0.0) or V(::). If omitted, the module
-        chooses a free address.
+      - Pins the automatically allocated listen address to a specific IP address. If omitted, the module chooses a free address.
+      - Applies only if O(listen_address) is V(0.0.0.0) or V(::), which request automatic allocation.
     type: str
   description:
     description:

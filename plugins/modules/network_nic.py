@@ -25,6 +25,12 @@ description:
 notes:
   - Automatic IPv4 allocation skips the first host address and the broadcast address of the subnet. It also skips the addresses of the
     router, other ports, port forwards, load balancers and health checks. If no address is free, the task fails without changing anything.
+  - The logical switch port is named C(BASE-instance-ID-NAME). BASE is the network's name prefix, ID is O(instance_id), and NAME is O(name).
+  - In a network with C(flavor=incus), a disabled NIC keeps its DNS record, port group memberships and bandwidth limits if
+    O(requested_chassis) is set.
+  - A static O(ipv4_address) requires a network with C(ipv4_dhcp=true) or C(flavor=incus).
+  - A static O(ipv6_address) requires a network with C(ipv6_dhcp_stateful=true) or C(flavor=incus).
+  - If the IPv6 subnet is not a /64, NICs get no automatic IPv6 address, so options such as O(ipv6_routes) require a static address.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -53,9 +59,8 @@ options:
     required: true
   instance_id:
     description:
-      - The identifier of the instance to use in the name of the NIC's logical switch port (ID in C(BASE-instance-ID-NAME)). The default is
-        the value of O(instance).
-      - To take over a port that LXD or Incus created, specify the UUID of the instance.
+      - The instance identifier that becomes part of the name of the NIC's logical switch port. The default is the value of O(instance).
+      - To manage an existing port that LXD or Incus created, specify the UUID of the instance.
     type: str
   name:
     description:
@@ -68,8 +73,6 @@ options:
       - Whether the NIC is active. Set this to V(false) for a stopped instance.
       - A disabled NIC keeps its port and IP addresses. Its DNS record, routes and port group memberships are removed until it is enabled
         again.
-      - In a network with C(flavor=incus), a disabled NIC that is assigned to a host with O(requested_chassis) also keeps its DNS record,
-        port group memberships and bandwidth limits.
     type: bool
     default: true
   hwaddr:
@@ -78,31 +81,27 @@ options:
     type: str
   ipv4_address:
     description:
-      - A static IPv4 address for the NIC, within the network's subnet. The network must have C(ipv4_dhcp) enabled or use C(flavor=incus).
-      - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, you must then also set O(ipv6_address), either to an address
-        or to V(none).
+      - A static IPv4 address for the NIC within the network's subnet, or V(none) for no IPv4 address in OVN.
       - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges), which default to the whole subnet.
+      - If you use V(none) in a dual-stack network, you must also set O(ipv6_address).
     type: str
   ipv6_address:
     description:
-      - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. If you set this option in a dual-stack network, you must
-        also set O(ipv4_address).
-      - For a static IPv6 address, the network must have C(ipv6_dhcp_stateful) enabled or use C(flavor=incus).
-      - If this option is omitted, the NIC gets the EUI-64 IPv6 address derived from its MAC address.
-      - IPv6 addresses are assigned automatically only in a /64 subnet. In other subnets, options such as O(ipv6_routes) require a static
-        address.
+      - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN.
+      - If omitted, a NIC in a /64 subnet gets the EUI-64 address derived from its MAC address.
+      - If you set this option in a dual-stack network, you must also set O(ipv4_address).
     type: str
   ipv4_address_external:
     description:
-      - The IPv4 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-      - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without targets is
-        enough.
+      - The external IPv4 address to use as the source of the NIC's outbound connections (SNAT), instead of the network's NAT address.
+      - First reserve the address by creating a port forward or load balancer that listens on it in the same network. The port forward or
+        load balancer does not need any targets.
     type: str
   ipv6_address_external:
     description:
-      - The IPv6 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-      - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without targets is
-        enough.
+      - The external IPv6 address to use as the source of the NIC's outbound connections (SNAT), instead of the network's NAT address.
+      - First reserve the address by creating a port forward or load balancer that listens on it in the same network. The port forward or
+        load balancer does not need any targets.
     type: str
   ipv4_routes:
     description:
@@ -156,8 +155,8 @@ options:
     type: int
   nested:
     description:
-      - Makes this NIC a VLAN subinterface of the named parent NIC. The parent carries the traffic, tagged with the VLAN ID in O(vlan). The
-        parent must belong to the same instance and network.
+      - The name of the parent NIC, if this NIC is a VLAN subinterface. The parent carries the traffic, tagged with the VLAN ID in O(vlan).
+      - The parent must belong to the same instance and network.
     type: str
   vlan:
     description:

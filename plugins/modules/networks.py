@@ -23,6 +23,9 @@ description:
 notes:
   - O(prune) never deletes a resource that a remaining resource depends on. Resources that an earlier release of the collection created
     without an O(origin) label are reported but never deleted.
+  - The O(origin) label is stored in C(external_ids:overlay_origin). To label one resource differently, set the key C(origin) on its list
+    item.
+  - In new playbooks, use the aliases O(rollback) and O(rollback_since) instead of O(restore) and O(restore_since).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -86,16 +89,15 @@ options:
     default: false
   origin:
     description:
-      - A label that records where the resources in this task are defined, such as the name of an inventory. O(prune) deletes only resources
-        that have the same label.
-      - The label is stored in C(external_ids:overlay_origin). To label one resource differently, set the key C(origin) on its list item.
-      - If not set, existing resources keep their label and new resources get the label V(task).
+      - A label for the networks, NICs and other resources in this task, such as the name of the inventory that defines them.
+      - O(prune) deletes only resources with this label, so one inventory cannot delete the resources of another.
+      - If omitted, existing resources keep their label and new resources get the label V(task).
     type: str
   prune:
     description:
-      - Finds networks, NICs and other resources that you have removed from the task but that still exist in OVN, and optionally deletes
-        them. The resources are returned in RV(orphans).
-      - Only resources that have the same O(owner) and O(origin) values can be deleted.
+      - Reports, and optionally deletes, networks, NICs and other resources that still exist in OVN after you removed them from the task.
+        They are returned in RV(orphans).
+      - A resource can be deleted only if it was created with the same O(owner) and O(origin) labels as this task uses.
       - Requires O(origin). Cannot be combined with O(purge).
     type: dict
     suboptions:
@@ -113,8 +115,8 @@ options:
         choices: [uplinks, networks, network_address_sets, network_acls, network_forwards, network_load_balancers, network_peers, network_nics]
       chassis:
         description:
-          - Limits the deletion of NICs that the task no longer lists to these chassis (hosts). A NIC whose C(requested_chassis) names
-            another chassis is kept. The default is all chassis.
+          - The chassis (hosts) whose NICs may be deleted when the task no longer lists those NICs. The default is all chassis.
+          - A NIC is kept if its C(requested_chassis) option names a chassis outside this list.
         type: list
         elements: str
   max_deletes:
@@ -132,8 +134,10 @@ options:
     elements: str
   allow_empty:
     description:
-      - Whether O(purge) and O(prune) may delete resources even if the task lists no resources at all.
-      - Such a task deletes every resource that has the same O(owner) value (with O(purge)) or O(origin) value (with O(prune)).
+      - Whether O(purge) and O(prune) may delete resources when the task lists none. The default protects you from deleting everything
+        because a variable is accidentally empty.
+      - With an empty task, O(purge) deletes all resources with the task's O(owner) label, and O(prune) deletes all those with its O(origin)
+        label.
     type: bool
     default: false
   adopt:
@@ -152,10 +156,9 @@ options:
     default: false
   backup:
     description:
-      - Whether to save the previous configuration in a backup file (undo record), so that you can undo the change with O(rollback). The
-        file is written on the host that runs the task.
-      - The file covers only the resources that the task changes. Resources that the task creates are recorded as absent, so a rollback
-        deletes them.
+      - Whether to save the previous configuration in a backup file, so that you can undo the change with O(rollback).
+      - The file is written on the host that runs the task.
+      - A rollback restores only the resources that the task changed, and deletes the resources that it created.
     type: bool
     default: false
   return_previous:
@@ -181,7 +184,7 @@ options:
   restore:
     aliases: [rollback]
     description:
-      - The change to undo, which an earlier task must have made with O(backup) enabled. The preferred name of this option is C(rollback).
+      - Rolls back a change that an earlier task made with O(backup) enabled.
       - Use V(last) for the most recent change, or the name of a backup file in O(backup_dir). If the file does not exist, the error message
         lists the available files.
       - The module applies the backup file instead of options such as O(networks). Each resource in the file returns to its saved
@@ -189,21 +192,23 @@ options:
     type: str
   uplink_addresses:
     description:
-      - The uplink IP addresses to give back to each network's router during a rollback, keyed by network name. You do not normally write
-        this option yourself, because the RV(previous) return value includes it.
-      - A router gets its previous addresses back if they are free and within the uplink's ranges.
+      - A dictionary that maps network names to the IP addresses that their routers had on the uplink. A rollback uses it to restore those
+        addresses.
+      - You do not normally write this option yourself. The module generates it as part of RV(previous).
+      - An address is restored only if it is free and within the uplink's ranges.
     type: dict
   nic_addresses:
     description:
-      - The IPv4 address to give back to each NIC during a rollback, keyed by logical switch port name. You do not normally write this
-        option yourself, because the RV(previous) return value includes it.
-      - A NIC gets its previous address back if the address is free and within the network's subnet and DHCP ranges.
+      - A dictionary that maps the logical switch port names of NICs to their previous IPv4 addresses. A rollback uses it to restore those
+        addresses.
+      - You do not normally write this option yourself. The module generates it as part of RV(previous).
+      - An address is restored only if it is free and within the network's subnet and DHCP ranges.
     type: dict
   restore_since:
     aliases: [rollback_since]
     description:
-      - Whether to undo both the change named in O(rollback) and every saved change that is newer, in one transaction. The preferred name of
-        this option is C(rollback_since).
+      - Whether a rollback also undoes all backed-up changes that were made after the change named in O(rollback). All changes are undone in
+        one transaction.
     type: bool
     default: false
   graph:

@@ -50,9 +50,9 @@ options:
     default: false
   document_only:
     description:
-      - Whether to return only the network configuration that is stored in the database (RV(document)) and the list of OVN components that
-        are still applying a change (RV(pending)).
-      - V(true) is much faster, because the module does not check the database for manual changes.
+      - Whether to skip checking the database for manual changes, which makes the module much faster.
+      - With V(true), only two values are returned. RV(document) is the stored network configuration, and RV(pending) lists the OVN
+        components that are still applying a change.
     type: bool
     default: false
   sb_connection:

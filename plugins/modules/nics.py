@@ -22,6 +22,13 @@ requirements:
 notes:
   - OVN 26.03.1 and earlier can lose track of an interface after one of its nested NICs is removed. With O(wait=true), the module therefore
     makes ovn-controller process the interfaces again if they are still down after a few seconds.
+  - If O(nics[].netns) is a plain container name or ID, the module finds the container through its cgroup, without contacting a daemon.
+  - With O(nics[].type=nested), the module creates no host interface. It deletes any host interface that an earlier run created for the NIC.
+  - With O(nics[].type=representor), the network adapter must be in switchdev mode, and you must pass the virtual function to the instance
+    yourself.
+  - With O(nics[].type=link), the interface is attached again each time the instance starts. With the userspace datapath, it is attached
+    only the first time.
+  - The host-side interface gets an MTU that is at least as large as both O(nics[].mtu) and the MTU of the integration bridge.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -44,15 +51,13 @@ options:
         required: true
       type:
         description:
-          - The type of interface that connects the instance (a container or virtual machine) to the OVN integration bridge.
-          - V(veth) creates a veth pair with one end in the network namespace O(nics[].netns), for a container.
-          - V(tap) creates the TAP device O(nics[].name), for a virtual machine. A systemd unit recreates the device at boot.
-          - V(nested) sends the traffic through another NIC (the parent), on which the instance must create a VLAN interface. The module
-            creates no host interface, and removes one left by an earlier run.
-          - V(representor) attaches the representor of an SR-IOV virtual function on a network adapter in switchdev mode. You must pass the
-            virtual function to the instance separately. This type has not been tested on real hardware.
-          - V(link) attaches the host interface O(nics[].name), which a tool such as LXC, Incus or systemd-nspawn creates each time the
-            instance starts. The interface is attached whenever it appears. With the userspace datapath, it is attached only the first time.
+          - The type of interface that connects the container or virtual machine to OVN.
+          - V(veth) creates a veth pair for a container, with one end in the network namespace O(nics[].netns).
+          - V(tap) creates the TAP device O(nics[].name) for a virtual machine. A systemd unit recreates the device at boot.
+          - V(nested) uses a VLAN interface that you create inside the instance, on top of another NIC.
+          - V(representor) attaches the host-side interface (representor) of an SR-IOV virtual function. This type is untested on real
+            hardware.
+          - V(link) attaches the host interface O(nics[].name), which a container manager such as LXC, Incus or systemd-nspawn creates.
         type: str
         choices: [veth, tap, nested, representor, link]
         default: veth
@@ -65,11 +70,11 @@ options:
         type: str
       netns:
         description:
-          - The network namespace of the container, as an C(ip netns) name, a file path, a process ID or a container reference. Required
-            with O(nics[].state=present) and O(nics[].type=veth).
-          - Reference a Podman, Docker, containerd or CRI-O container by its ID (the first twelve characters are enough), and an LXC, LXD,
-            Incus or systemd-nspawn container by its name. The module finds the container through its cgroup, without contacting a daemon.
-          - You can also reference a Podman or Docker container as C(podman:NAME) or C(docker:NAME).
+          - The network namespace of the container. Required with O(nics[].state=present) and O(nics[].type=veth).
+          - Specify an C(ip netns) name, a file path or a process ID, or identify the container in one of the following ways.
+          - For Podman or Docker, use C(podman:NAME) or C(docker:NAME).
+          - For LXC, LXD, Incus or systemd-nspawn, use the container name.
+          - For containerd or CRI-O, use at least the first twelve characters of the container ID. IDs also work for Podman and Docker.
         type: str
       persistent:
         description:
@@ -93,8 +98,7 @@ options:
       mtu:
         description:
           - The MTU of the interface inside the container or virtual machine.
-          - The MTU of the host-side interface is never lower than this value or the MTU of the integration bridge.
-          - A virtual machine gets its MTU from the hypervisor, see RV(nics[].host_mtu).
+          - For a virtual machine, you must also pass the returned RV(nics[].host_mtu) to the hypervisor.
         type: int
       multi_queue:
         description:

@@ -26,6 +26,12 @@ notes:
   - A rollback fails without changing anything if a row that it must recreate is invalid or references a row that no longer exists.
   - A rollback does not restore VLAN IDs that OVN allocated, the unused names of C(Gateway_Chassis) rows, or the original formatting of
     values that other tools wrote. It also does not restore references in rows that belong to other systems.
+  - In new playbooks, use the alias O(rollback) instead of O(restore).
+  - A percentage in O(max_deletes) is relative to the rows that have the task's O(owner) label plus the child rows of the objects in
+    O(topology).
+  - O(state=replaced) and O(state=overridden) never delete unlisted rows of another owner or another system. They also keep the rows that
+    M(overlay.ovn.networks) and the related network modules manage, including gateway chassis, and the dictionary keys that OVN or this
+    collection maintains.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -64,13 +70,10 @@ options:
     description:
       - How the objects in O(topology) are applied to the database.
       - V(merged) creates missing objects and updates the specified options. Everything else is kept.
-      - V(replaced) makes each listed object match the task exactly. Omitted options are cleared, and unlisted child objects are deleted,
-        including those without an owner, such as manually created ports.
-      - V(overridden) makes each listed object match the task exactly, and deletes every other row that belongs to O(owner).
+      - V(replaced) makes each listed object match the task exactly. It clears omitted options and deletes unlisted child objects, such as
+        ports, even if they were created by hand.
+      - V(overridden) makes each listed object match the task exactly, and deletes all unlisted objects that have the task's O(owner) label.
       - V(absent) deletes each listed object and its children. Options that do not identify the object are ignored.
-      - V(replaced) and V(overridden) never delete unlisted rows that belong to another owner, to another system, or to
-        M(overlay.ovn.networks) and the related network modules (including their gateway chassis). Dictionary keys that OVN or this
-        collection maintains are also kept.
     type: str
     choices:
       - merged
@@ -88,9 +91,8 @@ options:
     default: false
   max_deletes:
     description:
-      - The maximum number of rows that O(state=replaced) or O(state=overridden) may delete because the task does not list them. Use a
-        number such as V(10) or a percentage such as V(20%).
-      - A percentage is relative to all rows of O(owner) together with the child rows of the listed objects.
+      - A safety limit on the number of unlisted database rows that O(state=replaced) or O(state=overridden) may delete. Use a count such as
+        V(10) or a percentage such as V(20%).
       - If the limit would be exceeded, the task fails without changing anything. By default, there is no limit.
     type: str
   ignore:
@@ -106,10 +108,9 @@ options:
     default: false
   backup:
     description:
-      - Whether to save the previous configuration in a backup file (undo record), so that you can undo the change with O(rollback). The
-        file is written on the host that runs the task.
-      - The file has the previous values of the changed rows, in the format of O(topology). Rows that the task creates are recorded as
-        absent, so a rollback deletes them.
+      - Whether to save the previous configuration in a backup file, so that you can undo the change with O(rollback).
+      - The file is written on the host that runs the task, in the format of O(topology).
+      - A rollback restores the database rows that the task changed and deletes the rows that it created.
     type: bool
     default: false
   return_previous:
@@ -135,7 +136,7 @@ options:
   restore:
     aliases: [rollback]
     description:
-      - The change to undo, which an earlier task must have made with O(backup) enabled. The preferred name of this option is C(rollback).
+      - Rolls back a change that an earlier task made with O(backup) enabled.
       - Use V(last) for the most recent change, or the name of a backup file in O(backup_dir). If the file does not exist, the error message
         lists the available files.
       - A rollback ignores O(topology), O(state), O(owner) and O(adopt).

@@ -23,10 +23,10 @@ extends_documentation_fragment:
 options:
   owner:
     description:
-      - Export only the rows that have this owner in C(external_ids:overlay_owner), together with their parent rows. By default, all rows
-        are exported.
-      - If you set this option, do not pass the result to M(overlay.ovn.topology) with C(state=replaced). That task would delete the child
-        rows that are missing from the export.
+      - Export only the objects that were created with this C(owner) label (C(external_ids:overlay_owner)). Their parents, such as the
+        switch of a port, are included. By default, all objects are exported.
+      - Do not apply such a partial export with C(state=replaced) in M(overlay.ovn.topology). That would delete the ports and other child
+        objects that the export omits.
     type: str
   objects:
     description:

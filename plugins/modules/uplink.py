@@ -40,6 +40,7 @@ notes:
     bridge's MTU does not drop.
   - If the parent has VLAN interfaces, O(mtu) must not be lower than their MTU, because lowering the parent's MTU would lower theirs too.
   - Internal ports of O(bridge) that have no explicit MTU use the smallest MTU of the bridge's ports.
+  - A bridge in the host's own network configuration keeps the host reachable after a reboot, even if Open vSwitch or this module fails.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -57,9 +58,11 @@ options:
   type:
     description:
       - The expected type of the parent interface. The task fails if the parent has a different type.
-      - V(auto) detects the type. A Linux bridge is V(native_bridge), an Open vSwitch bridge without O(vlan) is V(ovs_bridge), and any other
-        parent is V(physical).
-      - V(physical) together with O(vlan) accepts any type of parent, because OVN uses the VLAN interface on top of it.
+      - V(auto) detects the type.
+      - V(native_bridge) is a Linux bridge.
+      - V(ovs_bridge) is an Open vSwitch bridge that is used without O(vlan).
+      - V(physical) is any other interface. If O(vlan) is set, V(physical) also accepts a bridge, and OVN uses a VLAN interface on top of
+        that bridge.
     type: str
     choices:
       - auto
@@ -110,11 +113,10 @@ options:
       - netdev
   migrate_address:
     description:
-      - Whether to move the host's IP addresses from the parent interface to the bridge. Only V(false) is supported, so a physical interface
-        with IP addresses is rejected.
-      - To share an interface between the host and OVN, create a bridge with that interface and its addresses in the host's network
-        configuration, and use the bridge as O(parent). The host then remains reachable after a reboot even if Open vSwitch or this module
-        fails.
+      - Must be V(false), because the module cannot move the host's IP addresses from the parent interface to a bridge. A physical interface
+        that has IP addresses is rejected.
+      - To share an interface between the host and OVN, first put the interface and its addresses on a bridge in the host's network
+        configuration. Then use that bridge as O(parent).
     type: bool
     default: false
   force:
