@@ -36,9 +36,10 @@ on this page. For equivalent commands and configuration keys, see :ref:`ansible_
 METHOD = """\
 ``make oracle`` replays recorded LXD and Incus commands through the collection. After each step, the tests compare the columns, names and
 references of all northbound rows with the recording, and check that repeating the step changes nothing. For uplinks, the tests also
-compare the host's bridges, ports, interfaces and bridge mappings. The table counts the cases in ``tests/oracle/recordings``.
+compare the host's bridges, ports, interfaces and bridge mappings.
+The following table shows the number of recorded test cases in ``tests/oracle/recordings``.
 
-The VLAN cases were recorded with veth interfaces in place of VLAN interfaces.
+The test cases for VLANs were recorded with veth interfaces in place of VLAN interfaces.
 """
 # The subjects of the recorded cases, by the first digit of their names.
 SUBJECTS = {
