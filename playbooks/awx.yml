@@ -134,7 +134,7 @@
       loop_control:
         label: "{{ item.identifier }}"
 
-    - name: Create the job nodes of the AWX workflow and link all its nodes
+    - name: Add the jobs to the AWX workflow and define their order
       awx.awx.workflow_job_template_node:
         workflow_job_template: OVN change
         organization: "{{ organization }}"

@@ -26,7 +26,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Select the database cluster members with the most recent data
+    - name: Select the database cluster members that have the most recent data
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: recover

@@ -79,7 +79,7 @@
           ansible.builtin.import_role:
             name: overlay.ovn.chassis
 
-- name: Clean up the southbound database
+- name: Remove the decommissioned hosts from the southbound database
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   any_errors_fatal: true

@@ -61,7 +61,7 @@
       any_errors_fatal: true
       when: ovn_evacuate_services | default('keep') == 'stop'
 
-    - name: Verify that no instance still needs ovn-controller on the host
+    - name: Check that stopping ovn-controller would not disconnect any instance
       ansible.builtin.include_role:
         name: overlay.ovn.network
         tasks_from: staying

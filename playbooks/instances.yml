@@ -33,7 +33,7 @@
         name: overlay.ovn.preflight
       run_once: true
 
-    - name: Limit the run to the instances in the variable ovn_only and their hosts
+    - name: Limit the run to the instances named in the variable ovn_only
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: only

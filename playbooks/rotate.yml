@@ -35,7 +35,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Replace the keys and certificates
+    - name: Replace the TLS keys and certificates
       ansible.builtin.import_role:
         name: overlay.ovn.pki
         tasks_from: rotate

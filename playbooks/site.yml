@@ -52,7 +52,7 @@
 
 # A play in which the survey found no work has no hosts. Otherwise it has its whole group, because Ansible ends the playbook when all
 # hosts of a play fail, and one failed host must not stop the others.
-- name: Verify that chassis will keep their database connection
+- name: Verify that every chassis will stay connected to the database
   hosts: >-
     {{ '!all' if hostvars.localhost.__survey_plan.idle.central | default(false)
        else [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')] }}
@@ -113,7 +113,7 @@
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
 
-    - name: Configure the chassis that differ from the inventory
+    - name: Configure each chassis whose settings differ from the inventory
       ansible.builtin.include_role:
         name: overlay.ovn.chassis
       when: inventory_hostname in hostvars.localhost.__survey_plan.hosts.chassis
@@ -128,7 +128,7 @@
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
 
-    - name: Configure the gateway hosts that differ from the inventory
+    - name: Configure each gateway host whose uplinks differ from the inventory
       ansible.builtin.include_role:
         name: overlay.ovn.uplink
       when: inventory_hostname in hostvars.localhost.__survey_plan.hosts.uplink
@@ -145,7 +145,7 @@
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
 
-    - name: Find NICs to delete because they are no longer in the inventory
+    - name: Find NICs that were removed from the inventory and must be deleted
       ansible.builtin.include_role:
         name: overlay.ovn.network
         tasks_from: plan_prune
@@ -194,18 +194,18 @@
         __instance_nic_told_later: true
         __instance_nic_hosts: "{{ hostvars.localhost.__survey_plan.hosts.instance_nic }}"
 
-- name: Remove former gateways and deleted uplinks
+- name: Remove obsolete gateways and uplinks
   hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.removal | default(false) else ovn_chassis_group | default('ovn_chassis') }}"
   tags: [uplinks, networks]
   gather_facts: false
   tasks:
-    - name: Skip the cleanup if the host is evacuated or the tags exclude uplinks or networks
+    - name: Skip the gateway cleanup if the host is evacuated or a required tag is not selected
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated or __common_run_tags | intersect(['uplinks', 'networks']) | length == 1
 
     - name: Remove former gateways from HA chassis groups and delete obsolete uplinks
       block:
-        - name: Remove former gateways and deleted uplinks from the northbound database
+        - name: Remove obsolete gateways and uplinks from the northbound database
           ansible.builtin.import_role:
             name: overlay.ovn.network
             tasks_from: left
@@ -230,7 +230,7 @@
   gather_facts: false
   tasks:
     # In a run without tags the play before has named them.
-    - name: Skip hosts that are evacuated or have already reported NIC failures
+    - name: Skip the NIC failure report if it was already shown or the host is evacuated
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated or __common_run_tags == ['all']
 
@@ -245,7 +245,7 @@
   gather_facts: false
   tags: [central, chassis, uplinks, networks, nics]
   tasks:
-    - name: Publish the summary of changes to AWX as the artifact ovn_plan
+    - name: Publish the summary of changes as an AWX job artifact
       ansible.builtin.set_stats:
         data:
           ovn_plan: >-
@@ -267,7 +267,7 @@
   tags: [networks, nics]
   gather_facts: false
   tasks:
-    - name: Verify the reachability rules in ovn_expectations
+    - name: Run the reachability tests defined in the variable ovn_expectations
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: expect

@@ -61,9 +61,9 @@ argument_specs:
         description:
           - Additional command-line options for C(ovn-ctl), which starts the databases and ovn-northd. See ovn-ctl(8). An option must not
             contain whitespace or quotes, or change a database port.
-          - Without TLS, C(--db-nb-create-insecure-remote=no) and C(--db-sb-create-insecure-remote=no) disable the default listener of a
-            database, and the role does not wait for that database. Configure its listeners with M(overlay.ovn.nb_connection) or C(ovn-sbctl
-            set-connection).
+          - If TLS is disabled, you can turn off the default TCP listener of a database with C(--db-nb-create-insecure-remote=no) or
+            C(--db-sb-create-insecure-remote=no). The role then does not wait for that database to accept connections. Add your own listener
+            with M(overlay.ovn.nb_connection) or C(ovn-sbctl set-connection).
         type: list
         elements: str
         default: []
@@ -71,17 +71,17 @@ argument_specs:
         description:
           - Whether connections to the OVN databases use TLS, with certificates from the P(overlay.ovn.pki#role) role.
           - Without TLS, anyone who can reach the database ports controls the networks.
-          - The default applies only to new deployments. If this variable is not set, an existing deployment keeps its current protocol, and
-            a warning is shown if that is plain TCP.
+          - If this variable is not set, a new deployment uses TLS and an existing deployment keeps its current protocol. A warning is shown
+            if the deployment stays on plain TCP.
         type: bool
         default: true
       ovn_rbac:
         description:
-          - Whether the southbound database uses role-based access control (RBAC) to limit each chassis to its own rows. Requires TLS.
-          - Disable RBAC if you monitor routes with BFD on OVN 24.03 or later. Also disable it if you use dynamic route learning on a
-            release before OVN 25.03.2 or, in the 25.09 series, before 25.09.1. Without RBAC, TLS stays enabled, but any chassis certificate
-            can modify the whole southbound database.
-          - Changing this variable briefly disconnects ovn-controller from the database. Existing flows keep forwarding traffic.
+          - Whether to enable role-based access control (RBAC), so that each chassis can modify only its own rows in the southbound
+            database. RBAC requires TLS. Without RBAC, TLS stays enabled, but any chassis can modify the whole database.
+          - Disable RBAC if you monitor routes with BFD on OVN 24.03 or later. Dynamic route learning also needs RBAC disabled on OVN
+            25.09.0 and on releases before 25.03.2.
+          - Changing this variable briefly disconnects ovn-controller from the database, but existing flows keep forwarding traffic.
         type: bool
         default: true
       ovn_distribution:
@@ -99,8 +99,8 @@ argument_specs:
         description:
           - Whether the role starts and stops the Open vSwitch and OVN services on the host. Set it to V(false) if another tool manages
             these services.
-          - With V(false), the role does not reconfigure the databases on a central host. On a chassis host, the settings from the inventory
-            are still applied, but removing the chassis does not delete them.
+          - With V(false), the role does not reconfigure the OVN databases. Chassis settings are still applied, but they stay on the host
+            when you remove the chassis.
         type: bool
         default: true
       ovn_service_user:
@@ -134,7 +134,7 @@ argument_specs:
       ovn_state:
         description:
           - Whether the role creates its configuration (V(present)) or deletes it (V(absent)).
-          - Set this variable for a single run, as the C(teardown) playbook does. Do not set it in the inventory.
+          - Set this variable only for a single run, never in the inventory.
         type: str
         choices:
           - present
@@ -172,8 +172,8 @@ argument_specs:
         description:
           - Whether connections to the OVN databases use TLS, with certificates from the P(overlay.ovn.pki#role) role.
           - Without TLS, anyone who can reach the database ports controls the networks.
-          - The default applies only to new deployments. If this variable is not set, an existing deployment keeps its current protocol, and
-            a warning is shown if that is plain TCP.
+          - If this variable is not set, a new deployment uses TLS and an existing deployment keeps its current protocol. A warning is shown
+            if the deployment stays on plain TCP.
         type: bool
         default: true
   remove:
@@ -232,12 +232,12 @@ argument_specs:
       ovn_central_backup_dir: *backup_dir
       ovn_restore_backup:
         description:
-          - Name of the database backup to restore. V(last) selects the newest backup that is named by its timestamp. If this variable is
-            not set, the available backups are listed.
+          - Name of the database backup to restore. V(last) selects the newest backup, ignoring backups that were given a custom name. If
+            this variable is not set, the available backups are listed.
         type: raw
       ovn_restore:
         description:
-          - Name of the database backup to restore. This is an alias of O(ovn_restore_backup), and is ignored if that variable is set.
+          - Name of the database backup to restore. This is an alias of O(ovn_restore_backup), which takes precedence if both are set.
         type: raw
       ovn_restore_host:
         description:
@@ -250,7 +250,8 @@ argument_specs:
         default: false
       ovn_central_confirm: &confirm
         description:
-          - Confirm that the OVN databases may be replaced. Without confirmation, the run reports which data would be lost and then fails.
+          - Set this variable to V(true) to allow a restore or recovery to overwrite the OVN databases. Without confirmation, the run
+            reports which data would be lost and then fails.
           - Pass this variable with C(-e) for a single run.
         type: bool
         default: false

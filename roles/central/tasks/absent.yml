@@ -21,7 +21,7 @@
     label: "{{ item.name }}"
   when: not __common_central_lacks and (__central_unit.stat.exists or not __central_adds_units)
 
-- name: Delete the database files, the ovn-ctl options and the central host's certificate
+- name: Delete the OVN databases, service options and certificate from the central host
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
@@ -40,7 +40,7 @@
     authorities_folder: "{{ __common_authorities }}"
   register: __central_kept
 
-- name: Delete generated CAs unless this host is the configured CA host (ovn_pki_host)
+- name: Delete the generated CAs unless the host is configured to store them
   ansible.builtin.file:
     path: "{{ __common_authorities }}/{{ item }}"
     state: absent

@@ -22,7 +22,7 @@
   run_once: true
   register: __central_previewed
 
-- name: Require the variable ovn_tls if it is unknown whether the deployment used TLS
+- name: Ask the user to set ovn_tls if the previous TLS setting cannot be detected
   ansible.builtin.fail:
     msg: >-
       ovn_tls: no central host is configured, and the backup was created without TLS listeners. Set ovn_tls: false if the chassis still

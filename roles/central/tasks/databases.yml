@@ -32,7 +32,7 @@
   loop: "{{ __central_steps | selectattr('action', 'equalto', 'alone') | map(attribute='name') }}"
 
 # Their old options may be why, and the cluster loses nothing by it.
-- name: Restart disconnected RAFT members whose ovn-ctl options changed
+- name: Restart disconnected database servers to apply new startup options
   ansible.builtin.systemd_service:
     name: "{{ __central_units[item] }}.service"
     state: restarted
@@ -63,7 +63,7 @@
   ansible.builtin.include_tasks: settle.yml
   when: not ansible_check_mode
 
-- name: Restart central services whose ovn-ctl options changed
+- name: Restart the OVN central services whose startup options changed
   ansible.builtin.include_tasks: restart.yml
   when: __central_plan.restarts | length > 0
 

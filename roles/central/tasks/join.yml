@@ -8,7 +8,7 @@
     state: started
   loop: "{{ ['OVN_Northbound', 'OVN_Southbound'] | difference(__central_joins | map(attribute='name')) }}"
 
-- name: Refresh the cluster state
+- name: Read the state of the database cluster again
   ansible.builtin.include_tasks: plan.yml
   vars:
     central_wait_for: members

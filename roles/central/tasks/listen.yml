@@ -36,7 +36,7 @@
         label: "{{ item.target }}"
       delegate_to: "{{ item.host }}"
 
-- name: Record for later plays whether the databases now use TCP or TLS
+- name: Record the current database protocol (TCP or TLS) for later plays
   ansible.builtin.set_fact:
     __common_detected: "{{ __common_site | combine({'tls': __common_tls}) }}"  # noqa: var-naming[no-role-prefix]
   delegate_to: "{{ __common_central_hosts[0] }}"

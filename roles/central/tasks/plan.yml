@@ -9,7 +9,7 @@
     __central_plan: "{{ __central_looked.results | overlay.ovn.cluster_plan(**__central_plan_arguments) }}"
   run_once: true
 
-- name: Fail if the databases cannot safely form one cluster
+- name: Fail if the planned database cluster changes are unsafe
   ansible.builtin.fail:
     # central_wait_for is set when the plan is refreshed after services were started.
     msg: >-

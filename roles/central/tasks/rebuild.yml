@@ -10,7 +10,7 @@
     common_packages: "{{ __central_packages }}"
     common_start: false
 
-- name: Verify the backup or RAFT log to restore from before stopping the databases
+- name: Check that the databases can be rebuilt before stopping them
   ansible.builtin.import_tasks: source.yml
   vars:
     central_trying: true
@@ -20,7 +20,7 @@
   when: __central_adds_units
 
 # Until all files are replaced, the role refuses to start a mixture of old and restored databases.
-- name: Record that a restore is in progress
+- name: Record that a database restore is in progress
   ansible.builtin.copy:
     content: "{{ __central_rebuild.sources[0].src | dirname | basename }}\n"
     dest: "{{ __central_restore_marker }}"
@@ -42,7 +42,7 @@
   loop: "{{ __central_rebuild.sources | rejectattr('host', 'equalto', inventory_hostname) | map(attribute='name') }}"
 
 # Should the run end here, and the host start anew: with them ovn-ctl would put the rows aside, and look for the old cluster.
-- name: Clear the ovn-ctl options on the host where the databases are rebuilt
+- name: Clear the OVN startup options before rebuilding the databases
   ansible.builtin.copy:
     content: |
       # The role overlay.ovn.central is rebuilding the databases, and reads the next line if it is interrupted.

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # central_turn: a host, and how its databases join. Where the run ends in between, the next one finds a host without a file.
-- name: Switch one RAFT member between TCP and TLS
+- name: Change the protocol (TCP or TLS) of one database cluster member
   run_once: true
   delegate_to: "{{ central_turn.host }}"
   block:

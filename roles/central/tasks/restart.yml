@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Require a healthy cluster before restarting members
+- name: Check that the database cluster is healthy before restarting its members
   ansible.builtin.assert:
     that: ansible_check_mode or __central_plan.failing | length == 0
     fail_msg: >-

@@ -6,7 +6,7 @@
   run_once: true
   delegate_to: "{{ central_turn.host }}"
   block:
-    - name: Restart the central services that need a restart
+    - name: Restart the OVN central services to apply pending changes
       ansible.builtin.systemd_service:
         name: "{{ __central_units[item] }}.service"
         state: restarted

@@ -6,7 +6,7 @@
     name: overlay.ovn.common
     tasks_from: package_facts
 
-- name: Report that ovn-controller keeps running because this role does not manage it
+- name: Report that ovn-controller is left running because service management is disabled
   ansible.builtin.debug:
     msg: ovn_manage_services is false, so ovn-controller on {{ inventory_hostname }} keeps running with its settings until you stop it.
   when: not __common_manages_services
@@ -20,7 +20,7 @@
         name: overlay.ovn.common
         tasks_from: stop_controller
 
-    - name: Remove the chassis from the Open_vSwitch database
+    - name: Remove the OVN chassis settings from the local Open vSwitch database
       overlay.ovn.chassis:
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         bridge_mappings: "{{ __chassis_settings.bridge_mappings | default(omit) }}"

@@ -46,6 +46,6 @@
   ansible.builtin.include_tasks: stale.yml
   when: __chassis_registered.stale | length > 0
 
-- name: Configure Open vSwitch bridges, bonds, patches and managers
+- name: Configure Open vSwitch bridges, bonds, patch ports and OVSDB connections
   ansible.builtin.include_tasks: bridges.yml
   when: (ovn_ovs_bridges | default([]) + ovn_ovs_bonds | default([]) + ovn_ovs_patches | default([]) + ovn_ovs_managers | default([])) != []

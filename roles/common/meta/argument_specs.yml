@@ -52,7 +52,7 @@ argument_specs:
     options:
       ovn_hosts: &hosts
         description:
-          - Inventory names of the chassis hosts to select, as a list or as a string separated by commas or newlines.
+          - Inventory names of the chassis hosts that the playbook acts on, as a list or as a string separated by commas or newlines.
         type: raw
       ovn_chassis_group: &chassis_group
         description:

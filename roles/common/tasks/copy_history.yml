@@ -10,7 +10,7 @@
   vars:
     __common_replicas: "{{ __common_central_hosts | reject('in', __common_lost + [__common_northbound_host]) | list }}"
   block:
-    - name: Export the history of network changes from the host that applied the last change
+    - name: Export the latest history of network changes
       overlay.ovn.undo_history:
         path: "{{ __common_undo_dir }}"
         export: true
@@ -27,7 +27,7 @@
       delegate_to: "{{ item }}"
       register: __common_history_copies
 
-    - name: Copy missing entries of the network change history between central hosts
+    - name: Synchronize the history of network changes between the central hosts
       overlay.ovn.undo_history:
         path: "{{ __common_undo_dir }}"
         keep: "{{ __common_undo_keep }}"

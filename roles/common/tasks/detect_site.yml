@@ -19,7 +19,7 @@
   ignore_errors: true  # noqa: ignore-errors
 
 # The variables of one fixed host are visible in every play and serial batch, also with --limit.
-- name: Record whether the databases use TLS and which central host is already set up
+- name: Record the detected TLS setting and a working central host
   ansible.builtin.set_fact:
     __common_detected: >-
       {{ __common_inspected.results | default([]) | overlay.ovn._detect_site(
@@ -29,7 +29,7 @@
   delegate_facts: true
   run_once: true
 
-- name: Record on every host of the play whether the databases use TLS
+- name: Record whether the OVN databases use TLS
   ansible.builtin.set_fact:
     __common_detected_tls: "{{ __common_site.tls }}"
   run_once: true

@@ -26,7 +26,7 @@
     ovn_instances: "{{ __common_extra.lists.ovn_instances }}"  # noqa: var-naming[no-role-prefix]
   when: __common_extra.lists.ovn_instances is defined
 
-- name: Check that no variable is set both with --extra-vars and inside ovn_extra
+- name: Fail if --extra-vars overrides resources defined in the variable ovn_extra
   ansible.builtin.assert:
     that: hostvars[__common_some_chassis][item] == __common_extra.lists[item]
     fail_msg: "{{ item }} is set with -e, which overrides its items in ovn_extra. Set it in only one of the two. Nothing was changed."

@@ -17,7 +17,7 @@
   vars:
     __common_unknown: "{{ __common_only | difference(__common_input_instances | map(attribute='name')) }}"
 
-- name: Read which hosts the NICs of the selected instances are attached to
+- name: Look up the current host of each selected instance
   ansible.builtin.import_tasks: read_site.yml
 
 - name: Select the hosts that run the instances named in the variable ovn_only
@@ -27,7 +27,7 @@
   loop: "{{ __common_assigned.nics | overlay.ovn.hosts_of_nics(__common_nic_places, __common_identities) }}"
   changed_when: false
 
-- name: Share the network configuration read from the database with the selected hosts
+- name: Store the current network configuration as facts on the selected hosts
   ansible.builtin.set_fact:
     __common_remembered: "{{ __common_remembered }}"
     __common_evacuated: "{{ __common_evacuated }}"

@@ -7,6 +7,6 @@
     name: overlay.ovn.preflight
 
 # Playbooks that use this entry point test "when: __common_evacuated". Later ones expect a list of hosts in that variable.
-- name: Enable backward compatibility for playbooks that check whether a host is evacuated
+- name: Enable the legacy format of the host evacuation status
   ansible.builtin.set_fact:
     __common_evacuated_as_flag: true

@@ -10,13 +10,13 @@
       ansible.builtin.set_fact:
         ovn_drift: "{{ __diagnostics_told.differences }}"  # noqa: var-naming[no-role-prefix]
 
-    - name: Publish the detected configuration drift for AWX workflows
+    - name: Publish the configuration drift report as an AWX job artifact
       ansible.builtin.set_stats:
         data:
           ovn_differences: "{{ ovn_drift }}"
         aggregate: false
 
-    - name: Show database rows that other systems added to this collection's networks
+    - name: Show the database rows that external tools added to the managed networks
       ansible.builtin.debug:
         msg: "{{ __diagnostics_told.others }}"
       when: __diagnostics_told.others | length > 0

@@ -33,7 +33,7 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Inspect the hosts on the packet's path
+- name: Collect diagnostics from the hosts at both ends of the traced connection
   ansible.builtin.include_tasks: explain_host.yml
   when:
     - inventory_hostname in __common_chassis_hosts
@@ -45,7 +45,7 @@
   ansible.builtin.include_tasks: last_changes.yml
   when: inventory_hostname in __common_central_hosts
 
-- name: Show the trace result and the suggested action
+- name: Show the result of the connection trace and the suggested fix
   ansible.builtin.debug:
     msg: "{{ __diagnostics_followed | overlay.ovn.explain(hostvars, __common_system_ids, __common_central_hosts) }}"
   run_once: true

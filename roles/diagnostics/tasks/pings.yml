@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Ping from the network namespaces of this host
+- name: Send test pings from the network namespace of each local instance
   ansible.builtin.command:
     argv: [ip, netns, exec, "{{ item.netns }}", ping, -n, -q, -c, "1", -W, "3", "{{ item.address }}"]
     # Skip instances that have no named network namespace.

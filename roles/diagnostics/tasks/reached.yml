@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check the reachability rules in ovn_expectations against OVN's logical flows
+- name: Run the configured reachability tests against the OVN logical flows
   overlay.ovn.reachability:
     expectations: "{{ ovn_expectations }}"
     nb_connection: "{{ __common_northbound }}"

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check whether the network configuration blocks the test pings that got no reply
+- name: Check whether the network configuration explains the failed test pings
   ansible.builtin.include_tasks: trace_pings.yml
   when: __diagnostics_failed_pings | length > 0
 
@@ -18,7 +18,7 @@
       ansible.builtin.debug:
         msg: "{{ __diagnostics_told.lines }}"
 
-    - name: Publish the detected problems for AWX workflows
+    - name: Publish the health check failures as an AWX job artifact
       ansible.builtin.set_stats:
         data:
           ovn_faults: "{{ __diagnostics_wrong }}"

@@ -25,7 +25,7 @@
   vars:
     __common_lost: "{{ __diagnostics_lost }}"
 
-- name: Check the reachability rules in the variable ovn_expectations
+- name: Run the reachability tests defined in the variable ovn_expectations
   ansible.builtin.include_tasks: reached.yml
   when: ovn_expectations | default([], true) | length > 0 and 'networks' in __diagnostics_status
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Trace the test pings that got no reply through OVN
+- name: Trace failed test pings through the OVN logical flows
   overlay.ovn.reachability:
     expectations: "{{ __diagnostics_failed_pings }}"
     nb_connection: "{{ __common_northbound }}"

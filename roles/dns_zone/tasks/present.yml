@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Require an address or key for zone transfer peers
+- name: Check that each DNS zone transfer peer has an IP address or a TSIG key
   ansible.builtin.assert:
     that: __dns_zone_strangers | length == 0
     fail_msg: >-

@@ -282,8 +282,8 @@ argument_specs:
                 default: present
       ovn_only: &only
         description:
-          - Names of the instances to process, as a list or as a string separated by commas or newlines. All other instances are left
-            unchanged.
+          - Names of the instances (containers and virtual machines) whose NICs are configured in this run, as a list or as a string
+            separated by commas or newlines. All other instances are left unchanged.
           - The C(instances) playbook requires this variable. Do not set it in the inventory.
         type: raw
       ovn_networks: &id007
@@ -319,14 +319,14 @@ argument_specs:
         default: 60
       ovn_ovs_connection:
         description:
-          - Endpoints of the host's local Open vSwitch database.
+          - Socket addresses used to connect to the host's local Open vSwitch database.
         type: list
         elements: str
         default: ["unix:/var/run/openvswitch/db.sock"]
       ovn_state: &id008
         description:
           - Whether the role creates its configuration (V(present)) or deletes it (V(absent)).
-          - Set this variable for a single run, as the C(teardown) playbook does. Do not set it in the inventory.
+          - Set this variable only for a single run, never in the inventory.
         type: str
         choices:
           - present

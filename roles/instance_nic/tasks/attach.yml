@@ -32,9 +32,9 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Finish moving NICs between hosts or networks and verify that they are attached
+- name: Complete the NIC migrations and verify that the NICs are attached
   block:
-    - name: Detach NICs that moved to another host and wait for local NICs to come up
+    - name: Detach migrated NICs from their old host and wait for the remaining NICs to come up
       overlay.ovn.nics:
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         nics: "{{ __instance_nic_served + __instance_nic_moved }}"

@@ -9,7 +9,7 @@
     - __common_northbound_missing or __common_host_missing or __instance_nic_bridge_coming
 
 # Where the role "network" was run before, it looked, and made the ports together with the networks.
-- name: Read the network configuration and the host of each NIC from the database
+- name: Read the network configuration and NIC locations from the database
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: read_document
@@ -24,7 +24,7 @@
     name: overlay.ovn.common
     tasks_from: assigned
 
-- name: Simulate the NIC changes on copies of the databases if simulation is enabled
+- name: Simulate the NIC changes on temporary copies of the OVN databases
   ansible.builtin.include_tasks: rehearse.yml
   when: __common_rehearsal_owed and not __instance_nic_by_network and not __common_northbound_missing
   run_once: true

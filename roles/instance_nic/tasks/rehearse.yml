@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Verify that the NIC changes satisfy the reachability rules in ovn_expectations
+- name: Verify that the NIC changes pass the configured reachability tests
   overlay.ovn.networks:
     network_nics: "{{ __common_nic_entries }}"
     adopt: "{{ __common_base_names | length > 0 }}"

@@ -42,21 +42,21 @@ argument_specs:
         description:
           - Path to the PEM CA certificate that is used to verify the OVN database servers. The file must be on the host that connects to
             the northbound database (C(ovn_northbound_host)).
-          - Set this path for databases that this collection did not deploy. With C(ovn_tls), the default is the file from the
+          - Set this path if OVN was deployed by another tool. If C(ovn_tls) is enabled, the default is the file installed by the
             P(overlay.ovn.pki#role) role.
         type: path
       ovn_certificate: &certificate
         description:
           - Path to the PEM client certificate that is used to connect to the OVN databases. The file must be on the host that makes the
             connection (C(ovn_northbound_host)).
-          - Set this path for databases that this collection did not deploy. With C(ovn_tls), the default is the file from the
+          - Set this path if OVN was deployed by another tool. If C(ovn_tls) is enabled, the default is the file installed by the
             P(overlay.ovn.pki#role) role.
         type: path
       ovn_private_key: &private_key
         description:
           - Path to the PEM private key of the client certificate O(ovn_certificate). The file must be on the host that connects to the
             northbound database (C(ovn_northbound_host)).
-          - Set this path for databases that this collection did not deploy. With C(ovn_tls), the default is the file from the
+          - Set this path if OVN was deployed by another tool. If C(ovn_tls) is enabled, the default is the file installed by the
             P(overlay.ovn.pki#role) role.
         type: path
       ovn_verify_host: &verify_host
@@ -79,20 +79,18 @@ argument_specs:
       ovn_networks_force:
         description:
           - Whether to allow network changes that affect resources still in use. With V(true), deleting a network also deletes its NICs,
-            forwards and peerings, even those that are not in the inventory. V(true) also lets C(ipv4_dhcp_ranges) exclude addresses that
-            NICs are using.
+            forwards and peerings, even those that are not in the inventory. You can then also shrink a network's DHCP ranges
+            (C(ipv4_dhcp_ranges)) even if NICs use the removed addresses.
           - Pass this variable with C(-e) for a single run.
         type: bool
         default: false
       ovn_prune:
         description:
-          - Whether the C(site) playbook deletes networks, NICs and other resources after you remove them from the inventory. The host
-            interfaces of NICs and uplinks are deleted too. With V(false), the resources stay active and are listed in the summary of the
-            run.
-          - Resources are deleted only if C(site) is known to have created them from the inventory, rather than from C(ovn_extra), and no
-            remaining resource depends on them. NICs on unreachable or evacuated hosts are kept. Nothing is deleted unless the run includes
-            all chassis hosts.
-          - This variable has no effect when your own playbook calls the role.
+          - Whether the C(site) playbook deletes networks, NICs and other resources after you remove them from the inventory. Their host
+            interfaces are deleted too. With V(false), the resources are only reported.
+          - Only resources that the playbook created from the inventory are deleted, which excludes those passed in the variable
+            C(ovn_extra). Resources that are still in use are kept. NICs on unreachable or evacuated hosts are also kept.
+          - This variable takes effect only when the C(site) playbook runs on all chassis hosts.
         type: bool
         default: false
       ovn_prune_max_deletes:
@@ -110,10 +108,10 @@ argument_specs:
         default: false
       ovn_prune_ignore:
         description:
-          - Resources that must not be deleted by C(ovn_prune) or reported when they are missing from the inventory. Each item is a
-            shell-style pattern that matches the resource type and name, such as V(network lab-*) or V(NIC net1 *).
-          - Normally, nothing is pruned if the databases contain a chassis that is not in the inventory. To ignore such chassis, add a
-            pattern such as V(chassis lxd-*).
+          - Resources to keep when C(ovn_prune) deletes those that are no longer in the inventory. The kept resources are not reported
+            either. Each item is a wildcard pattern for a resource type followed by a name, such as V(network lab-*) or V(NIC net1 *).
+          - As a precaution, C(ovn_prune) deletes nothing while OVN has a chassis that is not in the inventory. To exempt a chassis from
+            this check, add a pattern such as V(chassis lxd-*).
         type: list
         elements: str
         default: []
@@ -128,7 +126,7 @@ argument_specs:
         description:
           - Whether to save a history of network changes, so that the C(undo) playbook can roll them back. The history is saved on the host
             that connects to the northbound database. If that is a central host, the history is copied to the other central hosts.
-          - The default is V(true), or V(false) if C(ovn_northbound_host) is set.
+          - The history is enabled by default, unless you set C(ovn_northbound_host).
         type: bool
       ovn_undo_dir:
         description:
@@ -141,18 +139,18 @@ argument_specs:
         type: int
       ovn_backup:
         description:
-          - Whether to save a history of network changes for the C(undo) playbook. This is an alias of C(ovn_undo_history), and is ignored
-            if that variable is set. Database backups are not affected.
+          - Whether to save a history of network changes for the C(undo) playbook. This is an alias of C(ovn_undo_history), which takes
+            precedence if both are set. Despite its name, this variable does not control database backups.
         type: bool
       ovn_backup_dir:
         description:
-          - Directory that holds the history of network changes for the C(undo) playbook. This is an alias of C(ovn_undo_dir), and is
-            ignored if that variable is set. Database backups are not affected.
+          - Directory that holds the history of network changes for the C(undo) playbook. This is an alias of C(ovn_undo_dir), which takes
+            precedence if both are set. Despite its name, this variable does not control database backups.
         type: path
       ovn_backup_keep:
         description:
-          - Number of recent network changes to keep for the C(undo) playbook. This is an alias of C(ovn_undo_keep), and is ignored if that
-            variable is set. Database backups are not affected.
+          - Number of recent network changes to keep for the C(undo) playbook. This is an alias of C(ovn_undo_keep), which takes precedence
+            if both are set. Despite its name, this variable does not control database backups.
         type: int
         default: 50
       ovn_expectations:
@@ -225,15 +223,15 @@ argument_specs:
         choices: [never, warn, required]
       ovn_rehearse:
         description:
-          - Whether to simulate network changes on copies of the databases before applying them. This is an alias of C(ovn_simulate), and is
-            ignored if that variable is set.
+          - Whether to simulate network changes on copies of the databases before applying them. This is an alias of C(ovn_simulate), which
+            takes precedence if both are set.
         type: str
         choices: [never, warn, required]
         default: warn
       ovn_networks:
         description:
-          - List of the OVN networks to manage. Each item defines one network with the options of P(overlay.ovn.network#module). For LXD
-            users, the option names are those of LXD with underscores instead of dots.
+          - List of the OVN networks to manage. Each item defines one network with the options of P(overlay.ovn.network#module). If you are
+            migrating from LXD, replace the dots in its option names with underscores.
         type: raw
         default: []
         options:
@@ -601,7 +599,7 @@ argument_specs:
       ovn_network_load_balancers:
         description:
           - List of load balancers. Each item accepts C(state) and the options of P(overlay.ovn.network_load_balancer#module).
-          - Instances that are listed in C(pools) must have a NIC in the network.
+          - Each backend instance in the option C(pools) must have a NIC in the load balancer's network.
         type: raw
         default: []
       ovn_network_peers:
@@ -619,8 +617,8 @@ argument_specs:
         default: []
       ovn_uplinks:
         description:
-          - List of uplinks, which connect OVN networks to external networks. For LXD users, the option names are those of LXD with
-            underscores instead of dots.
+          - List of uplinks, which connect OVN networks to external networks. If you are migrating from LXD, replace the dots in its option
+            names with underscores.
         type: raw
         default: []
         options:
@@ -792,7 +790,7 @@ argument_specs:
       ovn_state:
         description:
           - Whether the role creates its configuration (V(present)) or deletes it (V(absent)).
-          - Set this variable for a single run, as the C(teardown) playbook does. Do not set it in the inventory.
+          - Set this variable only for a single run, never in the inventory.
         type: str
         choices:
           - present
@@ -842,14 +840,13 @@ argument_specs:
         default: false
       ovn_evacuate_ha_chassis_groups: &evacuate_ha_chassis_groups
         description:
-          - Names of additional HA chassis groups to remove the chassis from. Use this variable for groups that this collection did not
-            create.
+          - Names of HA chassis groups, created outside this collection, from which the evacuated host should also be removed.
         type: list
         elements: str
       ovn_evacuate_router_ports: &evacuate_router_ports
         description:
-          - Names of additional router ports for which the chassis should stop being a gateway (C(Gateway_Chassis)). Use this variable for
-            ports that this collection did not create.
+          - Names of logical router ports, created outside this collection, that should stop using the evacuated host as their gateway. The
+            host is removed from the C(Gateway_Chassis) list of each port.
         type: list
         elements: str
       ovn_wait_timeout: &gateway_timeout
@@ -880,7 +877,7 @@ argument_specs:
       ovn_system_id: *system_id
       ovn_networks:
         description:
-          - List of OVN networks, in the same format as for the C(main) entry point.
+          - List of the OVN networks in the deployment. Each item defines one network with the options of P(overlay.ovn.network#module).
         type: raw
         default: []
       ovn_wait_timeout: *gateway_timeout
@@ -914,7 +911,8 @@ argument_specs:
         required: true
       ovn_decommission_confirm: &decommission_confirm
         description:
-          - Confirm the permanent removal of the hosts. Without confirmation, the run only reports what would be deleted.
+          - Set this variable to V(true) to confirm that the decommissioned hosts are permanently removed from OVN. Without confirmation,
+            the run only reports what would be deleted.
         type: bool
         default: false
       ovn_evacuate_force: *evacuate_force

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # To be run when the NICs are attached: what a check run foresees is judged with the change of the networks.
-- name: Verify the reachability rules in ovn_expectations
+- name: Run the reachability tests defined in the variable ovn_expectations
   overlay.ovn.reachability:
     expectations: "{{ ovn_expectations }}"
     nb_connection: "{{ __common_northbound }}"

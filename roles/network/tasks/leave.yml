@@ -57,7 +57,7 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Verify that the chassis is not in an HA chassis group that another system manages
+- name: Fail if the chassis is still a gateway for externally managed routers
   ansible.builtin.assert:
     that: item.member_of | length == 0
     fail_msg: >-

@@ -19,7 +19,7 @@
   environment: "{{ __common_credentials }}"
 
 # No network may be on them, be it in the inventory or not. In a check run the inventory's are on them still, which will have left.
-- name: Delete uplinks whose state is absent from the northbound database
+- name: Delete the northbound database records of uplinks marked as absent
   overlay.ovn.networks:
     uplinks: "{{ __network_uplinks_gone }}"
     state: absent

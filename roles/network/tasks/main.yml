@@ -7,7 +7,7 @@
   when: __common_northbound_missing
   run_once: true
 
-- name: Read the network configuration and the host of each NIC from the database
+- name: Read the network configuration and NIC locations from the database
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: read_document

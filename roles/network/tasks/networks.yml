@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Determine which resources may be deleted if they are no longer in the inventory
+- name: Determine which network resources are eligible for automatic deletion
   ansible.builtin.set_fact:
     __network_prune: "{{ hostvars | overlay.ovn._prune_scope(__network_run) if __network_finds_orphans else {} }}"
   run_once: true

@@ -10,7 +10,7 @@
     __network_planning_prune: true
     __network_rehearsed: false
 
-- name: Record the NICs to delete because they are no longer in the inventory
+- name: Record which NICs were removed from the inventory and must be deleted
   ansible.builtin.set_fact:
     __network_pruned_nics: >-
       {{ __network_made.orphans | default([]) | selectattr('status', 'eq', 'deleted') | selectattr('chassis', 'defined')

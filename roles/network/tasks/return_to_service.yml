@@ -23,7 +23,7 @@
       {{ __common_input_networks | selectattr('network', 'defined') | rejectattr('network', 'in', __network_uplinks)
       | map(attribute='name') }}
   block:
-    - name: Remove the host as a gateway for uplinks that it no longer has
+    - name: Stop using the host as a gateway for uplinks that were removed from it
       overlay.ovn.chassis_membership:
         name: "{{ __network_system_id }}"
         state: absent

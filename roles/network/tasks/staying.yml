@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # What is on a host is what the database says: the inventory may be ahead of it.
-- name: Read the network configuration and the host of each NIC from the database
+- name: Read the network configuration and NIC locations from the database
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: read_document
 
-- name: Verify that no instance still needs ovn-controller on the host
+- name: Check that stopping ovn-controller would not disconnect any instance
   ansible.builtin.assert:
     that: __network_staying | length == 0
     fail_msg: >-

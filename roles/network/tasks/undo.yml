@@ -19,14 +19,14 @@
   vars:
     __network_silent: "{{ __common_central_hosts | difference(ansible_play_hosts) }}"
 
-- name: Show recorded network changes that are not yet copied to all central hosts
+- name: Show the network history entries that are missing on some central hosts
   ansible.builtin.debug:
     msg: "{{ __network_unreplicated | sort(reverse=true) }}"
   when:
     - ovn_undo is not defined
     - __network_unreplicated | length > 0
 
-- name: Verify that one central host has a record of every network change to roll back
+- name: Check that the change history is complete before rolling back several changes
   ansible.builtin.assert:
     that: __network_unreplicated | select('gt', ovn_undo | basename) | length == 0
     fail_msg: >-

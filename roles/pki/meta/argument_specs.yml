@@ -16,7 +16,7 @@ argument_specs:
     options: &options
       ovn_pki_host:
         description:
-          - Host that stores the certificate authorities (CAs). Defaults to the central host that already has them.
+          - Host that stores the certificate authorities (CAs). Defaults to the central host on which the CAs already exist.
           - Anyone with the CA keys can grant access to the OVN databases. If you name a host that has no CAs, the role creates new CAs
             there, and the previous CAs remain trusted.
         type: str
@@ -28,9 +28,9 @@ argument_specs:
         default: /etc/overlay-ovn/authorities
       ovn_pki_files:
         description:
-          - Paths on the host to externally issued certificates and private keys, which the role validates and installs. Set this variable
-            per host.
-          - The C(cert.pem) of the issuing CA must be in O(ovn_pki_folder). The CA's private key is not needed.
+          - Certificates and private keys to install if you issue them yourself with an external CA. Set this variable per host, with the
+            paths of the files on that host. The role validates the files first.
+          - The certificate of the external CA must be stored as C(cert.pem) under O(ovn_pki_folder). The CA's private key is not needed.
         type: dict
         options:
           central:
@@ -103,8 +103,9 @@ argument_specs:
       <<: *options
       ovn_rotate:
         description:
-          - Which TLS keys and certificates to replace. V(certificates) replaces the host keys and certificates. V(authorities) also
-            replaces the CAs, except those that you supplied, and stops trusting all previous CAs.
+          - Which TLS keys and certificates to replace. V(certificates) replaces the host keys and certificates.
+          - V(authorities) also replaces the CAs that the role generated, and the hosts stop trusting all old CAs. If you supplied your own
+            CA, replace it yourself first.
         type: str
         choices: [certificates, authorities]
         default: certificates

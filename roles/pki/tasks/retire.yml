@@ -5,7 +5,7 @@
 - name: Check that no host still uses a certificate signed by an old CA
   ansible.builtin.import_tasks: certificates.yml
   vars:
-    pki_round: verify them against the new CAs
+    pki_round: verify the certificates against the new CAs
     pki_looking: true
 
 - name: Remove the previous CAs from the trusted certificates

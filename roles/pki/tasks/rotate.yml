@@ -22,7 +22,7 @@
     quiet: true
   run_once: true
 
-- name: Check that the user supplied a new CA before rotating a user-provided CA
+- name: Require a replacement CA before rotating a user-provided CA
   ansible.builtin.assert:
     that: ovn_rotate | default('') != 'authorities' or not __pki_plan.given or __pki_plan.trusted != __pki_plan.signing
     fail_msg: >-

@@ -22,8 +22,8 @@ argument_specs:
         default: ovn_gateways
       ovn_uplinks:
         description:
-          - List of uplinks, which connect OVN networks to external networks. For LXD users, the option names are those of LXD with
-            underscores instead of dots.
+          - List of uplinks, which connect OVN networks to external networks. If you are migrating from LXD, replace the dots in its option
+            names with underscores.
         type: raw
         default: []
         options:
@@ -175,8 +175,8 @@ argument_specs:
             type: str
       ovn_networks:
         description:
-          - List of the OVN networks to manage. Each item defines one network with the options of P(overlay.ovn.network#module). For LXD
-            users, the option names are those of LXD with underscores instead of dots.
+          - List of the OVN networks to manage. Each item defines one network with the options of P(overlay.ovn.network#module). If you are
+            migrating from LXD, replace the dots in its option names with underscores.
         type: raw
         default: []
         options:

@@ -3,7 +3,7 @@
 ---
 # To be run once. What no module can see: whether the lists and the hosts of the inventory fit together, whichever hosts the run is
 # limited to. Nothing is written before this has passed.
-- name: Validate option names, types and sizes in ovn_networks and related variables
+- name: Validate the format of ovn_networks and related inventory variables
   ansible.builtin.fail:
     msg: "{{ __preflight_errors }}"
   when:
@@ -23,7 +23,7 @@
       ovn_instances: "{{ ovn_instances | default(none) }}"
       ovn_expectations: "{{ ovn_expectations | default(none) }}"
 
-- name: Find a reachable central host with OVN installed outside the hosts of this run
+- name: Find a working central host among the hosts excluded from this play
   ansible.builtin.include_tasks: central.yml
   loop: "{{ __common_central_hosts | reject('in', ansible_play_hosts_all) }}"
   loop_control:

@@ -48,7 +48,7 @@
     __survey_scope: "{{ __survey_site | combine(__survey_control) | overlay.ovn._survey_scope }}"
   run_once: true
 
-- name: Discard old results if this playbook already ran in the same Ansible run
+- name: Reset the facts left by an earlier import of the site playbook
   ansible.builtin.include_tasks: reset.yml
   when: hostvars.localhost.__survey_plan is defined
   run_once: true

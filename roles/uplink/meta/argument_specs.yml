@@ -31,8 +31,8 @@ argument_specs:
         default: ovn_gateways
       ovn_uplinks:
         description:
-          - List of uplinks, which connect OVN networks to external networks. For LXD users, the option names are those of LXD with
-            underscores instead of dots.
+          - List of uplinks, which connect OVN networks to external networks. If you are migrating from LXD, replace the dots in its option
+            names with underscores.
         type: raw
         default: []
         options:
@@ -184,14 +184,12 @@ argument_specs:
             type: str
       ovn_uplink_parents:
         description:
-          - Interface that this host uses for each uplink, if it differs from the settings in C(ovn_uplinks). Each key is the name of an
-            uplink.
-          - Each value is the name of the parent interface or bridge. To override more settings, use a dictionary with any of the keys
-            C(parent), C(type), C(vlan), C(gvrp), C(mtu) and C(bridge), as in P(overlay.ovn.uplink#module). The C(type) is detected by
-            default. A null C(vlan) or C(mtu) unsets that option on this host.
-          - The value V(none) detaches the host from the uplink. The host stops being a gateway of the uplink's networks, and its parent
-            interface is released. Removing the last gateway of a network requires C(ovn_evacuate_force=true). Anything else that uses the
-            uplink on this host, such as a switch created with M(overlay.ovn.topology), is also disconnected.
+          - Selects the interface that connects this host to each uplink. Set it for hosts whose interface differs from the one in
+            C(ovn_uplinks). Each key is an uplink name, and each value is the name of an interface or bridge.
+          - A value can also be a dictionary that overrides the options C(parent), C(type), C(vlan), C(gvrp), C(mtu) and C(bridge) of
+            P(overlay.ovn.uplink#module). The type is detected by default. Set C(vlan) or C(mtu) to null to unset it on this host.
+          - The value V(none) disconnects everything on this host from the uplink and releases the interface. The host then stops being a
+            gateway for that uplink. Removing the last gateway of a network requires C(ovn_evacuate_force=true).
         type: dict
         default: {}
       ovn_bridge_datapath_type:
@@ -206,14 +204,14 @@ argument_specs:
         default: ''
       ovn_ovs_connection:
         description:
-          - Endpoints of the host's local Open vSwitch database.
+          - Socket addresses used to connect to the host's local Open vSwitch database.
         type: list
         elements: str
         default: ["unix:/var/run/openvswitch/db.sock"]
       ovn_state:
         description:
           - Whether the role creates its configuration (V(present)) or deletes it (V(absent)).
-          - Set this variable for a single run, as the C(teardown) playbook does. Do not set it in the inventory.
+          - Set this variable only for a single run, never in the inventory.
         type: str
         choices:
           - present

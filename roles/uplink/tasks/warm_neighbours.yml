@@ -3,7 +3,7 @@
 ---
 # A router may not find its gateway before something from outside has spoken to it (canonical/lxd#11492). What answers is no matter, and
 # where the host has no way to the router there is none: then ipv4_gateway_hwaddr and ipv6_gateway_hwaddr of the uplink help.
-- name: Ping the logical routers from the uplink to populate their neighbour caches
+- name: Ping the logical routers to populate their ARP and NDP caches
   ansible.builtin.command:
     argv: "{{ ['ping', '-n', '-q', '-c', '1', '-W', '1'] + item.through + [item.address] }}"
   loop: "{{ __uplink_lessons }}"
