@@ -103,10 +103,10 @@ options:
     type: str
   label:
     description:
-      - A number, from V(0) to V(4294967295), to store in the connection tracking entries of connections that the ACL allows. V(0) means no
-        label.
+      - A numeric label that lets you trace a connection back to the ACL that allowed it. OVN stores the label in the connection tracking
+        entry. Use V(1) to V(4294967295), or V(0) for no label.
       - A label is accepted only if the ACL allows traffic (O(action=allow), O(action=allow-related)) or samples it (O(sample_new),
-        O(sample_est)). Packet samples then carry the label instead of the C(metadata) value of the sampling option.
+        O(sample_est)). If the ACL has a label, its packet samples are identified by the label instead of their C(metadata) number.
     type: int
   sample_new:
     description:
@@ -116,8 +116,8 @@ options:
     suboptions:
       metadata:
         description:
-          - A number that identifies the ACL in its packet samples (the IPFIX observation point ID), from V(1) to V(4294967295). ACLs with
-            the same number share one C(Sample) row, so they must list the same collectors.
+          - A number that identifies the ACL in its packet samples (the IPFIX observation point ID), from V(1) to V(4294967295). ACLs that
+            use the same number must also use the same sample collectors.
         type: int
       collectors:
         description:
@@ -133,8 +133,8 @@ options:
     suboptions:
       metadata:
         description:
-          - A number that identifies the ACL in its packet samples (the IPFIX observation point ID), from V(1) to V(4294967295). ACLs with
-            the same number share one C(Sample) row, so they must list the same collectors.
+          - A number that identifies the ACL in its packet samples (the IPFIX observation point ID), from V(1) to V(4294967295). ACLs that
+            use the same number must also use the same sample collectors.
         type: int
       collectors:
         description:
@@ -152,7 +152,7 @@ options:
     description:
       - Additional settings for the ACL, stored in its C(options) column. Each key is a boolean that defaults to V(false).
       - V(apply-after-lb) evaluates the ACL after load balancing, so that it matches backend addresses. Requires O(direction=from-lport).
-        The priorities of such ACLs are independent of those of other ACLs.
+        ACLs with this key are evaluated in a separate stage, with their own priority order.
       - V(log-related) also logs reply packets. Requires O(log=true) and a unique O(label).
       - V(persist-established) keeps established connections allowed when O(match) changes. Requires O(action=allow-related) and OVN 25.03
         or later.

@@ -37,8 +37,8 @@ options:
   logical_port:
     description:
       - The name of the logical router port that the BFD session runs on.
-      - The router port must already exist, unless the same M(overlay.ovn.topology) task creates it, and its router must be enabled. The
-        port cannot be deleted while a BFD session references it. These restrictions prevent a crash of ovn-northd.
+      - The port must already exist or be created by the same M(overlay.ovn.topology) task. The port's router must be enabled. The port
+        cannot be deleted while a BFD session references it. These restrictions prevent a crash of ovn-northd.
     type: str
     required: true
   dst_ip:

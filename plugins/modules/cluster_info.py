@@ -23,8 +23,8 @@ extends_documentation_fragment:
 options:
   configuration_only:
     description:
-      - Whether to return only the host's configuration (RV(configuration)) and skip the database status. The module then does not contact
-        the database servers and does not require root privileges.
+      - Whether to return only the host's OVN configuration (RV(configuration)) and skip the database status. The module then does not
+        contact the database servers and does not require root privileges.
     type: bool
     default: false
   rows:
@@ -35,14 +35,13 @@ options:
     default: false
   logs:
     description:
-      - Whether to return the position of the last RAFT log entry of clustered databases in RV(databases[].log_end). This reads the whole
-        database files.
+      - Whether to report how far the RAFT log of each clustered database has advanced, in RV(databases[].log_end). The module must read
+        each database file in full to find the last log entry.
     type: bool
     default: false
   peers:
     description:
-      - The IP addresses of other hosts for which to look up the route. The source addresses that this host uses to reach them are returned
-        in RV(sources).
+      - A list of remote IP addresses. For each one, the module returns in RV(sources) the local IP address that this host uses to reach it.
     type: list
     elements: str
     default: []
@@ -50,8 +49,8 @@ options:
     description:
       - The state that the host's database servers must reach before the module returns. The module waits for up to O(wait_timeout) seconds.
       - V(leader) waits until each running clustered server knows its RAFT leader and has caught up with it.
-      - V(members) also waits for stopped clustered servers to start.
-      - V(all) also waits for standalone database servers and ovn-northd.
+      - V(members) works like V(leader), and also waits for stopped clustered servers to start.
+      - V(all) works like V(members), and also waits for standalone database servers and ovn-northd.
     type: str
     choices: [leader, members, all]
     default: leader
@@ -63,19 +62,19 @@ options:
   options_file:
     description:
       - The file that contains the startup options of the OVN database servers and ovn-northd. If the file changed after a daemon started,
-        RV(behind) reports that the daemon needs a restart.
+        the return value RV(behind) reports that the daemon needs a restart.
     type: path
     default: /etc/default/ovn-central
   northd_options_file:
     description:
-      - The file that contains the database endpoints of ovn-northd. If the file changed after ovn-northd started, RV(behind) reports that
-        ovn-northd needs a restart.
+      - The file that contains the database endpoints of ovn-northd. If the file changed after ovn-northd started, the return value
+        RV(behind) reports that ovn-northd needs a restart.
     type: path
     default: /etc/ovn/ovn-northd-db-params.conf
   certificate_folder:
     description:
-      - The directory in which M(overlay.ovn.pki_certificate) stores the certificate of the central daemons. The module reads the directory
-        to report whether a certificate exists (RV(has_certificate)) and whether a daemon needs a restart (RV(behind)).
+      - The directory in which M(overlay.ovn.pki_certificate) stores the certificate of the OVN database servers and ovn-northd. The module
+        reads the directory to report whether a certificate exists (RV(has_certificate)) and whether a daemon needs a restart (RV(behind)).
     type: path
     default: /etc/ovn/pki/central
 notes:

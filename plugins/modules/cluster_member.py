@@ -37,7 +37,7 @@ options:
   remotes:
     description:
       - The RAFT addresses of existing members of the cluster to join.
-      - If the list is empty, a new cluster is bootstrapped with the contents of the host's standalone database.
+      - To create a new cluster, leave the list empty. The new cluster starts with the data of the host's standalone database.
     type: list
     elements: str
     default: []
@@ -47,8 +47,8 @@ options:
     type: str
   discard:
     description:
-      - The RAFT server ID that this host had before it was removed from the cluster. If the local database file still has this ID, the
-        module replaces the file, and the host rejoins as a new member.
+      - Lets a host that was removed from the RAFT cluster join again. Set the option to the host's old RAFT server ID. If the local
+        database file still has this ID, the module replaces the file, and the host rejoins as a new member.
     type: str
   election_timer:
     description:
@@ -72,7 +72,7 @@ options:
     default: present
   server_id:
     description:
-      - With O(state=absent), the server ID of the member to remove, in full or as its first four characters.
+      - The RAFT server ID of the cluster member that O(state=absent) removes. Use the full ID or its first four characters.
       - The module waits until the member is removed, which requires the cluster to have a quorum.
     type: str
   force:

@@ -35,15 +35,18 @@ options:
     description:
       - A dictionary that maps control plane packet types to the names of the meters that rate-limit them. Packet types without a meter are
         not limited.
-      - V(arp) limits ARP packets that are used to learn neighbours. V(arp-resolve) limits packets whose next hop must be resolved with ARP.
-      - V(nd-na) and V(nd-ns) limit IPv6 neighbour advertisements and solicitations that are used to learn neighbours. V(nd-ns-resolve)
-        limits packets whose IPv6 next hop must be resolved. V(nd-ra-opts) limits router solicitations.
-      - V(dhcpv4-opts), V(dhcpv6-opts) and V(dns) limit the DHCP and DNS requests that OVN answers. V(dhcpv4-relay) limits relayed DHCP
-        requests (OVN 25.09 or later).
-      - V(icmp4-error), V(icmp6-error) and V(tcp-reset) limit packets that OVN answers with an ICMP error or a TCP reset. V(reject) limits
-        packets that an ACL or load balancer rejects.
-      - V(bfd) limits BFD packets, and V(igmp) limits IGMP and MLD packets. V(event-elb) limits events from load balancers without backends.
-        V(svc-monitor) limits health check replies (OVN 23.09 or later).
+      - V(arp) limits ARP packets that are used to learn neighbours.
+      - V(arp-resolve) limits packets whose next hop must be resolved with ARP.
+      - V(nd-na) and V(nd-ns) limit IPv6 neighbour advertisements and solicitations that are used to learn neighbours.
+      - V(nd-ns-resolve) limits packets whose IPv6 next hop must be resolved.
+      - V(nd-ra-opts) limits router solicitations.
+      - V(dhcpv4-opts), V(dhcpv6-opts) and V(dns) limit the DHCP and DNS requests that OVN answers.
+      - V(dhcpv4-relay) limits relayed DHCP requests (OVN 25.09 or later).
+      - V(icmp4-error), V(icmp6-error) and V(tcp-reset) limit packets that OVN answers with an ICMP error or a TCP reset.
+      - V(reject) limits packets that an ACL or load balancer rejects.
+      - V(bfd) limits BFD packets, and V(igmp) limits IGMP and MLD packets.
+      - V(event-elb) limits events from load balancers without backends.
+      - V(svc-monitor) limits health check replies (OVN 23.09 or later).
       - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:

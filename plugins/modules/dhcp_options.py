@@ -40,19 +40,21 @@ options:
       - The DHCP options that OVN sends to clients.
       - DHCPv4 requires V(server_id) (an IP address), V(server_mac) (a MAC address) and V(lease_time) (seconds). Most networks also need
         V(router). DHCPv6 requires V(server_id) (a MAC address).
-      - If a required key is missing, OVN does not answer DHCP requests. The module then warns, or fails with O(strict=true).
+      - If a required key is missing, OVN does not answer DHCP requests. The module warns about a missing key, or fails if O(strict=true).
       - The DHCPv4 keys V(router), V(dns_server), V(ntp_server), V(log_server), V(lpr_server), V(swap_server), V(policy_filter),
         V(router_solicitation), V(nis_server), V(netbios_name_server) and V(tftp_server_address) take one or more IP addresses. Write
-        multiple addresses as a YAML list or as V({10.0.0.1, 10.0.0.2}). V(netmask), V(next_server) and V(broadcast_address) take one
-        address.
+        multiple addresses as a YAML list or as V({10.0.0.1, 10.0.0.2}).
+      - V(netmask), V(next_server) and V(broadcast_address) take one address.
       - The DHCPv4 keys V(classless_static_route) and V(ms_classless_static_route) take pairs of a destination and a next hop, as a YAML
         list or as V({10.1.0.0/16,10.0.0.254, 0.0.0.0/0,10.0.0.1}).
-      - The DHCPv4 key V(mtu) takes V(68) to V(65535) bytes. V(T1), V(T2), V(arp_cache_timeout) and V(tcp_keepalive_interval) are in
-        seconds. V(default_ttl), V(tcp_ttl) and V(netbios_node_type) take V(0) to V(255). V(ip_forward_enable), V(router_discovery) and
-        V(ethernet_encap) take V(0) or V(1).
+      - The DHCPv4 key V(mtu) takes V(68) to V(65535) bytes.
+      - V(T1), V(T2), V(arp_cache_timeout) and V(tcp_keepalive_interval) are in seconds.
+      - V(default_ttl), V(tcp_ttl) and V(netbios_node_type) take V(0) to V(255).
+      - V(ip_forward_enable), V(router_discovery) and V(ethernet_encap) take V(0) or V(1).
       - The DHCPv4 keys V(domain_name), V(hostname), V(wpad), V(bootfile_name), V(bootfile_name_alt) (for iPXE), V(path_prefix) and
-        V(tftp_server) take a string. V(domain_search_list) takes a YAML list or comma-separated domains. OVN requires double quotes around
-        strings, and the module adds them if they are missing.
+        V(tftp_server) take a string.
+      - V(domain_search_list) takes a YAML list or comma-separated domains. OVN requires double quotes around strings, and the module adds
+        them if they are missing.
       - DHCPv6 supports the keys V(dns_server), V(domain_search), V(dhcpv6_stateless) and V(fqdn) (OVN 23.09 or later). If
         V(dhcpv6_stateless) is V(true), DHCPv6 assigns no addresses.
       - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.

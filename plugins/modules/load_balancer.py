@@ -55,9 +55,9 @@ options:
       - sctp
   ip_port_mappings:
     description:
-      - The logical switch port of each backend, and the source address of its health checks.
-      - Each key is a backend IP address, and each value has the form V(PORT:ADDRESS). Put IPv6 addresses in brackets, as in the key
-        V([fd42::2]) and the value V(c1-eth0:[fd42::1]).
+      - A dictionary that tells OVN which logical switch port each backend is on, and which source address to send health check probes from.
+      - Each key is a backend IP address, and each value has the form V(PORT:ADDRESS), where C(PORT) is the name of the switch port and
+        C(ADDRESS) is the source address. Put IPv6 addresses in brackets, as in the key V([fd42::2]) and the value V(c1-eth0:[fd42::1]).
       - The source address must be an unused address in the backend's subnet, or the address of the router port on the same switch.
       - For a backend in another availability zone, use V(PORT:ADDRESS:ZONE) (OVN 26.03 or later).
       - The mappings are required for health checks and for V(distributed) in O(options). A distributed load balancer without health checks
@@ -95,8 +95,8 @@ options:
         V(reachable).
       - V(affinity_timeout) enables session affinity, which sends a client to the same backend for V(1) to V(65535) seconds. Affinity is
         disabled by default.
-      - V(template) (boolean, default V(false)) allows template variables in O(vips). V(address-family) sets the IP version of the variables
-        to V(ipv4) (the default) or V(ipv6).
+      - V(template) (boolean, default V(false)) allows template variables in O(vips).
+      - V(address-family) sets the IP version of the variables to V(ipv4) (the default) or V(ipv6).
       - V(ct_flush) (boolean, default V(false)) flushes the tracked connections of a backend when the backend is removed. Requires OVN 23.06
         or later.
       - V(use_stateless_nat) (boolean, default V(false)) uses stateless NAT on routers with multiple distributed gateway ports. Requires OVN

@@ -65,25 +65,29 @@ options:
       - V(chassis) makes the router a gateway router that is bound to the chassis with the given C(system-id). OVN then ignores the gateway
         chassis of the router's ports.
       - On a gateway router, V(dnat_force_snat_ip) and V(lb_force_snat_ip) set the source address of packets after DNAT and after load
-        balancing, respectively. Use at most one IPv4 and one IPv6 address, separated by a space. V(lb_force_snat_ip) also accepts
-        V(router_ip).
-      - V(snat-ct-zone) sets the connection tracking zone for SNAT, from V(0) to V(65535). V(ct-zone-limit) limits the number of tracked
-        connections, and V(0) means unlimited (OVN 24.09 or later). V(ct-commit-all) tracks all connections on a router that uses stateful
-        NAT (OVN 25.03 or later).
+        balancing, respectively. Use at most one IPv4 and one IPv6 address, separated by a space.
+      - V(lb_force_snat_ip) also accepts V(router_ip).
+      - V(snat-ct-zone) sets the connection tracking zone for SNAT, from V(0) to V(65535).
+      - V(ct-zone-limit) limits the number of tracked connections, and V(0) means unlimited (OVN 24.09 or later).
+      - V(ct-commit-all) tracks all connections on a router that uses stateful NAT (OVN 25.03 or later).
       - V(dynamic_neigh_routers) resolves the MAC addresses of neighbouring routers on demand instead of prepopulating them. If
         V(always_learn_from_arp_request) is V(false), the router learns new MAC bindings only from requests for its own addresses.
       - V(mac_binding_age_threshold) sets the lifetime of learned MAC bindings, as a number of seconds or as V(CIDR:SECONDS) items separated
-        by semicolons. V(disable_garp_rarp) disables gratuitous ARP and RARP announcements on the router's peer ports (OVN 26.03 or later).
+        by semicolons.
+      - V(disable_garp_rarp) disables gratuitous ARP and RARP announcements on the router's peer ports (OVN 26.03 or later).
       - V(mcast_relay) forwards multicast traffic between the switches connected to the router.
-      - V(dynamic-routing) exchanges routes with routing daemons on the chassis (OVN 25.03 or later). V(dynamic-routing-redistribute)
-        selects the routes to advertise, as a comma-separated list of V(connected), V(connected-as-host), V(static), V(nat) and V(lb).
-        V(dynamic-routing-vrf-name) sets the VRF name.
+      - V(dynamic-routing) exchanges routes with routing daemons on the chassis (OVN 25.03 or later).
+      - V(dynamic-routing-redistribute) selects the routes to advertise, as a comma-separated list of V(connected), V(connected-as-host),
+        V(static), V(nat) and V(lb).
+      - V(dynamic-routing-vrf-name) sets the VRF name.
       - V(dynamic-routing-redistribute-local-only) advertises a route only on the chassis that hosts the route's port (OVN 25.09 or later).
-        OVN 26.03 adds V(dynamic-routing-vrf-id), V(dynamic-routing-no-learning), V(dynamic-routing-v4-prefix-nexthop) and
-        V(dynamic-routing-v6-prefix-nexthop).
+      - V(dynamic-routing-vrf-id) (integer) sets the routing table ID of the VRF (OVN 26.03 or later).
+      - V(dynamic-routing-no-learning) (boolean) disables route learning (OVN 26.03 or later).
+      - V(dynamic-routing-v4-prefix-nexthop) and V(dynamic-routing-v6-prefix-nexthop) set the next-hop address of advertised IPv4 and IPv6
+        routes (OVN 26.03 or later).
       - For OVN interconnection, V(ic-route-filter-adv) and V(ic-route-filter-learn) list the comma-separated prefixes that may be
-        advertised and learned (OVN 25.09 or later). V(ic-route-deny-adv) and V(ic-route-deny-learn) list the prefixes to exclude (OVN 26.03
-        or later).
+        advertised and learned (OVN 25.09 or later).
+      - V(ic-route-deny-adv) and V(ic-route-deny-learn) list the prefixes to exclude (OVN 26.03 or later).
       - V(requested-tnl-key) requests a specific tunnel key for the router, from V(1) to V(16777215).
       - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict

@@ -76,10 +76,11 @@ options:
         V(dhcpv6_stateless) (SLAAC for addresses, DHCPv6 for other settings). Without V(address_mode), the port sends no advertisements.
       - V(send_periodic) enables unsolicited advertisements. The time between them ranges from V(min_interval) (at least V(3) seconds,
         default V(200)) to V(max_interval) (V(4) to V(1800) seconds, default V(600)).
-      - V(mtu) is the advertised MTU, at least V(1280) bytes. V(rdnss) is the address of one DNS server. V(dnssl) is a comma-separated list
-        of DNS search domains.
-      - V(router_preference) is V(HIGH), V(MEDIUM) or V(LOW). V(route_info) lists the routes to advertise, such as
-        V(HIGH-fd42:1::/48,LOW-fd42:2::/48).
+      - V(mtu) is the advertised MTU, at least V(1280) bytes.
+      - V(rdnss) is the address of one DNS server.
+      - V(dnssl) is a comma-separated list of DNS search domains.
+      - V(router_preference) is V(HIGH), V(MEDIUM) or V(LOW).
+      - V(route_info) lists the routes to advertise, such as V(HIGH-fd42:1::/48,LOW-fd42:2::/48).
       - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   options:
@@ -94,16 +95,20 @@ options:
         decide this automatically.
       - V(route_table) selects the routing table for packets that enter through the port. See M(overlay.ovn.static_route).
       - V(prefix_delegation) requests a delegated IPv6 prefix through a gateway port, and V(prefix) assigns a delegated prefix to the port.
-        V(mcast_flood) forwards all multicast traffic to the port.
+      - V(mcast_flood) forwards all multicast traffic to the port.
       - V(routing-protocols) is a comma-separated list of V(BGP) and V(BFD). OVN redirects these protocols to a routing daemon on the switch
         port named in V(routing-protocol-redirect) (OVN 24.09 or later).
       - Three keys override the router's dynamic routing settings for this port. They are V(dynamic-routing-redistribute) (OVN 25.03 or
         later), V(dynamic-routing-redistribute-local-only) (OVN 25.09 or later) and V(dynamic-routing-no-learning) (OVN 26.03 or later).
-      - V(dynamic-routing-maintain-vrf) lets ovn-controller manage the VRF. V(dynamic-routing-port-name) restricts route learning to the
-        interface of the named port.
-      - OVN interconnection uses V(ic-route-tag) and V(ic-route-filter-tag) (OVN 25.03 or later), V(ic-route-filter-adv) and
-        V(ic-route-filter-learn) (OVN 25.09 or later), and V(ic-route-deny-adv) and V(ic-route-deny-learn) (OVN 26.03 or later).
-        V(requested-chassis) binds a transit router port to a remote chassis (OVN 25.03 or later).
+      - V(dynamic-routing-maintain-vrf) lets ovn-controller manage the VRF.
+      - V(dynamic-routing-port-name) restricts route learning to the interface of the named port.
+      - V(ic-route-tag) (string) tags the routes that the port advertises through OVN interconnection (OVN 25.03 or later).
+      - V(ic-route-filter-tag) (string) stops the port from learning interconnection routes with the given tag (OVN 25.03 or later).
+      - V(ic-route-filter-adv) and V(ic-route-filter-learn) list the prefixes that interconnection may advertise and learn (OVN 25.09 or
+        later).
+      - V(ic-route-deny-adv) and V(ic-route-deny-learn) list the prefixes that interconnection must not advertise or learn (OVN 26.03 or
+        later).
+      - V(requested-chassis) binds a transit router port to a remote chassis (OVN 25.03 or later).
       - V(requested-tnl-key) requests a specific tunnel key for the port, from V(1) to V(32767).
       - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict

@@ -36,24 +36,30 @@ options:
     description:
       - Additional settings for the logical switch, stored in its C(other_config) column.
       - For dynamic address assignment, set V(subnet) to an IPv4 subnet such as V(10.0.0.0/24), and V(ipv6_prefix) to a prefix such as
-        V(fd42::). V(exclude_ips) lists addresses and ranges that OVN must not assign, such as V(10.0.0.1 10.0.0.100..10.0.0.199).
-        V(mac_only) assigns only MAC addresses.
+        V(fd42::).
+      - V(exclude_ips) lists addresses and ranges that OVN must not assign, such as V(10.0.0.1 10.0.0.100..10.0.0.199).
+      - V(mac_only) assigns only MAC addresses.
       - V(dhcp_relay_port) names the switch port that connects to a router port with a DHCP relay (OVN 24.09 or later).
-      - V(mcast_snoop) enables multicast snooping, which forwards multicast traffic only to group members. V(mcast_flood_unregistered)
-        floods traffic for groups without members. V(mcast_table_size) is the maximum number of groups (V(1) to V(32766), default V(2048)).
-        V(mcast_idle_timeout) is the lifetime of an idle group (V(15) to V(3600) seconds, default V(300)).
+      - V(mcast_snoop) enables multicast snooping, which forwards multicast traffic only to group members.
+      - V(mcast_flood_unregistered) floods traffic for groups without members.
+      - V(mcast_table_size) is the maximum number of groups (V(1) to V(32766), default V(2048)).
+      - V(mcast_idle_timeout) is the lifetime of an idle group (V(15) to V(3600) seconds, default V(300)).
       - V(mcast_querier) sends multicast membership queries from the addresses V(mcast_eth_src), V(mcast_ip4_src) and V(mcast_ip6_src).
-        V(mcast_query_interval) is the time between queries (V(1) to V(3600) seconds), and V(mcast_query_max_response) is the maximum
+      - V(mcast_query_interval) is the time between queries (V(1) to V(3600) seconds), and V(mcast_query_max_response) is the maximum
         response time (V(1) to V(10) seconds).
-      - V(fdb_age_threshold) is the lifetime of learned MAC addresses in seconds (OVN 23.09 or later). V(ct-zone-limit) is the maximum
-        number of tracked connections per port (OVN 24.09 or later). For both keys, V(0) means unlimited.
+      - V(fdb_age_threshold) is the lifetime of learned MAC addresses in seconds (OVN 23.09 or later).
+      - V(ct-zone-limit) is the maximum number of tracked connections per port (OVN 24.09 or later). For V(fdb_age_threshold) and
+        V(ct-zone-limit), V(0) means unlimited.
       - V(vlan-passthru) allows VLAN-tagged frames. If V(broadcast-arps-to-all-routers) is V(false), ARP requests for unknown addresses are
-        sent only to ports with the address C(unknown) (OVN 23.06 or later). V(enable-stateless-acl-with-lb) lets stateless ACLs work
-        together with load balancers (OVN 25.09 or later).
+        sent only to ports with the address C(unknown) (OVN 23.06 or later).
+      - V(enable-stateless-acl-with-lb) lets stateless ACLs work together with load balancers (OVN 25.09 or later).
       - V(dynamic-routing-vni) connects the switch to the EVPN domain with the given VNI, from V(0) to V(16777215) (OVN 25.09 or later).
-        Related EVPN keys are V(dynamic-routing-redistribute) (V(fdb), V(ip)) and V(dynamic-routing-fdb-prefer-local). OVN 26.03 adds
-        V(dynamic-routing-bridge-ifname), V(dynamic-routing-vxlan-ifname), V(dynamic-routing-advertise-ifname) and
-        V(dynamic-routing-arp-prefer-local).
+      - V(dynamic-routing-redistribute) selects whether EVPN advertises MAC addresses (V(fdb)), IP addresses (V(ip)) or both.
+      - V(dynamic-routing-fdb-prefer-local) (boolean) prefers OVN's own MAC table entries to those learned through EVPN.
+      - V(dynamic-routing-arp-prefer-local) (boolean) prefers OVN's own neighbour entries to those learned through EVPN (OVN 26.03 or
+        later).
+      - V(dynamic-routing-bridge-ifname), V(dynamic-routing-vxlan-ifname) and V(dynamic-routing-advertise-ifname) name the host's bridge,
+        VXLAN and advertisement interfaces for EVPN (OVN 26.03 or later).
       - V(requested-tnl-key) requests a specific tunnel key for the switch, from V(1) to V(16777215).
       - The interconnection daemon ovn-ic sets the keys V(interconn-ts) and V(ic-vxlan_mode).
       - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.

@@ -46,14 +46,16 @@ options:
   type:
     description:
       - The type of the logical switch port. An empty string, the default for a new port, means the interface of a VM or container (VIF).
-      - V(router) connects to a logical router and requires V(router-port) in O(options). V(switch) connects to the port of another logical
-        switch that is set in O(peer) (OVN 25.03 or later).
+      - V(router) connects to a logical router and requires V(router-port) in O(options).
+      - V(switch) connects to the port of another logical switch that is set in O(peer) (OVN 25.03 or later).
       - V(localnet) connects to the physical network named by V(network_name) in O(options), on every chassis that has a bridge mapping for
-        that network. V(l2gateway) connects to the physical network only on the chassis named by V(l2gateway-chassis). V(vtep) connects to a
-        hardware VTEP gateway.
-      - A V(localport) port exists on every chassis with the same address. An V(external) port represents a device outside OVN that receives
-        services such as DHCP from O(ha_chassis_group). A V(virtual) port represents a virtual IP address that moves between other ports.
-        ovn-ic creates V(remote) ports for ports in other availability zones.
+        that network.
+      - V(l2gateway) connects to the physical network only on the chassis named by V(l2gateway-chassis).
+      - V(vtep) connects to a hardware VTEP gateway.
+      - V(localport) is a port that exists on every chassis with the same address.
+      - V(external) represents a device outside OVN that receives services such as DHCP from O(ha_chassis_group).
+      - V(virtual) represents a virtual IP address that moves between other ports.
+      - V(remote) represents a port in another availability zone. The OVN interconnection daemon (ovn-ic) creates remote ports.
     type: str
     choices:
       - ""
@@ -72,8 +74,9 @@ options:
       - Each item is normally a MAC address followed by any number of IP addresses.
       - The item V(unknown) makes the port receive packets for unknown MAC addresses. The item V(router) makes a port of O(type=router) use
         the addresses of the connected router port.
-      - One item can be V(dynamic), V(dynamic IP) or V(MAC dynamic). OVN then assigns the missing addresses, using the V(subnet) or
-        V(ipv6_prefix) of the switch.
+      - To let OVN assign addresses, add one of V(dynamic) (assigns the MAC and IP addresses), V(dynamic IP) (assigns only the MAC address)
+        or V(MAC dynamic) (assigns only the IP addresses). Assigned IP addresses come from the V(subnet) or V(ipv6_prefix) setting of the
+        switch.
     type: list
     elements: str
   port_security:
@@ -94,22 +97,22 @@ options:
     type: str
   parent_name:
     description:
-      - The name of the logical switch port that carries this port's traffic in a VLAN. For a container that runs inside a VM, use the port
-        of the VM. Requires O(tag_request).
+      - The name of the parent logical switch port, for a container that runs inside a VM. Use the port of the VM, which then carries the
+        container's traffic with a VLAN tag. Requires O(tag_request).
       - Use an empty string to clear the value.
     type: str
   tag_request:
     description:
-      - The VLAN ID to request for the port, from V(0) to V(4095). With O(parent_name), the VLAN ID identifies the traffic of the nested
-        port, and V(0) lets OVN allocate an ID.
+      - The VLAN ID to request for the port, from V(0) to V(4095). For a container inside a VM (see O(parent_name)), the VLAN ID identifies
+        the container's traffic, and V(0) lets OVN allocate an ID.
       - For V(localnet) and V(l2gateway) ports, the value is the VLAN ID on the physical network.
       - OVN copies the requested ID to O(tag).
     type: int
   tag:
     description:
-      - The VLAN ID of the port, from V(1) to V(4095). The value is written directly to the C(tag) column, as OpenStack does for V(localnet)
-        ports.
-      - Set either O(tag) or O(tag_request), because OVN copies O(tag_request) to O(tag).
+      - The VLAN ID of the port, from V(1) to V(4095). Most tasks should use O(tag_request) instead. Use O(tag) to write the C(tag) column
+        directly, as OpenStack does for V(localnet) ports.
+      - Do not set both options, because OVN overwrites O(tag) with O(tag_request).
     type: int
   enabled:
     description:
@@ -177,24 +180,37 @@ options:
       - Additional settings for the logical switch port, stored in its C(options) column. The supported keys depend on O(type). Boolean keys
         take V(true) or V(false).
       - For VM and container ports, V(requested-chassis) is a comma-separated list of the chassis that may bind the port, with the main
-        chassis first. V(activation-strategy) (V(rarp), V(garp), V(na)) selects the packets that activate the port on the additional
-        chassis.
-      - V(qos_min_rate) and V(qos_max_rate) (bit/s) and V(qos_burst) (bits) shape the traffic that a VM or container sends. V(hostname) sets
-        the DHCPv4 host name. V(iface-id-ver) must match the key of the same name on the Open vSwitch interface. V(vif-plug-type) and
-        V(vif-plug-mtu-request) let OVN attach the interface.
-      - V(mcast_flood) forwards all multicast traffic to the port. V(mcast_flood_reports) forwards all multicast membership reports to the
-        port.
-      - OVN 24.09 adds the keys V(force_fdb_lookup), V(disable_garp_rarp), V(disable_arp_nd_rsp), V(ct-zone-limit) and V(pkt_clone_type)
-        (value V(mc_unknown)). OVN 26.03 adds V(lsp_learn_fdb), V(receive_multicast) and, for network functions, V(is-nf) and
-        V(nf-linked-port).
-      - For V(router) ports, V(router-port) is the name of the connected logical router port. V(arp_proxy) lists the addresses for proxy
-        ARP. V(enable_router_port_acl) enables connection tracking for ACLs on a port connected to a distributed gateway port (OVN 24.03 or
+        chassis first.
+      - V(activation-strategy) (V(rarp), V(garp), V(na)) selects the packets that activate the port on the destination chassis of a live
+        migration.
+      - V(qos_min_rate) and V(qos_max_rate) (bit/s) and V(qos_burst) (bits) shape the traffic that a VM or container sends.
+      - V(hostname) sets the DHCPv4 host name.
+      - V(iface-id-ver) must match the key of the same name on the Open vSwitch interface.
+      - V(vif-plug-type) and V(vif-plug-mtu-request) let OVN attach the interface.
+      - V(mcast_flood) forwards all multicast traffic to the port.
+      - V(mcast_flood_reports) forwards all multicast membership reports to the port.
+      - V(force_fdb_lookup) (boolean) makes a port with the address C(unknown) use learned MAC addresses instead of configured ones (OVN
+        24.09 or later).
+      - V(disable_garp_rarp) (boolean) disables gratuitous ARP and RARP announcements for the port (OVN 24.09 or later).
+      - V(disable_arp_nd_rsp) (boolean) stops OVN from answering ARP and neighbour discovery requests for the port (OVN 24.09 or later).
+      - V(ct-zone-limit) (integer) limits the number of tracked connections of the port (OVN 24.09 or later).
+      - V(pkt_clone_type), if set to V(mc_unknown), copies packets sent to the port to all ports with the address C(unknown) (OVN 24.09 or
+        later).
+      - V(lsp_learn_fdb) (boolean) controls whether OVN learns source MAC addresses on the port (OVN 26.03 or later).
+      - V(receive_multicast) (boolean) controls whether the port receives multicast traffic (OVN 26.03 or later).
+      - V(is-nf) (boolean) marks a port of a network function, and V(nf-linked-port) names the function's second port (OVN 26.03 or later).
+      - For V(router) ports, V(router-port) is the name of the connected logical router port.
+      - V(arp_proxy) lists the addresses for proxy ARP.
+      - V(enable_router_port_acl) enables connection tracking for ACLs on a port connected to a distributed gateway port (OVN 24.03 or
         later).
       - For V(router) ports, V(nat-addresses) sets the addresses to announce with gratuitous ARP. Use V(router) for all external addresses
-        of the router, or a MAC address followed by IPv4 addresses. V(exclude-lb-vips-from-garp) omits load balancer addresses, and
-        V(exclude-router-ips-from-garp) omits the router's own addresses (OVN 25.09 or later).
+        of the router, or a MAC address followed by IPv4 addresses.
+      - V(exclude-lb-vips-from-garp) omits load balancer addresses, and V(exclude-router-ips-from-garp) omits the router's own addresses
+        (OVN 25.09 or later).
       - For V(localnet) and V(l2gateway) ports, V(network_name) is the name of the physical network, and V(l2gateway-chassis) is the chassis
-        of the layer 2 gateway. V(ethtype) is the VLAN type, V(802.1q) or V(802.1ad). V(localnet_learn_fdb) enables MAC address learning.
+        of the layer 2 gateway.
+      - V(ethtype) is the VLAN type, V(802.1q) or V(802.1ad).
+      - V(localnet_learn_fdb) enables MAC address learning.
       - For V(virtual) ports, V(virtual-ip) is the virtual IP address, and V(virtual-parents) is a comma-separated list of the ports that
         may claim the address.
       - For V(vtep) ports, V(vtep-physical-switch) and V(vtep-logical-switch) name the VTEP gateway and its logical switch.

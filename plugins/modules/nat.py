@@ -55,7 +55,8 @@ options:
     required: true
   external_port_range:
     description:
-      - The range of source ports that NAT translates connections to, as V(LOW-HIGH) or a single port, from V(1) to V(65535).
+      - The source ports that NAT may assign to translated connections. Use a range (V(LOW-HIGH)) or a single port, between V(1) and
+        V(65535).
       - The range does not filter traffic. V(dnat) and V(dnat_and_snat) rules always forward every port of O(external_ip). Setting a range
         on such a rule causes a warning, or an error with O(strict=true). To forward selected ports, use M(overlay.ovn.load_balancer).
     type: str
@@ -67,7 +68,8 @@ options:
     type: str
   logical_port:
     description:
-      - The name of the logical switch port that has the address O(logical_ip). Used with O(external_mac) for distributed NAT.
+      - The name of the logical switch port that has the address O(logical_ip). Set it together with O(external_mac) to perform NAT on the
+        chassis that hosts the port (distributed NAT).
       - Use an empty string to clear the value.
     type: str
   gateway_port:

@@ -45,8 +45,8 @@ options:
         default is V(0), and OVN recommends less than V(500). Requires OVN 23.09 or later.
       - V(northd_trim_timeout) is the idle time, in milliseconds, after which ovn-northd releases unused memory. The default is V(30000).
       - V(use_parallel_build) computes logical flows in multiple threads on hosts with at least four cores.
-      - V(bfd-min-rx), V(bfd-decay-min-rx) and V(bfd-min-tx) set the BFD intervals, in milliseconds, on tunnels between chassis. V(bfd-mult)
-        sets the detection multiplier.
+      - V(bfd-min-rx), V(bfd-decay-min-rx) and V(bfd-min-tx) set the BFD intervals, in milliseconds, on tunnels between chassis.
+      - V(bfd-mult) sets the detection multiplier.
       - V(mac_binding_removal_limit) and V(fdb_removal_limit) (OVN 23.09 or later) limit how many expired MAC bindings and FDB entries are
         deleted in one transaction. The default, V(0), means unlimited.
       - V(ignore_lsp_down) (default V(true)) answers ARP requests even for logical switch ports that are down.
@@ -66,12 +66,13 @@ options:
       - V(ecmp_nexthop_monitor_enable) monitors the next hops of ECMP routes that use symmetric replies (OVN 25.03 or later).
       - V(enable_chassis_nb_cfg_update) (default V(true)) lets each chassis report which configuration it has applied (OVN 25.09 or later).
         O(wait=hv) depends on these reports.
-      - V(svc_monitor_mac) is the source MAC address of health check probes. V(svc_monitor_mac_dst), V(svc_monitor_ip) and
-        V(svc_monitor_ip_dst) are the destination MAC, source IP and destination IP addresses of network function probes (OVN 26.03 or
-        later). By default, OVN generates both MAC addresses.
-      - V(ic-route-adv) and V(ic-route-learn) advertise and learn routes through OVN interconnection. The same keys with the suffix
-        V(-default) include default routes, and with the suffix V(-lb) include load balancer routes (OVN 25.09 or later).
-        V(ic-route-denylist) (V(ic-route-blacklist) before OVN 24.09) is a comma-separated list of prefixes that are never advertised or
+      - V(svc_monitor_mac) is the source MAC address of health check probes.
+      - V(svc_monitor_mac_dst), V(svc_monitor_ip) and V(svc_monitor_ip_dst) are the destination MAC, source IP and destination IP addresses
+        of network function probes (OVN 26.03 or later). By default, OVN generates both MAC addresses.
+      - V(ic-route-adv) and V(ic-route-learn) advertise and learn routes through OVN interconnection. To include default routes, also enable
+        the key with the suffix V(-default), such as C(ic-route-adv-default). To include load balancer routes, use the suffix V(-lb) (OVN
+        25.09 or later).
+      - V(ic-route-denylist) (V(ic-route-blacklist) before OVN 24.09) is a comma-separated list of prefixes that are never advertised or
         learned.
       - ovn-northd sets the keys V(max_tunid) and V(northd_internal_version) automatically.
       - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null. Even

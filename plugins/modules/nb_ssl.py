@@ -39,8 +39,8 @@ options:
     type: path
   server_ca_cert:
     description:
-      - The path to the PEM CA certificate that is used to verify clients, on the database hosts. Sets the C(ca_cert) column. Required when
-        creating the TLS configuration.
+      - The path on the database hosts to the PEM CA certificate. The database server uses it to verify clients. Sets the C(ca_cert) column.
+        Required when creating the TLS configuration.
     type: path
   bootstrap_ca_cert:
     description:

@@ -43,8 +43,8 @@ options:
   interfaces:
     description:
       - The member interfaces of the bond, at least two. Required with O(state=present).
-      - A member must not have a routable IP address, and must not belong to a Linux bridge or bond. It must not be shared, for example with
-        a macvlan interface. The same interface must not be listed under two names.
+      - A member must not have a routable IP address, and must not belong to a Linux bridge or bond. No other interface, such as a macvlan,
+        may be built on a member. List each interface only once, even if it has alternative names.
     type: list
     elements: str
   interface_type:
@@ -53,8 +53,8 @@ options:
     type: str
   interface_options:
     description:
-      - Interface options for the bond members, by member name, such as V({"dpdk0":{"dpdk-devargs":"0000:04:00.0"}}). A PCI address cannot
-        be used as a member name.
+      - A dictionary that maps the name of each bond member to its Open vSwitch interface options, such as
+        V({"dpdk0":{"dpdk-devargs":"0000:04:00.0"}}). For a DPDK device, put the PCI address in C(dpdk-devargs), not in the member name.
       - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
   bond_mode:
@@ -96,7 +96,8 @@ options:
     type: dict
   unset:
     description:
-      - The names of the options to reset to their Open vSwitch defaults. Omitting an option does not reset it.
+      - A list of this module's options to reset to their Open vSwitch defaults. An option that you only omit from the task keeps its
+        current value.
     type: list
     elements: str
     choices:

@@ -77,7 +77,8 @@ options:
     type: dict
   unset:
     description:
-      - The names of the options to reset to their Open vSwitch defaults. Omitting an option does not reset it.
+      - A list of this module's options to reset to their Open vSwitch defaults. An option that you only omit from the task keeps its
+        current value.
     type: list
     elements: str
     choices:

@@ -27,7 +27,7 @@ extends_documentation_fragment:
 options:
   name:
     description:
-      - The name of the patch port on O(bridge).
+      - The name of the first of the two patch ports that connect the bridges. The port is created on the bridge set in O(bridge).
     type: str
     required: true
   bridge:
@@ -37,7 +37,7 @@ options:
     required: true
   peer:
     description:
-      - The name of the patch port on O(peer_bridge).
+      - The name of the second of the two patch ports that connect the bridges. The port is created on the bridge set in O(peer_bridge).
     type: str
     required: true
   peer_bridge:

@@ -31,7 +31,7 @@ options:
   names:
     description:
       - The package names or shell-style wildcard patterns to look for.
-      - On RPM systems, a name without wildcards also counts as installed if an installed package provides it.
+      - On RPM systems, a name without wildcards is also looked up in the C(Provides) tags of the installed packages.
     type: list
     elements: str
     required: true

@@ -49,15 +49,15 @@ options:
     default: false
   requests:
     description:
-      - The certificate signing requests (CSRs) to sign. Each certificate contains only the names given in this option, regardless of what
-        the CSR requests.
+      - The certificate signing requests (CSRs) to sign. The common name and subject alternative names of each certificate come from
+        O(requests[].common_name) and O(requests[].names). Names inside the CSR are ignored.
     type: list
     elements: dict
     default: []
     suboptions:
       common_name:
         description:
-          - The common name (CN) of the certificate. For a chassis, OVN requires the CN to be the system ID.
+          - The common name (CN) of the certificate. For a chassis, OVN requires the CN to be the Open vSwitch C(system-id) of the chassis.
         type: str
         required: true
       names:

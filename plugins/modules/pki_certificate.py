@@ -33,7 +33,7 @@ options:
     required: true
   common_name:
     description:
-      - The common name (CN) of the certificate. For a chassis, OVN requires the CN to be the system ID.
+      - The common name (CN) of the certificate. For a chassis, OVN requires the CN to be the Open vSwitch C(system-id) of the chassis.
     type: str
     required: true
   names:
@@ -44,12 +44,13 @@ options:
     default: []
   authority:
     description:
-      - The PEM certificates of the CAs that are accepted as issuers of the host's certificate.
+      - One or more CA certificates in PEM format. The host's certificate must be signed by one of these CAs.
     type: str
     required: true
   ca_certs:
     description:
-      - The PEM certificates of the CAs that the host trusts when it verifies peers. The default is O(authority).
+      - The PEM certificates of the CAs that the host trusts when it verifies peers. By default, the host trusts the CAs in the option
+        O(authority).
     type: list
     elements: str
     default: []

@@ -33,8 +33,9 @@ options:
     default: /etc/overlay-ovn/authorities
   endpoints:
     description:
-      - The TLS endpoints on this host to check. The task fails unless each endpoint presents the currently installed certificate of the
-        database servers (the C(central) certificate).
+      - The TLS endpoints of the OVN database servers on this host. Use the option to verify that the servers have loaded a renewed
+        certificate. The task fails if an endpoint does not present the certificate that is installed in the C(central) subdirectory of
+        O(folder).
     type: list
     elements: str
     default: []

@@ -78,7 +78,8 @@ options:
   bfd_sessions:
     description:
       - The BFD sessions that monitor the addresses in O(nexthops). See M(overlay.ovn.bfd). OVN does not use a next hop while its session is
-        down, and ignores sessions for other addresses. The list replaces the existing list. Requires OVN 24.03 or later.
+        down. A session whose peer address is not in O(nexthops) is ignored. The list replaces the existing list. Requires OVN 24.03 or
+        later.
     type: list
     elements: dict
     suboptions:

@@ -29,8 +29,8 @@ extends_documentation_fragment:
 options:
   id:
     description:
-      - The unique ID of the sample collector, from V(1) to V(255). ACLs reference the collector by this ID, which also distinguishes
-        collectors with the same O(set_id).
+      - The unique ID of the sample collector, from V(1) to V(255). ACLs reference the collector by this ID. Collectors need different IDs
+        even if they have the same O(set_id).
     type: int
     required: true
   name:

@@ -40,8 +40,9 @@ options:
       - acl-est
   id:
     description:
-      - The application ID by which collectors recognize this type of packet sample, from V(1) to V(255). OVN puts the ID in the 8 most
-        significant bits of each sample's observation domain ID. The other 24 bits identify the logical switch or router.
+      - The number that OVN adds to packet samples of the given O(type) so that an IPFIX collector can recognize them, from V(1) to V(255).
+        OVN puts the ID in the 8 most significant bits of each sample's observation domain ID. The other 24 bits identify the logical switch
+        or router.
       - Required when creating the sampling application.
     type: int
   external_ids:

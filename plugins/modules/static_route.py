@@ -71,8 +71,8 @@ options:
     type: str
   bfd:
     description:
-      - The BFD session that monitors O(nexthop). See M(overlay.ovn.bfd). The route is inactive while the session is down. OVN ignores a
-        session for any other address.
+      - The BFD session that monitors O(nexthop). See M(overlay.ovn.bfd). The route is inactive while the session is down. OVN ignores the
+        session if its peer address differs from O(nexthop).
       - If the BFD session is deleted, the route remains and is no longer monitored.
       - Use an empty dictionary to detach the BFD session from the route.
     type: dict
@@ -106,7 +106,7 @@ options:
     description:
       - Additional settings for the static route, stored in its C(options) column.
       - If V(ecmp_symmetric_reply) is V(true), a gateway router sends replies through the next hop that the connection arrived from.
-      - The interconnection daemon ovn-ic sets the key V(origin).
+      - You do not need to set V(origin). The OVN interconnection daemon (ovn-ic) sets that key on the routes that it learns.
       - Existing keys that the task does not list are kept unless O(replace=true). To remove a key, set its value to null.
     type: dict
   external_ids:

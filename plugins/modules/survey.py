@@ -35,20 +35,21 @@ options:
     suboptions:
       type:
         description:
-          - What to check on the host. Use one of the values below, or the name of a module in this collection to run that module in check
-            mode.
+          - What to check on the host. Use V(packages), V(services), V(file) or V(port), and pass the arguments in O(checks[].args).
           - V(packages) checks that the packages in the argument C(names) are installed.
           - V(services) checks that the systemd units in the argument C(units) are running. Each unit is a dictionary with the key C(name).
             Also set C(enabled) if the unit must start at boot.
           - V(file) compares the file at C(path) with the optional arguments C(content), C(mode) and C(owner).
           - V(port) checks that the address C(host) accepts TCP connections on C(port).
+          - You can also use the name of a module in this collection. The check then runs that module in check mode.
         type: str
         required: true
         choices: [packages, services, file, port, pki_info, pki_certificate, cluster_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
                   ovs_patch, ovs_manager, uplink, nics]
       args:
         description:
-          - A dictionary with the arguments of the check. For a module, these are the module's options.
+          - The arguments of the check, such as the package names for a V(packages) check. If O(checks[].type) is a module name, pass the
+            options of that module.
         type: raw
       stage:
         description:

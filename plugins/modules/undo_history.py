@@ -31,23 +31,26 @@ options:
     default: /var/lib/overlay-ovn/backups
   records:
     description:
-      - Saved network changes to copy into this host's undo history. Pass the RV(records) value that this module returned on another host.
-        Existing files are never overwritten.
+      - The saved history of network changes to import from another host, so that the changes can also be undone from this host. Run this
+        module with O(export=true) on the source host, and pass its return value RV(records) here. Existing history files are never
+        overwritten.
     type: dict
   keep:
     description:
-      - The number of saved network changes to keep in the host's undo history. The oldest are deleted after O(records) is imported.
+      - The maximum number of entries to keep in the host's saved history of network changes. The module first imports the entries in
+        O(records), then deletes the oldest entries above the limit.
     type: int
     default: 50
   export:
     description:
-      - Whether to return the host's saved history of network changes, so that it can be copied to another host. Changes that were passed in
-        O(records) are not returned.
+      - Whether to return the host's saved history of network changes, so that it can be copied to another host. The result omits the
+        history entries that the same task imports with O(records).
     type: bool
     default: false
   timeout:
     description:
-      - Has no effect. It is accepted so that C(module_defaults) can set it for all modules of this collection.
+      - This module ignores the timeout. The option exists so that you can set one timeout for all modules of this collection with
+        C(module_defaults).
     type: int
 seealso:
   - module: overlay.ovn.networks
