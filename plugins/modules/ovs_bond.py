@@ -43,7 +43,7 @@ options:
   interfaces:
     description:
       - The member interfaces of the bond, at least two. Required with O(state=present).
-      - A member must not have a routable IP address, and must not belong to a Linux bridge or bond. No other interface, such as a macvlan,
+      - A member must not have a routable IP address, and must not belong to a Linux bridge or bond. No macvlan or similar interface
         may be built on a member. List each interface only once, even if it has alternative names.
     type: list
     elements: str
