@@ -52,7 +52,7 @@ def run_database_backup(params: dict, check_mode: bool) -> dict:
             f"{name!r} is not a valid backup name. Use letters, digits, underscores, dots and hyphens, but do not begin with a dot or a hyphen."
         ))])
     if params["keep"] < 1:
-        raise InvalidInput([Fault("keep", f"{params['keep']} would delete every backup. Use 1 or more.")])
+        raise InvalidInput([Fault("keep", f"keeping {params['keep']} backups would delete every backup. Use 1 or more.")])
     backup, both = Path(params["folder"], name), [places(params, each) for each in DATABASES]
     with locked(both[0].file.parent, NONE_MADE):
         if backup.exists():
@@ -92,7 +92,7 @@ def _require_current(place: Places) -> None:
         raise Refused(f"The {place.database} server is not running on this host. Start ovn-central.", NONE_MADE)
     if status and not status.settled:
         raise Refused((
-            f"The {place.database} server has no RAFT leader, so its data may be stale. Run the playbook status to find the cause."
+            f"The {place.database} server has no RAFT leader, so its data may be stale. Run the overlay.ovn.status playbook to find the cause."
         ), NONE_MADE)
 
 
@@ -142,7 +142,7 @@ def _read_backup(path: Path, database: str, left: str = UNTOUCHED) -> list[dict]
     if len(found) < 2:
         raise Refused(f"{path} is not a usable backup: the file is truncated before its data.", left)
     if found[0].get("name") != database:
-        raise Refused(f"{path} is a backup of {found[0].get('name')}, not of {database}.", left)
+        raise Refused(f"{path} is a backup of {found[0].get('name')}, not of {database}. Specify a backup of {database}.", left)
     return found
 
 
@@ -161,7 +161,7 @@ def run_database_restore(params: dict, check_mode: bool) -> dict:
                 raise Refused(
                     f"{place.database} is running on this host or is a member of a cluster. "
                     "Restoring only this host would leave any other members with different data. "
-                    "Run the playbook central_restore to restore all hosts, or set force: true to restore only this one."
+                    "Run the overlay.ovn.central_restore playbook to restore all hosts, or set force: true to restore only this one."
                 )
             backup = aside(place)
             if not check_mode:
@@ -189,8 +189,8 @@ def _require_schema(place: Places, source: Path, convert: bool) -> None:
     if has != installed and not convert:
         raise Refused(
             f"{source} has the schema {has}, but the packages on this host have {installed}. "
-            "To convert the backup, set convert: true (-e ovn_restore_convert=true). "
-            "Tables and columns that the installed schema lacks are dropped."
+            "To convert the backup to the installed schema, set convert: true (for the playbook, -e ovn_restore_convert=true). "
+            "Conversion drops any table or column that is not in the installed schema."
         )
 
 

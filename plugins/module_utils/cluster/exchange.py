@@ -19,7 +19,7 @@ from ..errors import UNTOUCHED, Refused
 from .places import Places
 
 BECOME = "Root privileges are required: use --become (-b) or set ansible_become: true."
-STOPPED = "The database was not changed, but its server is stopped. Start it with the playbook site or with systemctl."
+STOPPED = "The database was not changed, but its server is stopped. Start it with the overlay.ovn.site playbook or with systemctl."
 
 
 @contextmanager

@@ -35,7 +35,7 @@ def _faults(site: Site) -> Iterator[str]:
         yield (
             f"{_and(site.joining)} cannot join: the cluster of {_and(site.members)} has no leader, because too few members are connected "
             "for a quorum. Start the other members and check the network between them. "
-            "If they are permanently lost, run the playbook central_recover."
+            "If they are permanently lost, run the overlay.ovn.central_recover playbook."
         )
 
 
@@ -44,11 +44,11 @@ def _of_files(site: Site) -> Iterator[str]:
     if 2 * len(spoilt) >= len(site.looks):
         yield (
             f"the RAFT logs on {_and(spoilt)} are corrupt, and the other members are too few for a quorum. "
-            "Run the playbook central_recover to rebuild the cluster from the remaining data. The most recent changes may be lost."
+            "Run the overlay.ovn.central_recover playbook to rebuild the cluster from the remaining data. The most recent changes may be lost."
         )
     for host, look in site.seen.items():
         if look["model"] == DAMAGED:
-            yield f"the database file on {host} is corrupt. Move the file away and run the playbook site to rejoin the host."
+            yield f"the database file on {host} is corrupt. Move the file away and run the overlay.ovn.site playbook to rejoin the host."
         elif host in site.members and site.host_of(look) != host:
             yield (
                 f"the server on {host} is known as {look['address']} in its cluster, but the inventory gives {site.addresses[host]}. "
@@ -68,13 +68,13 @@ def _of_clusters(site: Site) -> Iterator[str]:
         which = "; ".join(f"{name} on {_and(hosts)}" for name, hosts in clusters.items())
         yield (
             f"there are {len(clusters)} clusters: {which}. Decide which one has the correct data. "
-            "On the hosts of the other clusters, stop ovn-central and move the database file away, then run the playbook site."
+            "On the hosts of the other clusters, stop ovn-central and move the database file away, then run the overlay.ovn.site playbook."
         )
     for name, hosts in servers.items():
         if len(hosts) > 1:
             yield (
                 f"the database files on {_and(hosts)} have the same server ID, {name}. One file is a copy of another. "
-                "Move the copied file away, then run the playbook site to rejoin its host."
+                "Move the copied file away, then run the overlay.ovn.site playbook to rejoin its host."
             )
     if site.members and site.filled:
         yield (
@@ -97,11 +97,11 @@ def _of_beginnings(site: Site) -> Iterator[str]:
     if fileless:
         yield (
             f"the database files on {_and(fileless)} are missing, and the running servers hold the only copy of the data. "
-            "Do not stop them. Run the playbook backup, then central_restore."
+            "Do not stop the servers. Run the overlay.ovn.backup playbook, then the overlay.ovn.central_restore playbook."
         )
     elif len(site.filled) > 1:
         yield (
-            f"{_and(site.filled)} each have a standalone database with data, but a cluster can be bootstrapped from only one. "
+            f"{_and(site.filled)} each have a standalone database with data, and these databases cannot be merged into one cluster. "
             "Choose the host whose data you want to keep. On the other hosts, stop ovn-central and move the database file away."
         )
     elif unseen:
@@ -116,11 +116,14 @@ def _of_tls(site: Site) -> Iterator[str]:
     left_out = [host for host in site.members if host not in site.running and not all(site.admits(host, each) for each in new)]
     if site.switching and missing:
         yield (
-            f"ovn_tls switches the cluster between TCP and TLS, but this run does not reach {_and(missing)}. "
+            f"changing ovn_tls switches the cluster between TCP and TLS, but this run does not reach {_and(missing)}. "
             "All members must change together. Run the playbook without --limit when all central hosts are reachable."
         )
     elif new and site.switching and scheme(site.addresses[new[0]]) == "tcp" and not site.certified.issuperset(new):
-        yield f"{_and(new)} cannot join over plain TCP while the cluster uses TLS. Change ovn_tls in one run, and add hosts in another."
+        yield (
+            f"{_and(new)} cannot join over plain TCP while the cluster uses TLS. "
+            "First apply ovn_tls: false to the existing hosts, then add the new hosts in a second run."
+        )
     elif new and left_out and scheme(site.addresses[new[0]]) == "ssl":
         yield (
             f"{_and(new)} cannot join: the firewalls of {_and(left_out)} must be updated, but this run excludes those hosts. "
@@ -130,7 +133,7 @@ def _of_tls(site: Site) -> Iterator[str]:
 
 def _removal(servers: list[str]) -> str:
     """Describe the central_remove run that removes these servers."""
-    return "the playbook central_remove with -e ovn_hosts=" + ",".join(place_of(each).strip("[]") for each in servers)
+    return "the overlay.ovn.central_remove playbook with -e ovn_hosts=" + ",".join(place_of(each).strip("[]") for each in servers)
 
 
 def _and(names: Iterable[str]) -> str:

@@ -46,12 +46,12 @@ ARGUMENTS = {
 NORTHD = "ovn-northd"
 FIREWALL = Path("/etc/overlay-ovn/central-firewall.nft")
 UNGUARDED = (
-    f"the firewall rules in {FIREWALL} are not loaded, so any chassis can modify the whole southbound database: run the playbook site to "
+    f"the firewall rules in {FIREWALL} are not loaded, so any chassis can modify the whole southbound database: run the overlay.ovn.site playbook to "
     "load them"
 )
 SPOILT = (
-    "the RAFT log is corrupt, so the server cannot start: if the other members have a leader, run the playbook site to rejoin this host; "
-    "otherwise run the playbook central_recover"
+    "the RAFT log is corrupt, so the server cannot start: if the other members have a leader, run the overlay.ovn.site playbook to rejoin this host; "
+    "otherwise run the overlay.ovn.central_recover playbook"
 )
 OF_STATUS = ("status", "role", "term", "leader", "election_timer", "index", "log_length", "unapplied")
 UNSERVED: dict = {"schema_version": "", "remotes": [], "connections": [], "clients": None, "storage": None}

@@ -52,7 +52,10 @@ def _present(place: Places, params: dict, check_mode: bool) -> dict:
     file, remotes = read_file(place.file), params["remotes"]
     if file.model == CLUSTERED and file.server_id != params["discard"]:
         if params["cluster_id"] and file.cluster_id not in ("", params["cluster_id"]):
-            raise InvalidInput([Fault("cluster_id", f"{place.file} belongs to the cluster {file.cluster_id}, not {params['cluster_id']}.")])
+            raise InvalidInput([Fault("cluster_id", (
+                f"{place.file} belongs to the cluster {file.cluster_id}, not {params['cluster_id']}. "
+                "Correct the cluster ID, or remove this host from its current cluster first."
+            ))])
         return result()
     if remotes and file.model == STANDALONE and has_rows(place.file, place.database):
         raise Refused(
@@ -100,8 +103,8 @@ def _kick(place: Places, params: dict, check_mode: bool) -> dict:
     working = sum(each.connected for each in others)
     if 2 * working <= len(others):
         raise Refused(
-            f"Without the server {name}, only {working} of {len(others)} members of {place.database} would be working, too few for a "
-            "quorum. Start the others first, or remove the dead members."
+            f"Cannot remove the server {name}: only {working} of {len(others)} remaining members of {place.database} are working, too few "
+            "for a quorum. Start or remove the members that are down first."
         )
     if not check_mode:
         _let_go(place, is_counted, "cluster/kick", name)
@@ -139,8 +142,8 @@ def _standalone(place: Places, params: dict, check_mode: bool) -> dict:
         return result()
     if not params["force"] and len(_member(place).servers) > 1:
         raise Refused(
-            f"The {place.database} cluster has other servers, whose data would diverge from this host. Remove those servers first. "
-            "If they are permanently lost, set force: true."
+            f"Cannot make the database standalone: the {place.database} cluster has other servers, which would continue with a separate "
+            "copy of the data. Remove those servers first. If they are permanently lost, set force: true."
         )
     if not log_end(place.file):
         raise Refused(f"{place.file} is corrupt, or never received the data of its cluster. Use the file of another member, or a backup.")
@@ -165,8 +168,8 @@ def _let_go(place: Places, is_counted: Callable[[Status | None], bool], command:
     while is_counted(ask_status(place)[1]):
         if time.monotonic() > deadline:
             raise NotReached(
-                f"After {PATIENCE} s, the {place.database} cluster still lists the server. "
-                "Removing a member requires a quorum: more than half of the members must be connected."
+                f"The server was not removed from the {place.database} cluster within {PATIENCE} s. "
+                "Removing a member requires a quorum, so check that more than half of the members are connected."
             )
         time.sleep(0.2)
 

@@ -12,7 +12,7 @@ from ..errors import first_few
 from ..ovsdb import operations as op
 from .places import Places
 
-REMEDY = "set ovn_rbac: false and run the playbook site, which keeps TLS enabled"
+REMEDY = "set ovn_rbac: false and run the overlay.ovn.site playbook, which keeps TLS enabled"
 
 
 def rbac_findings(northbound: Places, southbound: Places) -> Iterator[str]:

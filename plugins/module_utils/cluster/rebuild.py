@@ -20,8 +20,8 @@ def unreached(looks: dict[str, dict | None]) -> Iterator[Fault]:
     if dead := [host for host, look in looks.items() if not look]:
         yield Fault("ovn_central", (
             f"cannot reach {', '.join(dead)}. "
-            "Database servers that are left out of the rebuilt cluster would keep serving their old data. "
-            "Remove permanently lost hosts from the group, and keep them powered off."
+            "Rebuilding the cluster requires every central host, because a skipped host would keep serving its old data. "
+            "If a host is permanently lost, remove it from the group ovn_central and keep it powered off."
         ))
 
 
@@ -29,7 +29,7 @@ def interrupted_restore(looks: dict[str, dict | None]) -> list[Fault]:
     """Return an error if a restore stopped before all database files were replaced."""
     for host, look in looks.items():
         if name := (look or {}).get("configuration", {}).get("interrupted_restore"):
-            return [Fault("", f"A database restore was interrupted on {host}. Finish it by running the playbook central_restore again with "
+            return [Fault("", f"A database restore was interrupted on {host}. Finish it by running the overlay.ovn.central_restore playbook again with "
                               f"-e ovn_restore_backup={name} -e ovn_central_confirm=true.")]
     return []
 
@@ -61,7 +61,8 @@ def recovery(found: list[Site]) -> tuple[list[Fault], list[dict]]:
     if not lost:
         faults = [Fault("", (
             "No cluster has lost its quorum, so there is nothing to recover. "
-            "Run the playbook site to join hosts or to finish an interrupted recovery, or central_remove to remove dead members."
+            "To add hosts or finish an interrupted recovery, run the overlay.ovn.site playbook. "
+            "To remove dead members, run the overlay.ovn.central_remove playbook."
         ))]
     return faults, [] if faults else [_source(site) for site in lost]
 
@@ -72,7 +73,7 @@ def _ends(site: Site) -> dict[str, tuple[int, int]]:
 
 def _of_logs(site: Site) -> Iterator[str]:
     if not _ends(site):
-        yield "no host has a readable database file of the cluster. Restore a backup with the playbook central_restore."
+        yield "no host has a readable database file of the cluster. Restore a backup with the overlay.ovn.central_restore playbook."
     if len({site.members[host]["cluster_id"] for host in _ends(site)}) + len(site.filled) > 1:
         yield (
             f"{', '.join([*_ends(site), *site.filled])} do not all belong to the same cluster. Decide which hosts have the correct data. "

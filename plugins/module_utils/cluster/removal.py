@@ -31,7 +31,7 @@ def cluster_removal(
     if not faults and not staying:
         faults = [Fault(PATH, (
             "no central host would remain, and all data would be lost. "
-            "To delete the whole site, run the playbook teardown with -e ovn_teardown_central=true."
+            "To delete the whole site, run the overlay.ovn.teardown playbook with -e ovn_teardown_central=true."
         ))]
     faults = faults or [Fault(site.name, text) for site in found for text in (
         *_of_site(site, servers[site.name]), *_of_strangers(site, {host: looks[host] for host in leaving}))]
@@ -60,7 +60,7 @@ def _of_site(site: Site, going: list[dict]) -> Iterator[str]:
         yield (
             "there is no cluster with a leader on the remaining hosts. "
             "Removing a member requires a quorum, so start the other members first. "
-            "If they are permanently lost, run the playbook central_recover."
+            "If they are permanently lost, run the overlay.ovn.central_recover playbook."
         )
         return
     others = [each for each in site.counted if each not in going]
@@ -70,7 +70,7 @@ def _of_site(site: Site, going: list[dict]) -> Iterator[str]:
     if 2 * len(working) <= len(others):
         yield (
             f"only {len(working)} of the {len(others)} remaining members are working, too few for a quorum. "
-            "Start the others first, or remove the dead members."
+            "Start or remove the members that are down first."
         )
 
 

@@ -77,8 +77,9 @@ def tls_faults(variables: Mapping) -> Iterator[Fault]:
             yield Fault(name, "the endpoint uses tcp:, but the databases use TLS. Use ssl:, or set ovn_tls: false.")
     if variables.get("ovn_ovs_ssl"):
         yield Fault("ovn_ovs_ssl", (
-            f"this certificate would replace the one that ovn-controller on {first_few(variables['ovn_ovs_ssl'])} needs for the "
-            "databases. Set your own certificates in ovn_pki_files instead. If the databases are managed externally, set ovn_tls: false."
+            f"setting this variable would replace the certificate that ovn-controller on {first_few(variables['ovn_ovs_ssl'])} uses to "
+            "connect to OVN. Set your own certificates in ovn_pki_files instead. "
+            "If the databases are managed externally, set ovn_tls: false."
         ))
     if variables.get("uncertified"):
         yield Fault("ovn_northbound_host", (

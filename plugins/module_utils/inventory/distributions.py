@@ -45,8 +45,9 @@ def distribution_faults(hostvars: Mapping[str, Mapping], hosts: Iterable[str], c
             unknown.setdefault(name, []).append(host)
         if host in central and not manages(variables, "services") and _is_on(variables, "ovn_tls"):
             yield Fault("ovn_tls", (
-                f"ovn_manage_services is false on {host}, so the roles cannot configure its databases to accept certificates issued by "
-                "this collection. Set ovn_tls: false, and set ovn_ca_cert, ovn_certificate and ovn_private_key to your existing files."
+                f"ovn_manage_services is false on {host}, so this collection cannot configure TLS for the databases on that host. "
+                "Set ovn_tls: false to turn off certificate management. "
+                "To connect with your own certificates, set ovn_ca_cert, ovn_certificate and ovn_private_key."
             ))
     for name, some in unknown.items():
         yield Fault("ovn_distribution", (

@@ -70,13 +70,16 @@ def _altered(host: str, plan: Mapping, is_missing: bool) -> Iterator[str]:
     if any(not name.startswith(UNIT) for name in (altered - made if is_missing else altered | made)):
         yield f"{host} has interfaces that differ from the inventory. {plan['text']}"
     elif not is_missing:
-        yield f"{host} would not recreate all interfaces after a reboot. Run the site playbook."
+        yield (
+            f"{host} would not recreate all of its OVN interfaces after a reboot, because its boot configuration is out of date. "
+            "Run the overlay.ovn.site playbook."
+        )
 
 
 def _orphans(host: str, others: list[str], ports: set[str], ours: tuple[str, ...]) -> Iterator[str]:
     known = {trace: lsp for lsp in ports for trace in nic_traces(lsp)}
     for trace in others:
         if trace in known:
-            yield f"{host} has an interface for port {known[trace]}, which the inventory does not place on this host."
+            yield f"{host} has an interface for port {known[trace]}, but the inventory does not assign that port to this host."
         elif trace.startswith(ours) or NIC_LINK.fullmatch(trace):
             yield f"{host} has an interface for NIC {trace}, which has no port in the database."

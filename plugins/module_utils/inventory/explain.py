@@ -86,7 +86,7 @@ def _find(found: Iterable[dict], key: str, value: str) -> dict | None:
 
 def _of_port(port: dict, host: str, said: Mapping) -> str:
     """Return the problem of a port on its host and the remedy, or an empty string."""
-    link, remedy = _find(said["ports"], "lsp", port["name"]), f"Run the site playbook for {host}."
+    link, remedy = _find(said["ports"], "lsp", port["name"]), f"Run the overlay.ovn.site playbook for {host}."
     if port["uplink"]:
         mapping = _find(said["bridge_mappings"], "network", port["uplink"])
         return "" if mapping and mapping["exists"] else f"{host} has no bridge for uplink {port['uplink']}. {remedy}"

@@ -75,7 +75,8 @@ def _homeless(instances: list[dict], chassis: list[str], networks: list[dict], s
     if lost:
         yield Fault("ovn_instances", (
             f"these instances are on hosts outside the chassis group: {capped(lost)}. "
-            f"Set host to a chassis ({capped(chassis)}), or set state: absent if the instance no longer exists."
+            f"Set the 'host' key of each instance to a chassis ({capped(chassis)}), or set state: absent if the instance no longer "
+            "exists."
         ))
     lost = [
         f"{each['name']} {nic.get('name', ETH0)} in {nic['network']}"
@@ -115,8 +116,8 @@ def _divided(instances: list[dict], state: str | None) -> Iterable[Fault]:
     lost = [f"{name} is on {' and on '.join(some)}" for name, some in hosts.items() if len(some) > 1]
     if lost:
         yield Fault("ovn_instances", (
-            f"{capped(lost)}. An instance can be on only one host. Correct its host key. "
-            "If these are different instances, set a unique id on each."
+            f"{capped(lost)}. An instance must have exactly one host. Correct the 'host' key of the instance. "
+            "If the entries describe different instances, give each a unique 'id' key."
         ))
 
 

@@ -42,7 +42,9 @@ def with_extra(hostvars: Mapping[str, Mapping], host: str, extra: object, only: 
         ))])
     extra = {name: [] if items is None else items for name, items in extra.items()}
     faults = [Fault(f"ovn_extra.{name}", f"unknown key. Use one of {', '.join(LISTS)}.") for name in extra if name not in LISTS]
-    faults += [Fault(f"ovn_extra.{name}", "must be a list. Begin each entry with a dash.") for name, each in extra.items() if not isinstance(each, list)]
+    faults += [Fault(f"ovn_extra.{name}", (
+        "the value must be a list. Begin each entry with a dash."
+    )) for name, each in extra.items() if not isinstance(each, list)]
     if faults:
         raise InvalidInput(faults)
     there = {name: hostvars[host].get(name) or [] for name in extra if only in (None, name)}

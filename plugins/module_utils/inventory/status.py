@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Build the report of the status playbook: tables, problems and test pings. No I/O."""
+"""Build the report of the overlay.ovn.status playbook: tables, problems and test pings. No I/O."""
 
 from __future__ import annotations
 
@@ -108,7 +108,7 @@ def _lost_quorum(hostvars: Mapping[str, Mapping], central: list[str], is_readabl
     if lost:
         yield (f"RAFT quorum is lost for {' and '.join(lost)}: no reachable member has a leader, so the configuration cannot be changed. "
                "Start or reconnect a majority of the central hosts. If they are permanently lost, remove them from the central group "
-               "and run the central_recover playbook.")
+               "and run the overlay.ovn.central_recover playbook.")
 
 
 def _unreachable(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> Iterator[str]:
@@ -198,7 +198,7 @@ def _wrong(info: dict) -> Iterator[str]:
         rows = ", ".join(each["after_header"] for each in info["drift"][:5])
         yield (
             f"{len(info['drift'])} row(s) differ from the stored configuration ({rows}). "
-            "Run the drift playbook for details, or the site playbook to repair them."
+            "Run the overlay.ovn.drift playbook for details, or the overlay.ovn.site playbook to repair them."
         )
     for network in info["networks"]:
         if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:

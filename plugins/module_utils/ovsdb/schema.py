@@ -214,7 +214,7 @@ class Column:
         """The number of members is one that the column allows."""
         if not self.least <= len(members) <= self.most:
             rule = f"at least {self.least}" if len(members) < self.least else f"at most {self.most}"
-            raise ValueError(f"{len(members)} values given, but the number of values must be {rule}.")
+            raise ValueError(f"the number of values must be {rule}, but is {len(members)}.")
 
     @cached_property
     def travels_plain(self) -> bool:

@@ -38,11 +38,11 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
         )))
     if is_new and (unaware := [host for host in missed if not force or host in central]):
         faults.append(Fault("", (
-            f"The CAs that the hosts trust were lost or replaced, so every host must receive the new CA certificates from {keeper}. "
-            f"This run does not reach {first_few(unaware)}. "
-            "If a host is permanently lost, remove it with the playbooks central_remove (central host) and decommission (chassis), and "
-            "delete it from the inventory. Otherwise run the playbook site without --limit when all hosts are reachable. "
-            "To leave unreachable chassis disconnected until a later run, add -e ovn_central_force=true."
+            f"The trusted CAs were lost or replaced, so every host must receive the new CA certificates from {keeper}. "
+            f"This run does not reach {first_few(unaware)}. Run the overlay.ovn.site playbook without --limit when all hosts are reachable. "
+            "To leave unreachable chassis disconnected until a later run, add -e ovn_central_force=true. "
+            "If a host is permanently lost, remove it with overlay.ovn.central_remove (for a central host) and overlay.ovn.decommission "
+            "(for a chassis), then delete it from the inventory."
         )))
     return faults, {
         "keeper": keeper if keeper in seen else "", "missing": missing, "dead": dead, "given": [name for name in kept if kept[name]["given"]],
@@ -77,7 +77,7 @@ def _faults(trusted: dict[str, list[str]], dead: list[str]) -> Iterator[Fault]:
     if set(trusted["central"]) & set(trusted["chassis"]):
         yield Fault("ovn_pki_folder", (
             "the central CA and the chassis CA are identical or share a root, so any chassis could modify the northbound database. "
-            "Use your own CA for only one of them, and delete the directory of the other so that a new CA is generated in its place."
+            "The two CAs must be independent. Delete the directory of one CA, and the next run generates a new CA to replace it."
         ))
 
 

@@ -104,7 +104,7 @@ def _service(entry: dict, path: str, faults: list[Fault]) -> Service:
     port = entry.get("port")
     protocol = entry.get("protocol") or (ICMP if port is None else "tcp")
     if protocol == ICMP and port is not None:
-        faults.append(Fault(f"{path}.port", "cannot be used with protocol icmp. Remove the port, or set another protocol."))
+        faults.append(Fault(f"{path}.port", "a port cannot be used with protocol icmp. Remove the port, or set another protocol."))
     elif protocol != ICMP and port is None:
         faults.append(Fault(f"{path}.port", f"is required with protocol {protocol}."))
     elif port is not None and not 0 < port <= HIGHEST_PORT:

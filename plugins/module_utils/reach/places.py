@@ -64,7 +64,9 @@ class Places:
             return self._addressed(word)
         ports = self.wiring.holders.get(address, [])
         if len(ports) > 1:
-            raise ValueError(f"{word} is the address of {' and '.join(map(str, ports))}. Use the instance or port name instead.")
+            raise ValueError(
+                f"{word} is the address of {' and '.join(map(str, ports))}, so it is ambiguous. Use the instance or port name instead."
+            )
         return [Spot(address, *ports)]
 
     def _addressed(self, word: str) -> list[Spot]:

@@ -78,5 +78,7 @@ class Shadow:
                 return
             except OSError:
                 if self._processes[0].poll() is not None or time.monotonic() > deadline:
-                    raise Refused("cannot simulate the change: ovsdb-server did not start on the database copies.") from None
+                    raise Refused(
+                        "cannot simulate the change: ovsdb-server did not start with the temporary copies of the OVN databases."
+                    ) from None
             time.sleep(LOOK)

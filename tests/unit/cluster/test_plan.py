@@ -136,7 +136,7 @@ def test_a_host_that_is_down_keeps_no_cluster_from_working_but_none_from_being_m
     ((member("host1"), member("host2", address="tcp:198.18.0.99:6643"), NOTHING), "is known as tcp:198.18.0.99:6643"),
     ((member("host1"), {**NOTHING, "model": "damaged"}, NOTHING), "host2 is corrupt"),
     ((member("host1", [*counted(*HOSTS), STRANGER]), member("host2"), member("host3")),
-     "the playbook central_remove with -e ovn_hosts=198.18.0.14"),
+     "central_remove playbook with -e ovn_hosts=198.18.0.14"),
 ])
 def test_dangerous_states_are_refused(looks, said):
     assert said in plan(*looks)[0]

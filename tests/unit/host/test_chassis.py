@@ -150,7 +150,7 @@ def test_the_name_that_open_vswitch_chose_gives_way(host, options):
 def test_a_chassis_is_not_renamed_silently(host, central, options):
     host.run("chassis", **options)
     central.register("host1", "198.18.0.21")
-    with pytest.raises(InvalidInput, match="system_id: .*chassis host1.*decommission.*-e ovn_chassis_force=true"):
+    with pytest.raises(InvalidInput, match="system_id: .*chassis host1.*-e ovn_chassis_force=true.*decommission"):
         host.run("chassis", **{**options, "system_id": "new"})
     assert host.external_ids["system-id"] == "host1"
     assert host.run("chassis", **{**options, "system_id": "new", "force": True}, check=True)["replaced"] == ["host1"]

@@ -34,7 +34,7 @@ def test_links_without_a_port_and_ports_without_a_link_are_named(host, namespace
     wanted = [nics["c1"], nics["c2"], entry("overlay-net1-instance-c4-eth0", netns="t-nowhere")]
     assert told(host, wanted, PORTS["c1"], PORTS["c2"], PORTS["c3"]) == [
         f"h1 should have an interface for port {PORTS['c2']}, but it is not attached or is down.",
-        f"h1 has an interface for port {PORTS['c3']}, which the inventory does not place on this host.",
+        f"h1 has an interface for port {PORTS['c3']}, but the inventory does not assign that port to this host.",
         f"h1 has an interface for NIC {PORTS['c9']}, which has no port in the database.",
     ], "that of another system is no drift, nor a NIC that the database does not know yet"
     assert told(host, [nics["c1"], nics["c3"], nics["c9"]], PORTS["c1"], PORTS["c3"], PORTS["c9"]) == []

@@ -128,7 +128,7 @@ def test_a_link_that_the_host_uses_is_not_taken_for_an_instance(ready):
     ip("address", "add", "198.18.9.9/24", "dev", "eth1")
     with pytest.raises(InvalidInput, match="name: eth1 has the address 198.18.9.9/24"):
         ready.run("nic", iface_id=LSP, type="link", name="eth1")
-    with pytest.raises(InvalidInput, match="name: is required for a NIC of type link"):
+    with pytest.raises(InvalidInput, match="name: .*is required for a NIC of type link"):
         ready.run("nic", iface_id=LSP, type="link")
 
 

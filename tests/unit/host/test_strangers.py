@@ -61,7 +61,7 @@ def test_the_bridge_that_is_missing_is_named_by_its_option(wired):
 
 def test_a_bond_stays_a_bond(wired):
     wired.run("bond", bridge="br-ex", name="bo", interfaces=["eth1", "eth2"])
-    with pytest.raises(InvalidInput, match="name: bo is a bond of eth1, eth2. Use overlay.ovn.ovs_bond"):
+    with pytest.raises(InvalidInput, match="name: bo is a bond of eth1, eth2.* Use overlay.ovn.ovs_bond"):
         wired.run("port", bridge="br-ex", name="bo", tag=5)
     assert members(wired, "bo") == {"eth1", "eth2"}
 
@@ -126,7 +126,7 @@ def test_what_was_set_can_be_unset(wired, task, options, table, columns):
     assert not wired.run(task, **plain)["changed"], "what is not named is left"
     wired.four_steps(task, **plain, unset=list(columns))
     assert {name: wired.row(table, options["name"])[name] for name in columns} == before
-    with pytest.raises(InvalidInput, match=f"unset: {columns[0]}"):
+    with pytest.raises(InvalidInput, match=f"unset: the option {columns[0]}"):
         wired.run(task, **options, unset=[columns[0]])
 
 

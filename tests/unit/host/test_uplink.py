@@ -203,7 +203,7 @@ def test_a_parent_of_another_uplink(wired):
     ({"mtu": 70000}, "mtu: 70000 is out of range"),
     ({"name": "UP,LINK"}, "name: 'UP,LINK'"),
     ({"bridge": "a-name-that-is-too-long"}, "bridge: 'a-name-that-is-too-long' is not a valid interface name"),
-    ({"migrate_address": True}, "migrate_address: true is not supported"),
+    ({"migrate_address": True}, "migrate_address: .*is not supported"),
 ])
 def test_what_is_wrong_on_any_host(wired, options, match):
     with pytest.raises(InvalidInput, match=f"{match}.*Nothing was changed"):

@@ -191,13 +191,13 @@ def test_a_card_of_the_pairs_name_is_nobodys_to_take(host):
 
 
 @pytest.mark.parametrize(("options", "match"), [
-    ({"parent": "br0", "vlan": 100}, "vlan: the Linux bridge br0 does not filter VLANs.*vlan_filtering 1.*or use type physical"),
+    ({"parent": "br0", "vlan": 100}, "vlan: the Linux bridge br0 does not filter VLANs.*vlan_filtering 1.*type: physical"),
     ({"parent": "br0", "type": "ovs_bridge"}, "type: ovs_bridge .*br0 is a Linux bridge. Use type native_bridge"),
     ({"parent": "br0", "type": "physical"}, "type: physical .*br0 is a Linux bridge"),
     ({"parent": "br-ex", "type": "native_bridge"}, "br-ex is an Open vSwitch bridge. Use type ovs_bridge"),
     ({"parent": "br-ex", "type": "physical"}, "br-ex is an Open vSwitch bridge"),
     ({"parent": "eth1", "type": "ovs_bridge"}, "eth1 is a network interface. Use type physical"),
-    ({"parent": "br-ex", "type": "ovs_bridge", "vlan": 100}, "vlan: 100 cannot be set on the Open vSwitch bridge br-ex"),
+    ({"parent": "br-ex", "type": "ovs_bridge", "vlan": 100}, "vlan: VLAN 100 cannot be set .* Open vSwitch bridge br-ex"),
     ({"parent": "br-ex", "bridge": "br-other"}, "bridge: br-other .*br-ex"),
     ({"parent": "br-int"}, "parent: br-int is OVN's integration bridge"),
 ])

@@ -120,7 +120,7 @@ def test_a_vlan_that_does_not_fit(session, uplink, links, match):
 @pytest.mark.parametrize("master", [FILTERING, replace(FILTERING, name="bond0", kind="bond")])
 def test_a_bond_or_a_bridge_keeps_the_vlans_of_its_cards(session, master):
     card = replace(CARD, master=master.index)
-    with pytest.raises(InvalidInput, match=f"parent: card1 belongs to {master.name}, .* VLAN 100. Use {master.name} as the parent"):
+    with pytest.raises(InvalidInput, match=f"parent: .*card1 belongs to {master.name}.* VLAN 100.* Use {master.name} as the parent"):
         find_parent(session, Kernel(card, master), WISH)
     assert find_parent(session, Kernel(card, master, VLAN), WISH).link == VLAN, "one that is there takes nothing more"
 
@@ -128,7 +128,7 @@ def test_a_bond_or_a_bridge_keeps_the_vlans_of_its_cards(session, master):
 def test_a_bridge_of_open_vswitch_keeps_the_vlans_of_its_cards(host, session):
     host.run("bridge", name="br-ex", datapath_type="netdev")
     host.run("port", bridge="br-ex", name="card1")
-    with pytest.raises(InvalidInput, match="parent: card1 belongs to br-ex, .* VLAN 100"):
+    with pytest.raises(InvalidInput, match="parent: .*card1 belongs to br-ex.* VLAN 100"):
         find_parent(session, Kernel(CARD), WISH)
     assert find_parent(session, Kernel(replace(CARD, name="br-ex")), replace(WISH, parent="br-ex")).name == "br-ex.100"
     host.card("card2")
@@ -139,7 +139,7 @@ def test_a_bridge_of_open_vswitch_keeps_the_vlans_of_its_cards(host, session):
 def test_vlans_of_others_over_a_card_keep_their_mtu(session):
     """The kernel hands them their frames before Open vSwitch gets any, and lowers their MTU with the card's."""
     whole, theirs = replace(WISH, vlan=None), replace(VLAN, alias=None)
-    with pytest.raises(InvalidInput, match="mtu: 1500 .*9000 of card1.100"):
+    with pytest.raises(InvalidInput, match="mtu: 1500 .*card1.100 .*9000"):
         find_parent(session, Kernel(CARD, theirs), replace(whole, mtu=1500))
     assert find_parent(session, Kernel(CARD, theirs), replace(whole, mtu=9000)).name == "card1"
 
@@ -152,7 +152,7 @@ def test_a_linux_bridge_with_a_vlan_is_left_to_itself_or_has_an_interface_over_i
 
 
 def test_a_bridge_that_gives_ports_no_vlan_wants_one(session):
-    with pytest.raises(InvalidInput, match="vlan: is required.*br0"):
+    with pytest.raises(InvalidInput, match="vlan: .*is required.*br0"):
         find_parent(session, Kernel(replace(FILTERING, default_pvid=0)), replace(WISH, parent="br0", vlan=None))
 
 

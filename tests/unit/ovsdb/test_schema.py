@@ -55,8 +55,8 @@ def test_what_yaml_gives_becomes_the_columns_type(spec, given, value):
     (OPTIONAL, 4096, "4096 is out of range .0 to 4095"),
     (ENUM, "reject", "'reject' is not one of allow, drop"),
     (LIMITED, "abcd", "'abcd' is longer than 3 characters"),
-    (FEW, [], "0 values given, but the number of values must be at least 1"),
-    (FEW, ["a", "b", "c"], "3 values given, but the number of values must be at most 2"),
+    (FEW, [], "the number of values must be at least 1, but is 0"),
+    (FEW, ["a", "b", "c"], "the number of values must be at most 2, but is 3"),
     (MAP, "a=b", "'a=b' is not a dictionary"),
     (MAP, {"a": None}, "key 'a': None is not a string"),
 ])

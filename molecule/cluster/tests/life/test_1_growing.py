@@ -31,7 +31,7 @@ def test_three_become_five_and_three_again() -> None:
     assert "4 central hosts needs 3" in Site(FIVE.centrals[:4]).succeeds("site.yml", *CONTROL, "--check").text
     with unnoticed("three become five", FIVE):
         FIVE.converges(*CONTROL)
-    THREE.refuses("the playbook central_remove with -e ovn_hosts=198.18.0.14", "site.yml", *CENTRAL)
+    THREE.refuses("central_remove playbook with -e ovn_hosts=198.18.0.14", "site.yml", *CENTRAL)
     with unnoticed("five become three"):
         FIVE.foresees("central_remove.yml", "-e", "ovn_hosts=host4,host5")
         THREE.converges(*CONTROL)

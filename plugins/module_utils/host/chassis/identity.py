@@ -30,9 +30,9 @@ def identity_faults(chassis: Chassis, now: dict, known: list[Known] | None) -> l
     before = former(chassis, now)
     if before and now.get("ovn-remote") and (known is None or any(each.name == before for each in known)):
         faults.append(Fault("system_id", (
-            f"this host is already registered as chassis {before}, and a chassis with a new name cannot share its tunnel address. "
-            "Keep the registered name (ovn_system_id), remove that chassis first (state: absent, or the decommission playbook), or set "
-            f"{FORCE} to replace it with {chassis.system_id}."
+            f"this host is already registered as chassis {before}, and cannot register a second name with the same tunnel address. "
+            f"To keep the old name, set ovn_system_id to {before}. To replace it with {chassis.system_id}, set {FORCE}. "
+            "You can also remove the old chassis first, with state: absent or the overlay.ovn.decommission playbook."
         )))
     for each in known or []:
         shared = sorted(set(each.ips) & set(chassis.encap_ip))

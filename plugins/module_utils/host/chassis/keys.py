@@ -171,7 +171,7 @@ def cms_name(value: str) -> str:
 
 def cms_value(value: str) -> str:
     if COMMA in value:
-        raise ValueError(f"{value!r} must not contain a comma, because commas separate CMS options.")
+        raise ValueError(f"{value!r} must not contain a comma, because commas separate the items of ovn-cms-options.")
     return value
 
 
@@ -285,7 +285,9 @@ def read_keys(params: dict, faults: list[Fault]) -> dict[str, dict]:
     for column in COLUMNS:
         for name, value in (params[column] or {}).items():
             if value is not None and name in NAMED[column]:
-                faults.append(Fault(f"{column}.{name}", f"this key has a dedicated option. Use {NAMED[column][name]}."))
+                faults.append(Fault(f"{column}.{name}", (
+                    f"this key cannot be set here, because it has a dedicated option. Use {NAMED[column][name]}."
+                )))
             items[column][name] = value
     return items
 

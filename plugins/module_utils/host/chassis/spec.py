@@ -43,7 +43,9 @@ def read_chassis(params: dict) -> Chassis:
     faults = link_faults("integration_bridge", params["integration_bridge"])
     items = read_keys(params, faults)
     faults += [Fault(option, "must not be empty.") for option in ("system_id", "hostname") if params[option] == ""]
-    faults += [Fault(option, "must contain at least one value.") for option in ("remote", "encap_ip", "encap_type") if params[option] == []]
+    faults += [Fault(option, (
+        "the list must contain at least one value."
+    )) for option in ("remote", "encap_ip", "encap_type") if params[option] == []]
     if faults:
         raise InvalidInput(faults)
     texts = items["external_ids"]
@@ -68,7 +70,7 @@ def completed(chassis: Chassis, now: dict) -> Chassis:
     """With what the host's row (C(now), its external_ids) holds of the things that the task leaves as they are."""
     after = Merge(chassis.external_ids).apply(now)
     faults = [
-        Fault(option, f"is required, because this host has no {BY_OPTION[option].key} setting yet.")
+        Fault(option, f"this option is required, because this host has no {BY_OPTION[option].key} setting yet.")
         for option in NEEDED
         if not after.get(BY_OPTION[option].key)
     ]

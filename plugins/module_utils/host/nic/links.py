@@ -172,8 +172,8 @@ def link_steps(context: NicContext) -> list[Step] | Fault:
     earlier = next((link.name for link in context.state.stale), None)
     return [] if earlier is None else context.nic.fault(
         "name", (
-            f"the instance still uses interface {earlier} for this NIC and would be disconnected. Stop the instance first. "
-            f"If the interface remains, run: ip link delete {earlier}."
+            f"the instance still uses interface {earlier} for this NIC, so switching to another interface would disconnect it. "
+            f"Stop the instance first. If the old interface still exists afterwards, run: ip link delete {earlier}."
         ))
 
 

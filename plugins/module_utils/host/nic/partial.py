@@ -21,7 +21,7 @@ def partly(entries: Entries, params: dict, run: Callable[[Entries], dict]) -> di
     """
     if params["purge"]:
         raise InvalidInput([Fault("partial", (
-            "cannot be combined with purge, because purge would delete the NICs that partial skips. Use only one of the two options."
+            "the options partial and purge cannot be combined, because purging would delete the skipped NICs. Use only one of the two options."
         ))])
     faults: list[Fault] = []
     for left in range(PATIENCE, -1, -1):

@@ -123,7 +123,7 @@ def _read(path: str, entry: dict, faults: list[Fault]) -> Nic:
 def _needs(nic: Nic, entry: dict) -> list[Fault]:
     """What a NIC of its type must have."""
     if nic.type == VETH and not nic.netns:
-        return [nic.fault("netns", "is required for a NIC of type veth. Specify the network namespace of the instance.")]
+        return [nic.fault("netns", "this option is required for a NIC of type veth. Specify the network namespace of the instance.")]
     if nic.type == VETH and nic.persistent and not NETNS_NAME.fullmatch(str(nic.netns)):
         return [nic.fault("netns", (
             f"{nic.netns} is not a valid name for a persistent network namespace. "
@@ -131,11 +131,12 @@ def _needs(nic: Nic, entry: dict) -> list[Fault]:
         ))]
     if nic.type == REPRESENTOR and not entry["name"] and (nic.parent is None or nic.vf is None):
         return [nic.fault("name", (
-            "is required for a NIC of type representor. Specify the representor interface, or set parent and vf to look it up."
+            "this option is required for a NIC of type representor. "
+            "Specify the representor interface, or set the options parent and vf to look it up."
         ))]
     if nic.type == LINK and not entry["name"]:
         return [nic.fault("name", (
-            "is required for a NIC of type link. Specify the host-side interface that the container or VM manager creates."
+            "this option is required for a NIC of type link. Specify the host-side interface that the container or VM manager creates."
         ))]
     return []
 

@@ -270,8 +270,8 @@ def _lasting(instances: Instances, nic: Nic, faults: list[Fault]) -> Netns | Non
         with suppress(ValueError):
             instances.find(str(nic.netns))
             faults.append(nic.fault("persistent", (
-                f"the container {nic.netns} is running in its own network namespace and would lose its NIC. "
-                "Stop the container first, then start it in the persistent namespace."
+                f"the container {nic.netns} is running in its own network namespace, so it would lose its NIC if the NIC moved to a "
+                "persistent namespace. Stop the container first, then start it in the persistent namespace."
             )))
             return None
     return netns

@@ -57,8 +57,8 @@ def require_unused(session: Session, uplink: Uplink, patience: float) -> None:
         if time.monotonic() >= deadline:
             raise InvalidInput([Fault("name", (
                 f"the uplink {uplink.name} is in use on this host: ovn-controller has bound {', '.join(users)} to its bridge. "
-                "Delete those networks or move them to another uplink. "
-                "To delete the uplink anyway, or if ovn-controller is stopped and cannot release the ports, set force: true."
+                "Delete the networks that use the uplink, or move them to another uplink. "
+                "To delete the uplink anyway (for example, when ovn-controller is stopped), set force: true."
             ))])
         time.sleep(LOOK)
 

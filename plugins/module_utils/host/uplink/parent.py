@@ -58,11 +58,12 @@ def _require_bridge(session: Session, uplink: Uplink, known: dict) -> None:
     """That the bridge of its own is nothing else, and nobody else's."""
     name = uplink.own_bridge
     if name == external_ids(session).get("ovn-bridge", "br-int"):
-        raise _fault("bridge", f"{name} is OVN's integration bridge and cannot carry an uplink. Omit bridge, or choose another name.")
+        raise _fault("bridge", f"{name} is OVN's integration bridge and cannot carry an uplink. Omit the option bridge, or choose another name.")
     mark = known.get(name, {}).get(UPLINK_MARK, uplink.name)
     if mark != uplink.name:
         raise _fault("bridge", (
-            f"{name} belongs to the uplink {mark}, and sharing it would connect the two networks. Omit bridge, or choose another name."
+            f"{name} belongs to the uplink {mark}. Two uplinks cannot share a bridge, because that would connect their networks. "
+            "Omit the option bridge, or choose another name."
         ))
     require(bridge_faults(session, "bridge", name))
 
@@ -73,20 +74,20 @@ def _ovs_bridge(session: Session, links: Links, uplink: Uplink, link: Link | Non
         raise _other_type(uplink, link, known)
     if uplink.vlan:
         raise _fault("vlan", (
-            f"{uplink.vlan} cannot be set on the Open vSwitch bridge {name} itself. "
-            "Use type physical, which creates a VLAN interface on the bridge."
+            f"VLAN {uplink.vlan} cannot be set directly on the Open vSwitch bridge {name}. "
+            "Set type: physical, which creates a VLAN interface on the bridge."
         ))
     if uplink.bridge not in (None, name):
         raise _fault("bridge", (
-            f"{uplink.bridge} differs from the parent bridge {name}. An Open vSwitch parent is itself the uplink's bridge. "
-            "Omit the bridge option."
+            f"{uplink.bridge} differs from the parent bridge {name}. "
+            "When the parent is an Open vSwitch bridge, the uplink uses that bridge directly. Omit the bridge option."
         ))
     if name == external_ids(session).get("ovn-bridge", "br-int"):
         raise _fault("parent", f"{name} is OVN's integration bridge. Specify a bridge that is connected to the external network.")
     if UPLINK_MARK in known[name]:
         raise _fault("parent", (
-            f"{name} belongs to the uplink {known[name][UPLINK_MARK]} and is deleted with that uplink, so it cannot be the parent of "
-            "another one. Specify the parent of that uplink, or another bridge on this host."
+            f"{name} belongs to the uplink {known[name][UPLINK_MARK]} and would be deleted with it, so a second uplink cannot use this "
+            f"bridge. Set the option parent to another bridge, or to the parent of {known[name][UPLINK_MARK]}."
         ))
     return UplinkParent(OVS, name, link)
 
@@ -97,12 +98,12 @@ def _native_bridge(session: Session, links: Links, uplink: Uplink, link: Link | 
         raise _other_type(uplink, link, known)
     if uplink.vlan and not link.filters_vlans:
         raise _fault("vlan", (
-            f"the Linux bridge {name} does not filter VLANs, so {uplink.vlan} would have no effect. "
+            f"the Linux bridge {name} does not filter VLANs, so VLAN {uplink.vlan} would have no effect. "
             f"Enable filtering (ip link set {name} type bridge vlan_filtering 1) and make that persistent in the host's network "
-            "configuration, or use type physical, which creates a VLAN interface on the bridge."
+            "configuration. Alternatively, set type: physical, which creates a VLAN interface on the bridge."
         ))
     if not uplink.vlan and link.filters_vlans and not link.default_pvid:
-        raise _fault("vlan", f"is required, because the Linux bridge {name} filters VLANs and has no default PVID.")
+        raise _fault("vlan", f"a VLAN ID is required, because the Linux bridge {name} filters VLANs and has no default VLAN (PVID).")
     return UplinkParent(NATIVE, name, link)
 
 
@@ -154,7 +155,8 @@ def _require_whole(session: Session, links: Links, uplink: Uplink, below: Link) 
     holder = master.name if master and master.kind != OVS_LINK else bridge
     if holder not in (None, below.name) and UPLINK_MARK not in marks:
         raise _fault("parent", (
-            f"{below.name} belongs to {holder}, which would stop receiving the traffic of VLAN {uplink.vlan}. "
+            f"the interface {below.name} belongs to {holder}. "
+            f"An uplink on that interface would take the traffic of VLAN {uplink.vlan} away from {holder}. "
             f"Use {holder} as the parent, or remove {below.name} from it."
         ))
 
@@ -171,7 +173,7 @@ def _require_free(session: Session, links: Links, uplink: Uplink, link: Link) ->
     above = next((each for each in links.vlans_over(link) if uplink.mtu and each.mtu > uplink.mtu), None)
     if above:
         raise _fault("mtu", (
-            f"{uplink.mtu} is too low, because it would also lower the MTU {above.mtu} of {above.name}, a VLAN interface on {name}. "
+            f"{uplink.mtu} is too low: the VLAN interface {above.name} on {name} has MTU {above.mtu}, which would be lowered too. "
             f"Use at least {above.mtu}, or lower the MTU of {above.name} first."
         ))
     _require_no_port(session, uplink, name)
@@ -201,7 +203,8 @@ def _require_no_port(session: Session, uplink: Uplink, name: str) -> None:
     require(fake_bridge_faults(session, "parent", name))
     if UPLINK_MARK in marks:
         raise _fault("parent", (
-            f"{name} is already used by the uplink {marks[UPLINK_MARK]}. Set vlan on one of the two uplinks, or choose another interface."
+            f"{name} is already used by the uplink {marks[UPLINK_MARK]}. "
+            "Set the option vlan on one of the two uplinks, or choose another interface."
         ))
     raise _fault("parent", (
         f"{name} is already a port of the Open vSwitch bridge {bridge}. "

@@ -60,7 +60,8 @@ def input_faults(uplink: Uplink) -> list[Fault]:
         faults.append(Fault("mtu", f"{uplink.mtu} is out of range. Valid values: 576 to 65535."))
     if uplink.migrate_address:
         faults.append(Fault("migrate_address", (
-            "true is not supported, because a failure while moving the host's IP address to the bridge would make the host unreachable. "
+            "moving the host's IP address to the bridge automatically is not supported, because a failure would make the host "
+            "unreachable. "
             "In the host's network configuration, add the interface to an Open vSwitch or Linux bridge and move the address to that "
             "bridge. Then use the bridge as the parent."
         )))

@@ -72,7 +72,9 @@ def _faults(session: Session, params: dict) -> list[Fault]:
         )))
     for name, options in (params["interface_options"] or {}).items():
         if name not in members or not isinstance(options, dict):
-            faults.append(Fault(f"interface_options.{name}", "the key must be a bond member, and the value a dictionary of options."))
+            faults.append(Fault(f"interface_options.{name}", (
+                "each key must be the name of an interface in the bond, and each value must be a dictionary of options."
+            )))
     wrong = {index: link_faults(f"interfaces[{index}]", member) for index, member in enumerate(members)}
     faults += [fault for found in wrong.values() for fault in found]
     return faults + _link_faults([(index, name) for index, name in _links_among(session, params) if not wrong[index]])
@@ -100,7 +102,7 @@ def _link_faults(members: list[tuple[int, str]]) -> list[Fault]:
                     "Correct the name (see ip link), create the interface first, or set interface_type if it is not a kernel interface."
                 )))
             elif first.setdefault(link.index, member) != member:
-                faults.append(Fault(path, f"{member} is another name of {first[link.index]}. List each interface only once."))
+                faults.append(Fault(path, f"{member} and {first[link.index]} are names of the same interface. List each interface only once."))
             else:
                 faults += card_faults(links, path, link)
     return faults

@@ -113,7 +113,9 @@ def port_want(database: Session, params: dict) -> Want:
         return _absent_port(database, name, bridge)
     port = read_port(database, name)
     if port and len(port.names) > 1:
-        raise InvalidInput([Fault("name", f"{name} is {port.what}. Use overlay.ovn.ovs_bond, or delete the bond first.")])
+        raise InvalidInput([Fault("name", (
+            f"{name} is {port.what}, and this module does not manage bonds. Use overlay.ovn.ovs_bond, or delete the bond first."
+        ))])
     if port is None and params["type"] in (None, ""):
         require(_faults_of_link(name))
     columns = columns_of(model.PORT, params)
@@ -142,7 +144,9 @@ def columns_of(table: Table, params: dict) -> dict:
     """The columns that a module's options of the same names give."""
     unset = params.get("unset") or []
     both = [name for name in unset if params.get(name) is not None]
-    require([Fault("unset", f"{name} has a value and is also listed in unset. Remove one of the two.") for name in both])
+    require([Fault("unset", (
+        f"the option {name} has a value and is also listed in the option unset. Either set it or unset it."
+    )) for name in both])
     given = {
         option.target: _wish(option.type, params[option.name], params["replace"])
         for option in table.options

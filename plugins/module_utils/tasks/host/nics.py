@@ -105,7 +105,8 @@ def _require(view: View, bridge: str, faults: list[Fault]) -> None:
         ))]
     if not view.attached.offload:
         faults = faults + [nic.fault("type", (
-            "a representor requires hardware offload. Set hw_offload: true (overlay.ovn.chassis), and restart ovs-vswitchd."
+            "a NIC with type: representor requires hardware offload, which is disabled on this host. "
+            "Set hw_offload: true with the overlay.ovn.chassis module, and restart ovs-vswitchd."
         ))
                            for nic in coming if nic.type == REPRESENTOR]
     if faults:

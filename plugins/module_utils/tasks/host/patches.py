@@ -68,7 +68,10 @@ def _foreign(database: Session, params: dict) -> list[Fault]:
 def _faults(params: dict) -> list[Fault]:
     faults = [Fault(option, "must not be empty.") for end in ENDS for option in end[:2] if not params[option].strip()]
     if params["name"] == params["peer"]:
-        faults.append(Fault("peer", f"{params['peer']} is also the value of name. The two patch ports need different names."))
+        faults.append(Fault("peer", f"the options name and peer are both {params['peer']}. The two patch ports need different names."))
     if params["bridge"] == params["peer_bridge"]:
-        faults.append(Fault("peer_bridge", f"{params['peer_bridge']} is also the value of bridge. Connecting a bridge to itself creates a loop."))
+        faults.append(Fault("peer_bridge", (
+            f"the options bridge and peer_bridge are both {params['peer_bridge']}. Connecting a bridge to itself creates a loop. "
+            "Specify two different bridges."
+        )))
     return faults
