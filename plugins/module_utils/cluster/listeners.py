@@ -49,9 +49,10 @@ def tls_faults(site: Site) -> Iterator[Fault]:
         is_open = how == "ptcp" and not place.startswith(("127.", "[::1]"))
         if rows[target] != OWNER and (is_open or how in ("ptcp", "pssl") and port in ports):
             yield Fault(site.name, (
-                f"the Connection row {target}, which the role does not manage, "
+                f"the Connection row {target} "
                 f"{'allows access without TLS' if is_open else 'uses a port that the role needs'}. "
-                "Delete it (nb_connection or sb_connection with state: absent), or set ovn_tls: false."
+                "The overlay.ovn.central role does not manage that row. "
+                "Delete it (use the nb_connection or sb_connection module with state: absent), or set ovn_tls: false."
             ))
 
 

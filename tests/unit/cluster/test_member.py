@@ -224,7 +224,7 @@ def test_the_server_that_the_quorum_rests_on_is_not_let_go(members):
     dead.stop()
     while all(each["connected"] for each in leader.look()[0]["servers"]):
         time.sleep(0.1)
-    with pytest.raises(Refused, match="1 of 2 members"):
+    with pytest.raises(Refused, match="1 of 2 remaining members"):
         leader.member(state="absent", server_id=name)
     with pytest.raises(InvalidInput, match="server_id: 'tcp:"):
         leader.member(state="absent", server_id=living.address)

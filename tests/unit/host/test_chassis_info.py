@@ -70,7 +70,7 @@ def test_drift_is_what_the_task_would_change(host):
     ({"encap_ips": ["198.18.0.1"]}, "expected.encap_ips: "),
     ({"monitor_all": "maybe"}, "expected.monitor_all: "),
     ({"encap_ip": ["x"]}, r"expected.encap_ip\[0\]: 'x' is not an IP address"),
-    ({"monitor_all": True}, "expected.system_id: is required"),
+    ({"monitor_all": True}, "expected.system_id: .*is required"),
 ])
 def test_expectations_that_the_module_would_refuse(host, expected, message):
     with pytest.raises(InvalidInput, match=message):
