@@ -144,7 +144,9 @@ class Normalizer:
         if user:
             others = result.get("user") or {}
             if not isinstance(others, dict) or any(others.get(key, value) != value for key, value in user.items()):
-                self._error(path_to(path, "user"), "conflicts with the user.* keys. Use either the user dictionary or user.* keys.")
+                self._error(path_to(path, "user"), (
+                    "the user dictionary conflicts with the separate user.* keys. Use either the user dictionary or user.* keys."
+                ))
             else:
                 result["user"] = {**others, **user}
         return result
@@ -158,7 +160,7 @@ class Normalizer:
             if not any(part.strip() for part in parts):
                 # An empty list would delete existing members, so it has to be explicit.
                 if element["type"] != "str":
-                    self._error(path, "is an empty string. Set a value, or [] for an empty list.")
+                    self._error(path, "the value is an empty string. Set a value, or use [] for an empty list.")
                     return value
             elif len(parts) > 1:
                 parts = [part.strip() for part in parts if part.strip()]
@@ -166,7 +168,7 @@ class Normalizer:
         elif isinstance(value, (int, float)):
             value = [value]
         elif isinstance(value, dict):
-            self._error(path, "must be a list, got a dictionary. Begin each item with a dash.")
+            self._error(path, "the value must be a list, got a dictionary. Begin each item with a dash.")
             return value
         if not self._fits(name, value, path):
             return value
@@ -207,13 +209,13 @@ class Normalizer:
         else:
             limit, unit = MAX_NAME if name in NAMES else MAX_DESCRIPTION if name in DESCRIPTIONS else MAX_STRING, "characters"
         if len(value) > limit:
-            self._error(path, f"has {len(value)} {unit}, but the limit is {limit}.")
+            self._error(path, f"the value has {len(value)} {unit}, but the limit is {limit}.")
         return len(value) <= limit
 
     def _check_size(self, name: str, value: dict[Any, Any] | list[Any], path: str, depth: int) -> None:
         """Apply the size limits to data that has no argument specification."""
         if depth > MAX_DEPTH:
-            self._error(path, f"is nested more than {MAX_DEPTH} levels deep.")
+            self._error(path, f"the value is nested more than {MAX_DEPTH} levels deep.")
         elif self._fits(name, value, path):
             for key, item in value.items() if isinstance(value, dict) else enumerate(value):
                 if isinstance(item, (dict, list)) or isinstance(item, str) and len(item) > MAX_NAME:

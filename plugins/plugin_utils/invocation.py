@@ -55,7 +55,10 @@ def _inventory_errors(run: Invocation) -> Iterator[str]:
             yield (f"The inventory has no host in the group {group}. Add hosts to it, select another inventory with -i, "
                    f"or select another group with -e {variable}=NAME.")
     for name in run.strings:
-        yield f"{name} must be a list, not a string. Pass it with -e @FILE or as JSON. To pass YAML from an AWX survey, use ovn_extra."
+        yield (
+            f"{name} must be a list, not a string. Pass it with -e @FILE or as JSON. "
+            "To pass YAML from an AWX survey, use the variable ovn_extra."
+        )
 
 
 def _limit_errors(run: Invocation) -> Iterator[str]:

@@ -113,7 +113,7 @@ class WantBuilder:
         if single:
             self.entry(table, entries, path, link, state)
         elif not isinstance(entries, (list, tuple)):
-            self._fault(path, f"must be a list of entries, not {kind(entries)}.")
+            self._fault(path, f"the value must be a list of entries, not {kind(entries)}.")
         else:
             for index, entry in enumerate(entries):
                 self.entry(table, entry, f"{path}[{index}]", link, state)
@@ -133,14 +133,14 @@ class WantBuilder:
 
     def _is_well_formed(self, table: Table, form: EntrySchema, entry, path: str) -> bool:
         if not isinstance(entry, dict):
-            self._fault(path, f"must be a dictionary with the options of one {table} row, not {kind(entry)}.")
+            self._fault(path, f"the value must be a dictionary with the options of one {table} row, not {kind(entry)}.")
             return False
         for key in () if form.known.issuperset(entry) else entry:
             if key not in form.known:
                 self._fault(f"{path}.{key}", _unknown(key, form.known))
         state = entry.get("state")
         if state is not None and state not in STATES:
-            self._fault(f"{path}.state", f"{state!r} is not one of present, absent.")
+            self._fault(f"{path}.state", f"{state!r} is not a valid state. Use present or absent.")
         return True
 
     def _ref(self, table: Table, form: EntrySchema, entry: dict, path: str, parent: Ref | None) -> Ref | None:
@@ -160,7 +160,7 @@ class WantBuilder:
         """What the user calls a row of a table that has no names."""
         value = entry.get("id")
         if isinstance(value, (list, tuple, dict)):
-            self._fault(path_to(path, "id"), f"must be a single value, not {kind(value)}.")
+            self._fault(path_to(path, "id"), f"this option must be a single value, not {kind(value)}.")
             return None
         return None if value is None else str(value) or None
 
@@ -187,7 +187,7 @@ class WantBuilder:
         if value.__class__ is option.plain and not option.check:
             return value or None
         if not isinstance(value, str) and isinstance(value, (list, tuple, dict)):
-            self._fault(path_to(path, name), f"must be a single value, not {kind(value)}.")
+            self._fault(path_to(path, name), f"this option must be a single value, not {kind(value)}.")
             return None
         return key_value(option, value)
 
@@ -228,7 +228,7 @@ class WantBuilder:
             columns.pop(column, None)
         elif str(given) != str(wanted):
             self._fault(path_to(path, column), (
-                f"{given} differs from {source} ({wanted}), which OVN copies to this column. Set only one of them."
+                f"{given} differs from {source} ({wanted}), and OVN overwrites this option with that value. Set only one of the two."
             ))
 
     def _wanted(self, option: Option, value, path: str):
@@ -245,14 +245,14 @@ class WantBuilder:
             members = values_of(value)
             return Members(add=frozenset(members)) if option.appends and self.append else members
         if isinstance(value, (list, tuple, dict)):
-            raise ValueError(f"must be a single value, not {kind(value)}.")
+            raise ValueError(f"this option must be a single value, not {kind(value)}.")
         return value
 
     def _members(self, option: Option, members: dict) -> Members:
         """Members of a list that come and go, while the others stay."""
         for member, state in members.items():
             if state not in STATES:
-                raise ValueError(f"{member!r}: {state!r} is not one of present, absent.")
+                raise ValueError(f"{member!r}: {state!r} is not a valid state. Use present or absent.")
         self.want.may_have_gone = True
         coming = [member for member, state in members.items() if state == "present"]
         going = frozenset(members) - frozenset(coming)

@@ -56,7 +56,7 @@ def values_of(value, *, maps: bool = False) -> list:
 def items_of(value, option: Option) -> dict:
     """A map of texts."""
     if not isinstance(value, dict):
-        raise ValueError(f"must be a dictionary, not {kind(value)}.")
+        raise ValueError(f"the value must be a dictionary, not {kind(value)}.")
     if option.entry is None and _TEXTS.issuperset(map(type, (*value, *value.values()))):
         return dict(value)
     if option.several:
@@ -93,7 +93,7 @@ def reference(table: Table, value) -> Ref:
     """The row that a value names: by its name, or where a key has several columns by a map of these or by its UUID."""
     if len(table.key) == 1:
         if isinstance(value, (list, tuple, dict)):
-            raise ValueError(f"must be the name of one {table}, not {kind(value)}.")
+            raise ValueError(f"this option must be the name of one {table}, not {kind(value)}.")
         option = table.option(table.key[0])
         return Ref(table, (scalar(option, value) if option else str(value),))
     if isinstance(value, str) and UUID.fullmatch(value):

@@ -210,7 +210,7 @@ class _Reader:
         if symbol is not UNKNOWN and not width:
             raise self.word.error(f"{word.text} must be compared with a port name, as in {word.text} == \"PORT\".")
         if width > 1 and not self.negated:
-            raise word.error(f"{word.text} has {width} bits, so it cannot be used as a boolean. Compare it with a value.")
+            raise word.error(f"the field {word.text} has {width} bits, so it cannot be used as a boolean. Compare it with a value.")
         self.check_nominal(word, symbol, "!=", [0])
         return True
 
@@ -289,7 +289,7 @@ class _Reader:
         if not symbol.width or symbol.nominal and (low, high) != (0, symbol.width - 1):
             raise word.error(f"the field {word.text} does not support selecting individual bits.")
         if not low <= high < symbol.width:
-            raise word.error(f"bits {low} to {high} are not a valid range of {word.text}, which has {symbol.width} bits.")
+            raise word.error(f"bits {low} to {high} are not a valid range of the field {word.text}, which has {symbol.width} bits.")
 
     def compare(self, word: Word, symbol: Field, relation: str, some: Constants) -> None:
         self.match.values.setdefault(word.text, set()).update([each.text for each in some.words])
@@ -313,7 +313,9 @@ class _Reader:
             )
         for each in some.numbers:
             if each.width > symbol.width:
-                raise each.word.error(f"{word.text} has {symbol.width} bits, but this value needs {each.width}.")
+                raise each.word.error(
+                    f"the value is too large: the field {word.text} has {symbol.width} bits, but this value needs {each.width}."
+                )
 
     def check_nominal(self, word: Word, symbol: Field, relation: str, values: list[int]) -> None:
         """Of some fields OVN can only tell that they are something, not that they are not."""

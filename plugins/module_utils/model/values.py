@@ -222,7 +222,7 @@ def port_security(value: str) -> str:
 def _virtual_router(value: str, words: list[str]) -> list[str]:
     """The address of the port itself, those of virtual routers, and the IP addresses that these may use."""
     if not words:
-        raise ValueError(f"{value!r} has no MAC address. Add the MAC address of the port after VRRPv3.")
+        raise ValueError(f"{value!r} has no MAC address. Add the MAC address of the port after the keyword VRRPv3.")
     return [unicast_mac(words[0]), *(_virtual_mac(word) if MAC.match(word.lower()) else _masked(word) for word in words[1:])]
 
 
@@ -359,7 +359,9 @@ def proxied(value: str) -> str:
     words = value.split()
     first = [unicast_mac(words.pop(0))] if words and canonical_mac(words[0]) else []
     if not words:
-        raise ValueError(f"{value!r} contains no IP address. Use a value such as 169.254.239.254 169.254.238.0/24.")
+        raise ValueError(
+            f"{value!r} contains no IP address. List addresses or subnets separated by spaces, such as 169.254.239.254 169.254.238.0/24."
+        )
     return " ".join([*first, *map(_masked, words)])
 
 
@@ -377,7 +379,10 @@ def ages(value: str) -> str:
     for entry in value.strip().split(";"):
         cidr, _colon, seconds = entry.rpartition(":")
         if not (NUMBER.fullmatch(seconds) and (not cidr or _is_interface(cidr))):
-            raise ValueError(f"{entry!r} is neither SECONDS nor CIDR:SECONDS. Use a value such as 10.0.0.0/8:300;1200.")
+            raise ValueError(
+                f"{entry!r} is neither SECONDS nor CIDR:SECONDS. "
+                "Separate entries with semicolons, in a value such as 10.0.0.0/8:300;1200."
+            )
     return value.strip()
 
 

@@ -33,7 +33,7 @@ def require_folder(params: dict) -> None:
     """Validate C(backup_keep) and create the history directory, before the database is changed."""
     if params["backup_keep"] < 1:
         raise InvalidInput([Fault("backup_keep", (
-            f"{params['backup_keep']} is less than 1. Set the number of changes to keep for rollback to 1 or more, or set backup: false."
+            f"the value {params['backup_keep']} is less than 1. Keep at least 1 change for rollback, or set backup: false."
         ))])
     try:
         Path(params["backup_dir"]).mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -74,7 +74,10 @@ def recalled(params: dict, kind: str = "") -> list[dict]:
     files = {path.stem: path for path in history_files(Path(params["backup_dir"]), kind)}
     name = next(iter(files), "") if params["restore"] == LAST else Path(params["restore"]).stem
     if not files:
-        raise InvalidInput([Fault("rollback", f"the undo history in {params['backup_dir']} is empty. Changes are recorded only by tasks with backup: true.")])
+        raise InvalidInput([Fault("rollback", (
+            f"the undo history in {params['backup_dir']} is empty, so there is no change to roll back. "
+            "Changes are recorded only by tasks with backup: true."
+        ))])
     if name not in files:
         known = "\n".join(f"  {each}  {_summary(path)}" for each, path in files.items())
         problem = "no change is selected" if name == "?" else f"{params['restore']!r} is not in the undo history"

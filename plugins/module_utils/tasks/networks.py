@@ -85,10 +85,12 @@ def _taking_back(params: dict) -> dict:
     kept = recalled(params)
     owners = sorted({each["owner"] for each in kept})
     if len(owners) > 1:
-        raise InvalidInput([Fault("rollback_since", f"the selected changes have different owners ({', '.join(owners)}). Roll them back one by one.")])
+        raise InvalidInput([Fault("rollback_since", (
+            f"the changes to roll back were made by tasks with different owners ({', '.join(owners)}). Roll them back one by one."
+        ))])
     if len(kept) > 1 and any(entry.get("renamed_from") for each in kept for entry in each["document"].get("networks", ())):
         raise InvalidInput([Fault("rollback_since", (
-            "one of the selected changes renamed a network, so they cannot be rolled back together. Roll the changes back one by one."
+            "one of the changes to roll back renamed a network, so the changes cannot be rolled back together. Roll the changes back one by one."
         ))])
     addresses: dict[str, list[str]] = {}
     for name, some in (item for each in kept for item in each["document"].get(UPLINK_ADDRESSES, {}).items()):
@@ -149,14 +151,14 @@ def _prune_scope(params: dict) -> PruneScope | None:
         return None
     if params["purge"]:
         raise InvalidInput([Fault("prune", (
-            "cannot be combined with purge, which also deletes unlisted resources that other tasks or inventories created. "
-            "Use only one of the two options."
+            "the prune option cannot be combined with purge, because purge also deletes unlisted resources that other tasks or "
+            "inventories created. Use only one of the two options."
         ))])
     if params["origin"] in (None, "", DEFAULT_ORIGIN, UNKNOWN_ORIGIN):
         raise InvalidInput([Fault("origin", (
             f"{params['origin']!r} cannot be used with prune. "
-            "Set origin (ovn_origin in playbooks) to a name that identifies this inventory or task, so that only the resources it "
-            f"created are pruned. The names {DEFAULT_ORIGIN} and {UNKNOWN_ORIGIN} are reserved."
+            "Set the origin option (ovn_origin in playbooks) to a name that identifies this inventory or task, so that only the "
+            f"resources it created are pruned. The names {DEFAULT_ORIGIN} and {UNKNOWN_ORIGIN} are reserved."
         ))])
     return PruneScope(params["owner"], params["origin"], allow_empty=params["allow_empty"], **params["prune"])
 

@@ -60,7 +60,7 @@ def run_networks_info(params: dict, connection: Connection) -> dict:
 
 def _stored(params: dict, connection: Connection) -> dict:
     if params["strangers"]:
-        raise InvalidInput([Fault("strangers", "cannot be combined with document_only: true. Omit one of the two options.")])
+        raise InvalidInput([Fault("strangers", "this option cannot be combined with document_only: true. Omit one of the two options.")])
     with connection.northbound() as session:
         memory = read_memory(session)
         counters = session.read([op.select("NB_Global", [], ["nb_cfg", "sb_cfg", "hv_cfg"])])[0]

@@ -57,7 +57,7 @@ def _make(make: Callable[[TaskOptions], dict], options: TaskOptions, copies: Con
     except NotReached:
         raise Refused(
             f"expectations: ovn-northd did not process the simulated change within {options.waiting.timeout} seconds. "
-            "Increase wait_timeout, or remove expectations."
+            "Increase wait_timeout, or remove the expectations option."
         ) from None
     except HalfDone as exc:
         raise Refused(f"expectations: simulating the change on database copies failed: {exc.reason}") from exc

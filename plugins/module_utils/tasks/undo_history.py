@@ -28,7 +28,7 @@ RECORD_NAME = re.compile(r"[0-9][^/]*\.json")
 def run_undo_history(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     """Merge the given records into the history directory and return the module's result."""
     if params["keep"] < 1:
-        raise InvalidInput([Fault("keep", f"{params['keep']} is less than 1. Set the number of changes to keep for rollback to 1 or more.")])
+        raise InvalidInput([Fault("keep", f"the value {params['keep']} is less than 1. Keep at least 1 change for rollback.")])
     directory, given = Path(params["path"]), params["records"] or {}
     try:
         before = {path.name for path in backup.history_files(directory, "")}
@@ -58,11 +58,13 @@ def _decode(name: str, encoded: str) -> str:
     """Validate a record in transport form and return its text."""
     if not RECORD_NAME.fullmatch(name):
         raise InvalidInput([Fault("records", (
-            f"{name!r} is not the file name of a saved network change. Pass the records that this module returns with export: true."
+            f"{name!r} is not the file name of a saved network change. "
+            "Run this module with export: true, and pass the returned records unchanged."
         ))])
     try:
         return zlib.decompress(base64.b64decode(encoded)).decode()
     except (TypeError, ValueError, zlib.error):
         raise InvalidInput([Fault("records", (
-            f"the content of {name} cannot be decoded. Pass the records that this module returns with export: true."
+            f"the content of the saved network change {name} cannot be decoded. "
+            "Run this module with export: true, and pass the returned records unchanged."
         ))]) from None

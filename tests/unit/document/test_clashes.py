@@ -63,7 +63,7 @@ def test_a_name_that_is_taken_is_refused(site, clash):
     with pytest.raises(InvalidInput) as caught:
         site.apply(comes)
     assert str(caught.value) == (
-        f"{kind}[0].{option}: this resource needs {what} named '{name}', but that name belongs to {holder} (in the database). "
+        f"{kind}[0].{option}: this resource needs {what} named '{name}', but that name is already used by {holder} (in the database). "
         "Choose another name for one of them. Nothing was changed.")
     assert site.rows() == before
 
@@ -72,8 +72,8 @@ def test_of_two_in_one_task_both_are_named(site):
     with pytest.raises(InvalidInput) as caught:
         site.apply({"uplinks": [UPLINK], "networks": [network("a", 1), network("a-routes", 2)]})
     text = str(caught.value)
-    assert "networks[0].name (network a): " in text and "'overlay_a_routes_ip4'" in text and "belongs to networks[1]." in text
-    assert "networks[1].name (network a-routes): " in text and "belongs to networks[0]." in text
+    assert "networks[0].name (network a): " in text and "'overlay_a_routes_ip4'" in text and "is already used by networks[1]." in text
+    assert "networks[1].name (network a-routes): " in text and "is already used by networks[0]." in text
 
 
 def test_names_that_only_look_alike_are_no_clash(site):

@@ -27,7 +27,8 @@ def test_a_network_is_not_left_behind_under_its_old_names(site, inside, was, bec
         site.apply({"networks": [network("net1", 1, base_name=becomes)], **inside})
     old, new = names
     assert str(caught.value) == (
-        f"networks[0].base_name (network net1): network net1 already uses '{old}' as the prefix of its OVN object names, which cannot be renamed to '{new}'. "
+        f"networks[0].base_name (network net1): network net1 already uses '{old}' as the prefix of its OVN object names, "
+        f"and the prefix cannot be changed to '{new}'. "
         f"Remove the network first, or keep base_name '{old}'. Nothing was changed.")
     assert site.rows() == before
 

@@ -61,7 +61,7 @@ def test_each_kind_that_another_one_needs_is_kept_for_it(site):
             site.apply({kind: [{**entry, "state": "absent"}]})
         assert words.rstrip(".") in str(caught.value).replace(", or say force: true to remove it too", ""), (kind, entry)
     for rest in ({**SITE, "network_forwards": []}, {**SITE, "network_address_sets": []}):
-        with pytest.raises(InvalidInput, match="is in use by|is not a listen address of network net1"):
+        with pytest.raises(InvalidInput, match="is in use by|is not the listen address .* network net1"):
             site.apply(rest, purge=True)
     assert site.rows() == before
     leaving = {kind: [{**entry, "state": "absent"} for entry in entries] for kind, entries in SITE.items()}
@@ -92,6 +92,6 @@ def test_what_went_in_spite_of_that_is_a_finding_and_the_rest_is_told(site):
     gone = [uuid for uuid, row in site.rows("Load_Balancer")["Load_Balancer"].items() if HEARD in row["name"]]
     site.write([op.delete("Load_Balancer", [op.by_uuid(uuid)]) for uuid in gone])
     info = site.info()
-    assert [each for each in info["findings"] if "NIC net1 c1 eth0" in each and f"{HEARD} is not a listen address of network net1" in each]
+    assert [each for each in info["findings"] if "NIC net1 c1 eth0" in each and f"{HEARD} is not the listen address" in each]
     assert {each["name"] for each in info["networks"]} == {"net1", "net2"} and len(info["nics"]) == 3
     assert site.apply({"network_nics": [nic("c9", 9, "net2")]})["changed"]

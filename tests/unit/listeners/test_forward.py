@@ -204,7 +204,7 @@ def test_what_a_dhcp_server_of_the_uplink_hands_out_cannot_be_listened_at():
     found = faults({**SITE, "uplinks": [uplink], "network_nics": []}, forward("198.18.3.20"))
     assert found == {"network_forwards[0].listen_address": (
         "198.18.3.20 is in 198.18.3.2-198.18.3.99 of ipv4_dhcp_ranges (reserved for DHCP) of uplink UPLINK. Use an "
-        "address outside that range, or the uplink address of the network's own router.")}
+        "address outside that range, or use the address that this network's router has on the uplink.")}
 
 
 def test_an_address_of_the_uplink_itself_is_for_incus_only():

@@ -107,7 +107,7 @@ def test_two_hosts_are_evacuated_one_after_the_other(cluster):
 def test_the_last_gateway_stays(cluster):
     cluster.network("single", "host1")
     before = cluster.members()
-    with pytest.raises(InvalidInput, match="name: host1 is the last gateway of network single: .*, so it would lose its "
+    with pytest.raises(InvalidInput, match="name: host1 is the last gateway of network single: .*, so network single would lose its "
                                            "uplink. .* force: true.*Nothing was changed"):
         cluster.run("membership", name="host1", state="evacuated")
     assert cluster.members() == before and cluster.notes() == {}

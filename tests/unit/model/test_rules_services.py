@@ -31,7 +31,7 @@ FUNCTION = {"inport": "a", "outport": "b"}
     ({"label": 7, "action": "allow-stateless"}, "label", "allow or allow-related"),
     ({"direction": "to-lport", "options": {"apply-after-lb": "true"}}, "options", "apply-after-lb has no effect"),
     ({"log": True, "options": {"log-related": "true"}}, "options", "without a label"),
-    ({"action": "allow", "options": {"persist-established": "true"}}, "options", "Use allow-related"),
+    ({"action": "allow", "options": {"persist-established": "true"}}, "options", "Use the action allow-related"),
     ({"action": "drop", "network_function_group": "x"}, "network_function_group", "the action drop"),
     ({"options": {"log-related": "yes"}}, "options", "key 'log-related': 'yes' is neither true nor false"),
 ])

@@ -74,7 +74,7 @@ def test_values_have_their_form(options, path, words):
      ["198.18.3.0/28 is outside the routes of uplink UPLINK (ipv4_routes: 198.18.2.0/24, 198.18.1.192/26)"]),
     ({"ipv4_routes_external": ["198.18.2.0/25"]}, {}, "ipv4_routes_external[0]", ["198.18.2.0/25 is too large", "/26"]),
     ({"ipv6_routes_external": ["fd42:18:2::/64"]}, {}, "ipv6_routes_external[0]", ["too large", "/122"]),
-    ({"ipv4_address_external": "198.18.2.9"}, {}, "ipv4_address_external", ["198.18.2.9 is not a listen address of network net1", "listen_address"]),
+    ({"ipv4_address_external": "198.18.2.9"}, {}, "ipv4_address_external", ["198.18.2.9 is not the listen address", "network net1", "listen_address"]),
     ({"ipv4_address_external": "198.18.2.9"}, {"network": "none"}, "ipv4_address_external", ["has none"]),
     ({"ipv6_address_external": "fd42:18:2::9"}, {"ipv6_address": "none"}, "ipv6_address_external",
      ["fd42:18:2::9", "no IPv6 subnet"]),

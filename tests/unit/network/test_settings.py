@@ -70,7 +70,7 @@ GRE = {"name": "t1", "protocol": "gre", "local": "198.18.0.1", "remote": ["198.1
     ({"tunnels": [{**VXLAN, "port": 65536}]}, "tunnels[0].port", "65536 is out of range (0 to 65535"),
     ({"tunnels": [{**VXLAN, "ttl": 256}]}, "tunnels[0].ttl", "256 is out of range (0 to 255"),
     ({"tunnels": [{**VXLAN, "group": "all"}]}, "tunnels[0].group", "'all' is not an IP address"),
-    ({"tunnels": [{**GRE, "remote": None}]}, "tunnels[0].remote", "needs local and remote"),
+    ({"tunnels": [{**GRE, "remote": None}]}, "tunnels[0].remote", "needs the options local and remote"),
     ({"chassis_order": ["host1", " "]}, "chassis_order[1]", "is empty"),
     ({"chassis_order": ["host1", "host2", "host1"]}, "chassis_order[2]", "host1"),
     ({"volatile_network_ipv4_address": "198.18.1"}, "volatile_network_ipv4_address", "'198.18.1' is not an IP address"),

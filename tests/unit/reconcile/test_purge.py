@@ -109,7 +109,7 @@ def test_merged_removes_nothing(world):
 def test_more_than_max_deletes_is_refused_with_a_number_and_nothing_is_written(world, limit):
     before = world.dump()
     for check in (True, False):
-        with pytest.raises(InvalidInput, match=rf"max_deletes: \d+ rows .* {limit} of \d+"):
+        with pytest.raises(InvalidInput, match=rf"max_deletes: .* \d+ rows .* {limit} of \d+"):
             world.topology({**SMALL, "dns": [{"name": "new"}]}, check, owner=OURS, state="overridden", max_deletes=limit)
     assert world.dump() == before
 

@@ -137,7 +137,7 @@ def test_networks_and_topologies_know_their_own_changes(database, tmp_path):
 
 @pytest.mark.parametrize("document, message", [
     ({"Logical_Switch": [{"name": "web"}]}, r"topology\.Logical_Switch\[0\]\.uuid: is required"),
-    ({"port_groups": [{"name": "g", "ports": {"p": "gone"}}]}, r"ports: 'p': 'gone' is not one of present, absent"),
+    ({"port_groups": [{"name": "g", "ports": {"p": "gone"}}]}, r"ports: 'p': 'gone' is not a valid state"),
     ({"port_groups": [{"name": "g", "ports": {"p": "present"}}]}, r"ports: there is no Logical_Switch_Port p"),
 ], ids=["a row without its UUID", "no state", "no such member"])
 def test_what_only_a_way_back_writes_is_judged_too(database, document, message):

@@ -32,21 +32,23 @@ def label_applies(acl: dict) -> tuple[str, str] | None:
 def after_lb_applies(acl: dict) -> tuple[str, str] | None:
     """Load balancing comes before the rules of one direction only."""
     if is_on(acl, "options", "apply-after-lb") and acl["direction"] != "from-lport":
-        return "options", "apply-after-lb has no effect with the direction to-lport. Remove the key, or use the direction from-lport."
+        return "options", "the key apply-after-lb has no effect with the direction to-lport. Remove the key, or use the direction from-lport."
     return None
 
 
 def log_related_applies(acl: dict) -> tuple[str, str] | None:
     """Replies are known by the label alone."""
     if acl["log"] and is_on(acl, "options", "log-related") and not acl["label"]:
-        return "options", "log-related has no effect without a label. Set a unique label on the ACL."
+        return "options", "the key log-related has no effect without a label. Set a unique label on the ACL."
     return None
 
 
 def persist_applies(acl: dict) -> tuple[str, str] | None:
     """Only one action remembers connections by the rule that let them in."""
     if is_on(acl, "options", "persist-established") and acl["action"] != "allow-related":
-        return "options", f"persist-established has no effect with the action {acl['action']}. Use allow-related, or remove the key."
+        return "options", (
+            f"the key persist-established has no effect with the action {acl['action']}. Use the action allow-related, or remove the key."
+        )
     return None
 
 

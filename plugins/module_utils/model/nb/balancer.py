@@ -71,14 +71,14 @@ def mappings_are_read(balancer: dict) -> tuple[str, str] | None:
 def distributed_knows_ports(balancer: dict) -> tuple[str, str] | None:
     """Which backends are local is found out by their ports."""
     if is_on(balancer, "options", "distributed") and any(balancer["vips"].values()) and not balancer["ip_port_mappings"]:
-        return "ip_port_mappings", "is required for a distributed load balancer: OVN ignores backends whose logical port is unknown."
+        return "ip_port_mappings", "this option is required for a distributed load balancer: OVN ignores backends whose logical port is unknown."
     return None
 
 
 def reject_or_event(balancer: dict) -> tuple[str, str] | None:
     """A packet without backends is answered, or reported."""
     if is_on(balancer, "options", "reject") and is_on(balancer, "options", "event"):
-        return "options", "reject and event are mutually exclusive, because OVN raises no event for a rejected packet. Set only one."
+        return "options", "the keys reject and event are mutually exclusive, because OVN raises no event for a rejected packet. Set only one."
     return None
 
 
@@ -87,7 +87,7 @@ def template_limits(balancer: dict) -> tuple[str, str] | None:
     if not is_on(balancer, "options", "template"):
         return None
     if is_on(balancer, "options", "add_route"):
-        return "options", "add_route has no effect on a template load balancer. Remove the key."
+        return "options", "the key add_route has no effect on a template load balancer. Remove the key."
     if balancer["options"].get("neighbor_responder") == "reachable":
         return "options", "neighbor_responder cannot be set to 'reachable' on a template load balancer. Use all or none."
     return None
@@ -98,7 +98,7 @@ def can_be_checked(balancer: dict) -> tuple[str, str] | None:
     if balancer.get("health_check") and balancer["protocol"] == "sctp":
         return "protocol", "OVN does not support health checks with sctp. Remove the health checks first, or use tcp or udp."
     if balancer.get("health_check") and is_on(balancer, "options", "template"):
-        return "options", "OVN does not support health checks on template load balancers. Remove the health checks or the template key."
+        return "options", "OVN does not support health checks on template load balancers. Remove the health checks or remove options.template."
     return None
 
 
@@ -110,8 +110,8 @@ def template_is_of_its_family(balancer: dict) -> tuple[str, str] | None:
     for text in (part for value in balancer["vips"].values() for part in value.split(",")):
         if text and not text.startswith(VARIABLE) and version_of(text) not in (None, wanted):
             return "vips", (
-                f"the backend {text} is not IPv{wanted}, which options.address-family of this template load balancer requires. "
-                "Correct the backend or address-family."
+                f"the backend {text} is not IPv{wanted}, so it does not match options.address-family of this template load balancer. "
+                "Correct the backend or that key."
             )
     return None
 

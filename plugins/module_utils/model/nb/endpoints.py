@@ -82,12 +82,18 @@ def check_template(key: str, value: str) -> None:
         if not values.LEXABLE.fullmatch(name):
             raise ValueError(f"{name!r} is not a valid variable name. Use letters, digits, _ and . only, and do not begin with a digit.")
     if not 0 < len(_words(key)) < 3:
-        raise ValueError("the VIP of a template load balancer must have the form ^NAME, ^NAME:^NAME or ^NAME:PORT.")
+        raise ValueError(
+            "the VIP of a template load balancer must have the form ^NAME, ^NAME:^NAME or ^NAME:PORT. ^NAME stands for a template "
+            "variable."
+        )
     for text in _parts(value):
         if not text.startswith(VARIABLE):
             _endpoint(text)
         elif len(_words(text)) > 2:
-            raise ValueError(f"the backend {text} of a template load balancer must have the form ^NAME, ^NAME:^NAME or ^NAME:PORT.")
+            raise ValueError(
+                f"the backend {text} of a template load balancer must have the form ^NAME, ^NAME:^NAME or ^NAME:PORT. ^NAME stands for a "
+                "template variable."
+            )
 
 
 def variable_names(vips: dict[str, str]) -> set[str]:

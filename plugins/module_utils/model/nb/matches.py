@@ -48,7 +48,7 @@ def outport_is_known(row: dict) -> tuple[str, str] | None:
     """Packets are looked at before OVN has found out where they go."""
     if row["direction"] == "from-lport" and "outport" in _read(row["match"]).fields:
         return "match", (
-            "outport never matches in the direction from-lport, because the output port is not chosen yet. "
+            "the field outport never matches in the direction from-lport, because the output port is not chosen yet. "
             "Use the direction to-lport, or match on inport."
         )
     return None

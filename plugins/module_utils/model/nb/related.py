@@ -64,7 +64,10 @@ def _session_is_of_a_next_hop(policy: Placed, session: Placed) -> tuple[str, str
     peer, nexthops = session.row["dst_ip"], sorted(policy.row.get("nexthops") or ())
     if any(_address(each) == _address(peer) for each in nexthops):
         return None
-    return "bfd_sessions", f"a BFD session monitors {peer}, which is not in nexthops, so OVN ignores the session. Correct or remove it."
+    return "bfd_sessions", (
+        f"a BFD session monitors {peer}, which is not in the nexthops option, so OVN ignores the session. "
+        "Correct the session's dst_ip, or remove the session."
+    )
 
 
 def _session_is_at_the_way_out(option: str):

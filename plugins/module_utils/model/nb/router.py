@@ -68,11 +68,11 @@ def _gateway_name(port: tuple, chassis: tuple) -> dict:
 
 def _route_goes_somewhere(route: dict) -> tuple[str, str] | None:
     if not route.get("nexthop") and not route.get("output_port"):
-        return "nexthop", "must be an IP address or 'discard', unless output_port is set."
+        return "nexthop", "the next hop must be an IP address or 'discard', unless output_port is set."
     if route.get("nexthop") == "discard":
         for name in ("output_port", "bfd"):
             if route.get(name):
-                return name, "cannot be used when nexthop is discard. Remove or unset the option."
+                return name, "this option cannot be used when nexthop is discard. Remove or unset the option."
     return None
 
 
@@ -100,32 +100,38 @@ def _addresses_are_of_one_family(nat: dict) -> tuple[str, str] | None:
 def _distributed_nat_is_complete(nat: dict) -> tuple[str, str] | None:
     for name in ("external_mac", "logical_port"):
         if nat.get(name) and nat.get("type") != "dnat_and_snat":
-            return name, f"is allowed only with type dnat_and_snat, not {nat.get('type')}. Unset it with an empty string."
+            return name, (
+                f"this option is allowed only with type dnat_and_snat, not {nat.get('type')}. "
+                "Set it to an empty string, or change the NAT type."
+            )
     if nat.get("external_mac") and not nat.get("logical_port"):
-        return "logical_port", "is required with external_mac; otherwise OVN does not perform NAT on the instance's chassis."
+        return "logical_port", "this option is required when external_mac is set; otherwise OVN does not perform NAT on the instance's chassis."
     return None
 
 
 def _nat_has_one_set_of_addresses(nat: dict) -> tuple[str, str] | None:
     if nat.get("allowed_ext_ips") and nat.get("exempted_ext_ips"):
-        return "exempted_ext_ips", "cannot be combined with allowed_ext_ips: OVN would ignore the NAT rule. Unset one with an empty string."
+        return "exempted_ext_ips", (
+            "this option cannot be combined with allowed_ext_ips: OVN would ignore the NAT rule. "
+            "Set one of the two options to an empty string."
+        )
     return None
 
 
 def _nat_priority_has_a_match(nat: dict) -> tuple[str, str] | None:
     if nat.get("priority") and not nat.get("match"):
-        return "priority", "has no effect without match. Set match, or set priority to 0."
+        return "priority", "the priority of a NAT rule has no effect without the match option. Set that option, or set priority to 0."
     return None
 
 
 def _nat_options_fit_its_type(nat: dict) -> tuple[str, str] | None:
     kind = nat.get("type")
     if is_on(nat, "options", "stateless") and kind != "dnat_and_snat":
-        return "options", f"key 'stateless': is allowed only with type dnat_and_snat, not {kind}. Remove the key."
+        return "options", f"key 'stateless': this key is allowed only with type dnat_and_snat, not {kind}. Remove the key."
     if is_on(nat, "options", "add_route") and kind == "snat":
-        return "options", "key 'add_route': is allowed only with the types dnat and dnat_and_snat. Remove the key."
+        return "options", "key 'add_route': this key is allowed only with the NAT types dnat and dnat_and_snat. Remove the key."
     if is_on(nat, "options", "stateless") and nat.get("external_port_range"):
-        return "external_port_range", "has no effect when options.stateless is true. Remove one of the two settings."
+        return "external_port_range", "this option has no effect when options.stateless is true. Remove one of the two settings."
     return None
 
 
@@ -150,7 +156,8 @@ def _translates_too(nat: dict, other: dict) -> tuple[str, str] | None:
 def _ports_of_dnat_are_no_condition(nat: dict) -> tuple[str, str] | None:
     if nat.get("external_port_range") and nat.get("type") in ("dnat", "dnat_and_snat"):
         return "external_port_range", (
-            f"with type {nat['type']}, OVN forwards every port of external_ip; this range only sets the ports that connections are "
+            "this range does not limit which ports are forwarded. "
+            f"With NAT type {nat['type']}, OVN forwards every port of external_ip, and the range only sets the ports that connections are "
             "translated to. To forward selected ports, use a load balancer."
         )
     return None
@@ -167,7 +174,7 @@ def _advertised_values_are_in_range(port: dict) -> tuple[str, str] | None:
     """Report a router advertisement setting that OVN ignores or clamps. The advertisements are still sent."""
     mtu = number_of(port, "ipv6_ra_configs", "mtu")
     if mtu and mtu < 1280 and NETWORK_MARK not in port.get("external_ids", ()):  # a network warns about its own option
-        return "ipv6_ra_configs", f"key 'mtu': OVN does not advertise {mtu}, which is below the IPv6 minimum. Use 0, or at least 1280."
+        return "ipv6_ra_configs", f"key 'mtu': OVN does not advertise the MTU {mtu}, which is below the IPv6 minimum. Use 0, or at least 1280."
     for key, least, most in (("max_interval", 4, 1800), ("min_interval", 3, 1350)):
         value = number_of(port, "ipv6_ra_configs", key)
         if value is not None and not least <= value <= most:
@@ -198,13 +205,13 @@ def _borrows(port: dict) -> bool:
 def _policy_fits_its_action(policy: dict) -> tuple[str, str] | None:
     action = policy.get("action")
     if action == "reroute" and not policy.get("nexthops"):
-        return "nexthops", "is required when action is reroute. List the next-hop IP addresses."
+        return "nexthops", "this option is required when action is reroute. List the next-hop IP addresses."
     if action == "jump" and not policy.get("jump_chain"):
-        return "jump_chain", "is required when action is jump. Set it to the name of the target chain."
+        return "jump_chain", "this option is required when action is jump. Set it to the name of the target chain."
     for name, its_action in (("nexthops", "reroute"), ("output_port", "reroute"), ("bfd_sessions", "reroute"), ("jump_chain", "jump")):
         if policy.get(name) and action != its_action:
             empty = "an empty string" if name in ("output_port", "jump_chain") else "an empty list"
-            return name, f"is allowed only with action {its_action}, not {action}. Remove the option, or unset it with {empty}."
+            return name, f"this option is allowed only with action {its_action}, not {action}. Remove the option, or set it to {empty}."
     return None
 
 
@@ -213,7 +220,7 @@ def _nexthops_go_together(policy: dict) -> tuple[str, str] | None:
     if len({":" in each for each in nexthops}) > 1:
         return "nexthops", f"{', '.join(nexthops)} mix IPv4 and IPv6. Create one policy per address family."
     if policy.get("output_port") and len(nexthops) > 1:
-        return "output_port", "requires a single address in nexthops. Remove output_port, or keep only one next hop."
+        return "output_port", "the option output_port requires a single address in nexthops. Remove output_port, or keep only one next hop."
     return None
 
 

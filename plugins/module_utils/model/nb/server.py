@@ -93,11 +93,13 @@ def _probes_end_connections(settings: dict) -> tuple[str, str] | None:
         interval = number_of(settings, "options", name)
         if interval == 0:
             return "options", (
-                f"key {name!r}: 0 disables probes, so a dead connection is never detected and the ovn-northd lock is never released. "
-                "Use a value such as 60000."
+                f"key {name!r}: an interval of 0 disables probes, so a dead connection is never detected and the ovn-northd lock is never "
+                "released. Use a value such as 60000 (milliseconds)."
             )
         if interval is not None and interval < 1000:
-            return "options", f"key {name!r}: the interval is in milliseconds, and OVN raises {interval} to its minimum of 1000."
+            return "options", (
+                f"key {name!r}: the interval is in milliseconds, and OVN raises {interval} to its minimum of 1000. Use 1000 or more."
+            )
     return None
 
 

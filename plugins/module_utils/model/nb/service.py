@@ -14,7 +14,9 @@ from .health import CHECK_KEYS
 def two_ports(function: dict) -> tuple[str, str] | None:
     """What goes in at one port comes out at the other."""
     if function["inport"] == function["outport"]:
-        return "outport", "must differ from inport, because packets enter the network function on one port and leave on the other."
+        return "outport", (
+            "the output port must differ from inport, because packets enter the network function on one port and leave on the other."
+        )
     return None
 
 

@@ -91,7 +91,7 @@ def _links_are_named(switch: dict) -> tuple[str, str] | None:
     held = switch.get("other_config") or {}
     missing = [name for name in EVPN_LINKS if name not in held]
     if "dynamic-routing-vni" in held and missing:
-        return "other_config", f"key 'dynamic-routing-vni': has no effect unless you also set {' and '.join(missing)}."
+        return "other_config", f"key 'dynamic-routing-vni': this key has no effect unless you also set {' and '.join(missing)}."
     return None
 
 
@@ -99,50 +99,54 @@ def _has_what_its_type_needs(port: dict) -> tuple[str, str] | None:
     needed = NEEDED_OPTIONS.get(port.get("type") or "")
     missing = needed and [key for key in needed if not (port.get("options") or {}).get(key)]
     if missing:
-        return "options", f"a port of type {port['type']} does not work without {' and '.join(missing)} in its options."
+        return "options", f"a port of type {port['type']} does not work without {' and '.join(missing)} in its options. Add the missing keys."
     return None
 
 
 def _peer_is_of_a_switch(port: dict) -> tuple[str, str] | None:
     if port.get("peer") and port.get("type") != "switch":
-        return "peer", "is allowed only on ports of type switch. Set the type, or unset peer with an empty string."
+        return "peer", "this option is allowed only on ports of type switch. Set type: switch, or set the peer option to an empty string."
     return None
 
 
 def _addresses_fit(port: dict) -> tuple[str, str] | None:
     addresses = port.get("addresses") or ()
     if "router" in addresses and port.get("type") != "router":
-        return "addresses", "'router' is allowed only on ports of type router. Set the type, or list the port's MAC and IP addresses."
+        return "addresses", (
+            "the address 'router' is allowed only on ports of type router. Set type: router, or list the port's MAC and IP addresses."
+        )
     if len(addresses) > 1 and sum("dynamic" in each.split() for each in addresses) > 1:
-        return "addresses", "only one item can be dynamic. Use static addresses in the other items, or remove them."
+        return "addresses", (
+            "only one item in the address list can use the keyword dynamic. Use static addresses in the other items, or remove them."
+        )
     return None
 
 
 def _inner_port_has_a_tag(port: dict) -> tuple[str, str] | None:
     if port.get("parent_name") and port.get("tag_request") is None:
-        return "tag_request", "is required with parent_name. Set the VLAN ID of the nested port, or 0 to let OVN choose one."
+        return "tag_request", "this option is required with parent_name. Set the VLAN ID of the nested port, or 0 to let OVN choose one."
     return None
 
 
 def _check_has_a_port(check: dict) -> tuple[str, str] | None:
     if check.get("protocol") in ("tcp", "udp") and not check.get("port"):
-        return "port", f"is required for a {check['protocol']} health check. Use a port from 1 to 65535."
+        return "port", f"this option is required for a {check['protocol']} health check. Use a port from 1 to 65535."
     return None
 
 
 def _check_is_of_one_family(check: dict) -> tuple[str, str] | None:
     address, source = check.get("address"), check.get("src_ip")
     if address and source and (":" in address) != (":" in source):
-        return "src_ip", f"{source!r} must be in the same address family as the monitored address {address!r}."
+        return "src_ip", f"the source address {source!r} must be in the same address family as the monitored address {address!r}."
     return None
 
 
 def _qos_does_something(qos: dict) -> tuple[str, str] | None:
     bandwidth = qos.get("bandwidth") or {}
     if bandwidth.get("burst") is not None and bandwidth.get("rate") is None:
-        return "bandwidth", "burst requires rate. Set both keys, or remove burst."
+        return "bandwidth", "the key burst requires the key rate. Set both keys, or remove burst."
     if not bandwidth and not qos.get("action"):
-        return "action", "a QoS rule needs action or bandwidth. Set at least one of them."
+        return "action", "a QoS rule needs the action option or the bandwidth option. Set at least one of them."
     return None
 
 

@@ -46,14 +46,14 @@ def _check_duplicates(rules: list[Rule], reading: Reading) -> None:
             continue
         other = seen.setdefault(rule.effect, rule)
         if other is not rule:
-            reading.fault(rule.where, f"duplicates {other.where}: both rules have the same match and precedence. Remove one of them.")
+            reading.fault(rule.where, f"this rule duplicates {other.where}: both rules have the same match and precedence. Remove one of them.")
 
 
 def check_acl(acl: Acl, document: Document, reading: Reading) -> None:
     """What its rules speak of exists, and means something in each network that it is in force on."""
     for other in document.acls.known():
         if other.name != acl.name and other.group == acl.group:
-            reading.fault("base_name", f"{acl.group} is already used by ACL {other.name}. Choose a different base_name.")
+            reading.fault("base_name", f"the port group name {acl.group} is already used by ACL {other.name}. Choose a different base_name.")
     for where, subject in acl.subjects():
         if problem := _problem(subject, document):
             reading.fault(where, problem)

@@ -68,7 +68,9 @@ def _expanded(text: str) -> list[Prefix]:
 def check_address_set(address_set: AddressSet, document: Document, reading: Reading) -> None:
     for other in document.address_sets.known():
         if other.name != address_set.name and other.base == address_set.base:
-            reading.fault("base_name", f"{address_set.base} is already used by address set {other.name}. Choose a different base_name.")
+            reading.fault("base_name", (
+                f"the OVN name prefix {address_set.base} is already used by address set {other.name}. Choose a different base_name."
+            ))
 
 
 def address_set_home(options: dict) -> Ref:

@@ -67,8 +67,10 @@ def _check_names(rule: Rule, reading: Reading) -> None:
     for option, subjects in (("source", rule.source), ("destination", rule.destination)):
         words = [word for each in subjects if each.version is None and each.kind != "set" for word in each.words or (f"@{each.kind}",)]
         if option != named and words:
-            reading.fault(option, f"{', '.join(words)} can only be the {named} of an {rule.direction} rule, because the {option} is the instance "
-                                  "itself. Use IP addresses or an address set, or omit this option.")
+            reading.fault(option, (
+                f"{', '.join(words)} can only be the {named} of an {rule.direction} rule, because the {option} of such a rule is always "
+                "the instance that the ACL applies to. Use IP addresses or an address set, or omit this option."
+            ))
 
 
 def _check_families(rule: Rule, reading: Reading) -> None:
@@ -79,8 +81,10 @@ def _check_families(rule: Rule, reading: Reading) -> None:
         missing = _versions(mine) - _versions(theirs) - {None}
         if missing and None not in _versions(theirs):
             families = " and ".join(f"IPv{version}" for version in sorted(filter(None, missing)))
-            reading.fault(option, f"has {families} addresses, but the other side of the rule has none. Use the same address families in "
-                                  "source and destination, or create one rule per family.")
+            reading.fault(option, (
+                f"this side of the rule (source or destination) has {families} addresses, but the other side of the rule has none. "
+                "Use the same address families in source and destination, or create one rule per family."
+            ))
             return
 
 
@@ -94,16 +98,20 @@ def _check_protocol(rule: Rule, reading: Reading) -> None:
     if rule.protocol in ICMP:
         for option, subjects in (("source", rule.source), ("destination", rule.destination)):
             if _versions(subjects) - {None, ICMP[rule.protocol]}:
-                reading.fault(option, f"must contain only IPv{ICMP[rule.protocol]} addresses when protocol is {rule.protocol}. "
-                                      "Remove the other addresses, or create one rule per address family.")
+                reading.fault(option, (
+                    f"this option must contain only IPv{ICMP[rule.protocol]} addresses when protocol is {rule.protocol}. "
+                    "Remove the other addresses, or create one rule per address family."
+                ))
 
 
 def _check_ports(rule: Rule, reading: Reading) -> None:
     if rule.protocol not in PORT_PROTOCOLS:
         for option in ("source_port", "destination_port"):
             if reading.get(option):
-                reading.fault(option, f"{_text(reading.get(option))} requires protocol tcp or udp, {_protocol(rule)}. Set protocol, or "
-                                      "remove the ports.")
+                reading.fault(option, (
+                    f"{_text(reading.get(option))} requires protocol tcp or udp, {_protocol(rule)}. "
+                    "Set the protocol option, or remove the ports."
+                ))
 
 
 def _check_icmp(rule: Rule, reading: Reading) -> None:
@@ -111,9 +119,11 @@ def _check_icmp(rule: Rule, reading: Reading) -> None:
         if value is None:
             continue
         if rule.protocol not in ICMP:
-            reading.fault(option, f"{value} requires protocol icmp4 or icmp6, {_protocol(rule)}. Set protocol, or remove this option.")
+            reading.fault(option, (
+                f"the value {value} requires protocol icmp4 or icmp6, {_protocol(rule)}. Set the protocol option, or remove this option."
+            ))
         elif not 0 <= value <= ICMP_MAX:
-            reading.fault(option, f"{value} is out of range. Use a value from 0 to {ICMP_MAX}.")
+            reading.fault(option, f"the ICMP type or code {value} is out of range. Use a value from 0 to {ICMP_MAX}.")
 
 
 def _text(words: list) -> str:

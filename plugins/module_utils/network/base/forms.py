@@ -99,7 +99,7 @@ def duration(text: str) -> int:
         raise ValueError(f"{text!r} is not a duration. Use a number and a unit, for example 90m, 1h or 1h30m.")
     seconds = int(word) if is_bare else int(sum(float(number) * SECONDS[unit] for number, unit in PART.findall(word)))
     if not 1 <= seconds <= LEASE_MAX:
-        raise ValueError(f"{text!r} is out of range (1 to {LEASE_MAX} seconds).")
+        raise ValueError(f"the lease time {text!r} is out of range (1 to {LEASE_MAX} seconds).")
     return seconds
 
 
@@ -137,5 +137,5 @@ def physical_network(text: str) -> None:
 def within(number: int, allowed: range, unit: str = "") -> int:
     """A number out of a range."""
     if number not in allowed:
-        raise ValueError(f"{number} is out of range ({allowed.start} to {allowed.stop - 1}{unit}).")
+        raise ValueError(f"the value {number} is out of range ({allowed.start} to {allowed.stop - 1}{unit}).")
     return number

@@ -21,7 +21,7 @@ def read_ports(reading: Reading, option: str) -> tuple[int, ...]:
     words = given if isinstance(given, (list, tuple)) else str(given).split(",")
     found = [reading.checked(f"{option}[{index}]", parse_ports, str(word)) or range(0) for index, word in enumerate(words)]
     if (count := sum(map(len, found))) > HIGHEST:
-        reading.fault(option, f"contains {count} ports, but the limit is {HIGHEST}. Remove the overlapping ranges.")
+        reading.fault(option, f"the list contains {count} ports in total, but the limit is {HIGHEST}. Remove the overlapping ranges.")
         return ()
     return tuple(port for each in found for port in each)
 
@@ -29,7 +29,7 @@ def read_ports(reading: Reading, option: str) -> tuple[int, ...]:
 def read_listen(reading: Reading) -> tuple[int, ...]:
     """The ports of an entry that are listened on; one at least."""
     if not reading.get("listen_port"):
-        reading.fault("listen_port", "must contain at least one port.")
+        reading.fault("listen_port", "this option must contain at least one port.")
     ports = read_ports(reading, "listen_port")
     reading.warn_unless("listen_port", _require_few, len(ports))
     return ports
@@ -37,8 +37,11 @@ def read_listen(reading: Reading) -> tuple[int, ...]:
 
 def _require_few(count: int) -> None:
     if count > MANY_PORTS:
-        raise ValueError(f"contains {count} ports. OVN needs a separate load balancer VIP for each port, which is slow for more than "
-                         f"{MANY_PORTS}. To forward all ports to one instance, use a forward with target_address and no ports.")
+        raise ValueError(
+            f"the list contains {count} ports. "
+            f"OVN needs a separate load balancer VIP for each port, which is slow for more than {MANY_PORTS}. "
+            "To forward all ports to one instance, create a network forward with target_address and omit its ports option."
+        )
 
 
 def parse_ports(text: str) -> range:

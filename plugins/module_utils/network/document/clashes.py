@@ -45,7 +45,7 @@ def check_leaving(touched: Iterable[Address], removed: Iterable[Address], readin
             (what, name), (kind, identity) = taken, leaving[taken]
             readings[address].fault(_option(address, readings[address]), (
                 f"this resource needs {what} named {name!r}, but that name belongs to {KINDS[kind].title} {' '.join(identity)}, which the "
-                "same task deletes. Delete it in an earlier task, or choose another name."
+                "same task deletes. Delete that resource in an earlier task, or choose another name."
             ))
 
 
@@ -61,7 +61,7 @@ def check_names(touched: Iterable[Address], readings: dict[Address, Reading], do
             if other:
                 reading = readings[address]
                 reading.fault(_option(address, reading), (
-                    f"this resource needs {what} named {name!r}, but that name belongs to {readings[other].path}. "
+                    f"this resource needs {what} named {name!r}, but that name is already used by {readings[other].path}. "
                     "Choose another name for one of them."
                 ))
                 break
@@ -83,13 +83,13 @@ def check_bases(given: Iterable[Address], removed: Iterable[Address], readings: 
         former, base = _former_network(address, document), document.entries["networks"][address[1]].names.base
         if former and former.names.base != base:
             readings[address].fault("base_name", (
-                f"network {former.name} already uses {former.names.base!r} as the prefix of its OVN object names, which cannot be renamed "
-                f"to {base!r}. Remove the network first, or keep base_name {former.names.base!r}."
+                f"network {former.name} already uses {former.names.base!r} as the prefix of its OVN object names, and the prefix cannot "
+                f"be changed to {base!r}. Remove the network first, or keep base_name {former.names.base!r}."
             ))
         elif not former and base in leaving:
             old = leaving[base]
             readings[address].fault("base_name", (
-                f"{base!r} is still the OVN name prefix of network {old}, which the same task deletes. "
+                f"{base!r} is still the prefix of the OVN object names of network {old}, which the same task deletes. "
                 f"Rename that network instead (renamed_from: {old}), delete it in an earlier task, or choose another base_name."
             ))
 

@@ -366,8 +366,10 @@ class _Compiler:
         most = self.change.limits.allowed(len(owned))
         if most is not None and len(leaving) > most:
             listed = first_few(map(_words, leaving))
-            self.faults.append(Fault("max_deletes", f"the limit is {most}, but {len(leaving)} resources would be deleted ({listed}). "
-                                                    "List the resources that you want to keep, or raise max_deletes."))
+            self.faults.append(Fault("max_deletes", (
+                f"too many deletions: the limit is {most}, but {len(leaving)} resources would be deleted ({listed}). "
+                "List the resources that you want to keep, or raise max_deletes."
+            )))
         for address in leaving:
             self.removed[address] = self.readings.pop(address)
 

@@ -108,10 +108,15 @@ def limit_faults(scope: PruneScope, limits: PurgeLimits, deleted: list[Address],
     """Validate the deletions against the limits. The origin has C(total) resources in the database and C(listed) in the task."""
     what = f"pruning would delete {len(deleted)} of {total} resources ({first_few(map(_label, deleted))})"
     if deleted and not listed and not scope.allow_empty:
-        return [Fault("allow_empty", f"no resources are listed, so {what}. If this is intended, set allow_empty (ovn_prune_allow_empty in playbooks).")]
+        return [Fault("allow_empty", (
+            f"no resources are listed, so {what}. If this is intended, set allow_empty (ovn_prune_allow_empty in playbooks) to true."
+        ))]
     most = limits.allowed(total)
     if most is not None and len(deleted) > most:
-        return [Fault("max_deletes", f"the limit is {limits.most}, but {what}. If this is intended, raise max_deletes (ovn_prune_max_deletes in playbooks).")]
+        return [Fault("max_deletes", (
+            f"too many deletions: the limit is {limits.most}, but {what}. "
+            "If this is intended, raise max_deletes (ovn_prune_max_deletes in playbooks)."
+        ))]
     return []
 
 

@@ -60,7 +60,7 @@ def read_zone(reading: Reading) -> Zone:
     name = (reading.checked("name", forms.domain, reading.get("name")) or "invalid").lower()
     servers = [reading.checked(where, _host, text) for where, text in reading.items("dns_nameservers")]
     if not servers:
-        reading.fault("dns_nameservers", "must list at least one name server. DNS servers reject a zone without NS records.")
+        reading.fault("dns_nameservers", "this option must list at least one name server. DNS servers reject a zone without NS records.")
     contact = reading.checked("dns_contact", _contact, reading.get("dns_contact", f"hostmaster.{name}"))
     extra = [record for each in reading.each("records") for record in _extra(each, name)]
     zone = Zone(name, tuple(server or "" for server in servers), contact or "", reading.get("network_nat", True), tuple(extra))
@@ -195,8 +195,10 @@ def zone_warnings(zone: Zone, document: Document) -> Iterator[str]:
     for network in networks:
         subnet = network.settings.sides[zone.version].subnet
         if not (subnet and covered and int(subnet[0]) <= covered[-1] and covered[0] <= int(subnet[-1])):
-            yield (f"Reverse zone {zone.name} has no PTR records for network {network.name}, because it does not match the network's "
-                   f"IPv{zone.version} subnet ({subnet or 'none'}). Correct {option} and the zone name.")
+            yield (
+                f"Reverse zone {zone.name} has no PTR records for network {network.name}, because it does not match the network's "
+                f"IPv{zone.version} subnet ({subnet or 'none'}). Check the network's {option} option and the zone name."
+            )
 
 
 def check_zone(zone: Zone, records: list[Record], reading: Reading) -> None:

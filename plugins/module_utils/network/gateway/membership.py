@@ -155,8 +155,10 @@ class Leaving:
         if self.name not in gateways.registered or not place.ports or gateways.registered & set(others):
             return None
         rest = f"its other gateway chassis ({', '.join(others)}) are not registered in the southbound database" if others else "it has no other gateway chassis"
-        return Fault("name", f"{self.name} is the last gateway of {place}: {rest}, so it would lose its uplink. Add another gateway "
-                             "chassis first, or set force: true (-e ovn_evacuate_force=true).")
+        return Fault("name", (
+            f"{self.name} is the last gateway of {place}: {rest}, so {place} would lose its uplink. "
+            "Add another gateway chassis first, or set force: true (-e ovn_evacuate_force=true)."
+        ))
 
 
 @dataclass(frozen=True)

@@ -74,11 +74,15 @@ def _check_external(listener: Listener, address: Address, network: Network, docu
     if gateway and address in gateway.network and not is_host(address, gateway.network) and not document.former_listener(listener):
         reading.fault("listen_address", f"{address} is the network or broadcast address of uplink {uplink.name} ({gateway.network}). Use a host address.")
     elif given and not is_router:
-        reading.fault("listen_address", f"{address} is in {given} of uplink {uplink.name}. Use an address outside that range, or the "
-                                        "uplink address of the network's own router.")
+        reading.fault("listen_address", (
+            f"{address} is in {given} of uplink {uplink.name}. "
+            "Use an address outside that range, or use the address that this network's router has on the uplink."
+        ))
     elif not is_router and not _may_be_had(address, network):
-        reading.fault("listen_address", f"{address} is not in {_routes(network, version)}, so it is not routed to OVN. "
-                                        "Use an address in these routes, or add a route for it to the uplink.")
+        reading.fault("listen_address", (
+            f"{address} is not in {_routes(network, version)}, so it is not routed to OVN. "
+            "Use an address within those routes, or add a route for this address to the uplink."
+        ))
     else:
         _refuse_taken(listener, address, document, reading)
 

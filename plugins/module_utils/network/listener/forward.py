@@ -86,8 +86,8 @@ def _check_replies(forward: Forward, network: Network, document: Document, readi
     hidden = side.nat_address or (network.outer[side.version].ip if side.version in network.outer else None)
     if address == hidden:
         reading.fault("target_address", (
-            f"forwarding all ports would capture the replies to the network's outgoing connections, whose NAT address is {address} "
-            f"(ipv{side.version}_nat). Forward selected ports with the ports option, or use a different listen_address."
+            f"{address} is the network's NAT address (ipv{side.version}_nat), so forwarding all of its ports would capture the replies to "
+            "outgoing connections. Forward selected ports with the ports option, or use a different listen_address."
         ))
 
 

@@ -200,8 +200,10 @@ def _check_source_unallocated(balancer: LoadBalancer, network: Network, document
     source = probe_source(network, balancer.address.version, document)
     for nic in document.nics_of(network.name):
         if not nic.fixed and source in addressing(nic, document).known:
-            reading.fault("healthcheck", f"health checks are sent from {source}, which is allocated to NIC {nic.instance} {nic.device}. "
-                                         "Set another ipv4_address on that NIC, or use a larger subnet.")
+            reading.fault("healthcheck", (
+                f"health checks need {source} as their source address, but it is already allocated to NIC {nic.instance} {nic.device}. "
+                "Set another ipv4_address on that NIC, or use a larger subnet."
+            ))
 
 
 def _check_instances(balancer: LoadBalancer, document: Document, reading: Reading) -> None:
@@ -216,8 +218,10 @@ def _check_instances(balancer: LoadBalancer, document: Document, reading: Readin
                                                       "NIC first, or correct the name.")
             probe, title = others.get((member.instance, pool.protocol, member.port), (pool.probe, ""))
             if pool.probe and probe != pool.probe:
-                reading.fault(f"{member.where}.name", f"{pool.protocol} port {member.port} of instance {member.instance} has a different "
-                                                      f"health check in {title}, but OVN supports only one. Use the same healthcheck settings.")
+                reading.fault(f"{member.where}.name", (
+                    f"{pool.protocol} port {member.port} of instance {member.instance} has a different health check in {title}, but OVN "
+                    "supports only one health check per port. Use the same healthcheck settings in both places."
+                ))
 
 
 def _probed_elsewhere(balancer: LoadBalancer, document: Document) -> dict[tuple, tuple[Probe, str]]:

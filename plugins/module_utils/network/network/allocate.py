@@ -176,7 +176,7 @@ def _chosen(settings: Settings, version: int, used: set[Address], reading: Readi
     """The address that the user chose."""
     address = settings.fixed.get(version)
     if address in used:
-        reading.fault(f"volatile_network_ipv{version}_address", f"{address} is in use by another router.")
+        reading.fault(f"volatile_network_ipv{version}_address", f"{address} is in use by another router. Choose another address.")
     return address
 
 

@@ -46,7 +46,7 @@ def _check_names(settings: Settings, document: Document, reading: Reading) -> No
     for other in document.cache[key].get(settings.names.port_group, ()):
         if other.name != settings.name:
             reading.fault("base_name", (
-                f"{settings.names.base!r} produces the same OVN object names as {other.names.base!r} of network {other.name}. "
+                f"the prefix {settings.names.base!r} produces the same OVN object names as {other.names.base!r} of network {other.name}. "
                 "Choose another name."
             ))
 
@@ -68,7 +68,9 @@ def _check_external_ports(settings: Settings, document: Document, reading: Readi
 
 def _check_isolated(version: int, side: Side, reading: Reading) -> None:
     if side.nat and side.subnet:
-        reading.fault(f"ipv{version}_nat", f"NAT needs an uplink with ipv{version}_gateway. Set network to such an uplink, or disable NAT.")
+        reading.fault(f"ipv{version}_nat", (
+            f"NAT needs an uplink with ipv{version}_gateway. Set the network option to such an uplink, or disable NAT."
+        ))
 
 
 def _check_at_uplink(settings: Settings, version: int, side: Side, document: Document, reading: Reading) -> None:
@@ -81,8 +83,9 @@ def _check_at_uplink(settings: Settings, version: int, side: Side, document: Doc
         _check_published(settings, f"ipv{version}_address", side.subnet, document, reading, what="when NAT is disabled")
     if side.nat_address and not uplink.is_routed:
         reading.fault(f"ipv{version}_nat_address", (
-            f"needs an uplink whose ovn_ingress_mode is routed, but uplink {uplink.name} uses {uplink.ingress_mode}. "
-            "In that mode, replies to the NAT address would not reach the router."
+            f"a custom NAT address needs an uplink whose ovn_ingress_mode is routed, but uplink {uplink.name} uses {uplink.ingress_mode}. "
+            f"With {uplink.ingress_mode}, replies to the NAT address would not reach the router. "
+            "Change the uplink's mode, or remove this option."
         ))
     elif side.nat_address and outer and side.nat_address == outer.ip:
         reading.fault(f"ipv{version}_nat_address", f"{outer.ip} is the gateway of uplink {uplink.name}. Choose another address.")
@@ -99,7 +102,7 @@ def _check_published(settings: Settings, option: str, prefix: Prefix, document: 
     if routes and not uplink.sides[prefix.version].routed(prefix):
         reading.fault(option, (
             f"{prefix} must be within the routes of uplink {uplink.name} (ipv{prefix.version}_routes: {', '.join(map(str, routes))}) "
-            f"{what}. Choose another value, or add it to the uplink's routes."
+            f"{what}. Choose another value, or add this prefix to the uplink's routes."
         ))
     if uplink.anycast(prefix.version):
         return
@@ -119,9 +122,12 @@ def _check_fixed(settings: Settings, version: int, reading: Reading) -> None:
     option = f"volatile_network_ipv{version}_address"
     if side.ranges and not any(address in each for each in side.ranges) or version == 4 and not side.ranges:
         listed = ", ".join(map(str, side.ranges)) or "none"
-        reading.fault(option, f"{address} is outside the uplink's ranges (ipv{version}_ovn_ranges: {listed}).")
+        reading.fault(option, (
+            f"{address} is outside the uplink's ranges (ipv{version}_ovn_ranges: {listed}). "
+            "Choose an address in those ranges, or extend them."
+        ))
     elif side.gateway is None or address not in side.gateway.network:
-        reading.fault(option, f"{address} is outside the subnet of uplink {uplink.name}.")
+        reading.fault(option, f"{address} is outside the subnet of uplink {uplink.name}. Choose an address inside that subnet.")
     elif not is_host(address, side.gateway.network):
         reading.fault(option, f"{address} is the network or broadcast address of {side.gateway.network}. Choose another address.")
     elif address == side.gateway.ip:

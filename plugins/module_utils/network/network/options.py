@@ -159,11 +159,13 @@ class _NetworkReader:
         names = self.get(option, [])
         for index, name in enumerate(names):
             if not name.strip():
-                self.reading.fault(f"{option}[{index}]", "is empty. Set it to the system ID of a chassis.")
+                self.reading.fault(f"{option}[{index}]", "the chassis name is empty. Set it to the system ID of a chassis.")
             elif name in names[:index] and option == "chassis_order":
                 self.reading.fault(f"{option}[{index}]", f"{name} is listed twice. Remove the duplicate.")
             elif name in self.get("chassis", ()) and option == "chassis_absent":
-                self.reading.fault(f"{option}[{index}]", f"{name} is in both chassis and chassis_absent. Remove it from one list.")
+                self.reading.fault(f"{option}[{index}]", (
+                    f"{name} is in both the chassis list and the chassis_absent list. Remove it from one list."
+                ))
         return tuple(names)
 
     def _lease(self, side: Side) -> Lease:
@@ -178,7 +180,7 @@ class _NetworkReader:
         option = "ipv4_dhcp_routes"
         words = [(where, word.strip()) for where, text in self.reading.items(option) for word in text.split(",")]
         if len(words) % 2:
-            self.reading.fault(option, "must be pairs of a destination subnet and a gateway, for example 10.20.0.0/16,10.10.1.9.")
+            self.reading.fault(option, "the value must be pairs of a destination subnet and a gateway, for example 10.20.0.0/16,10.10.1.9.")
             return []
         found = [
             (self.reading.checked(where, forms.prefix, net, 4), self.reading.checked(at, forms.address, gateway, 4))
@@ -193,7 +195,7 @@ class _NetworkReader:
             if each.get("vlan") is not None:
                 each.checked("vlan", forms.within, each.get("vlan"), range(1, 4095))
             if bool(each.get("parent")) != (each.get("vlan") is not None):
-                each.fault("vlan", "vlan and parent are required together. Set both to create a VLAN interface, or omit both.")
+                each.fault("vlan", "the options vlan and parent are required together. Set both to create a VLAN interface, or omit both.")
             port = ExternalPort(each.get("chassis"), each.get("name"), each.get("parent"), each.get("vlan"))
             if any((port.chassis, port.name) == (other.chassis, other.name) for other in found):
                 each.fault("name", f"interface {port.name} on {port.chassis} is listed twice. Remove the duplicate.")
@@ -223,7 +225,7 @@ class _NetworkReader:
             for where, text in each.items("remote"):
                 each.checked(where, forms.address, text)
             if each.get("protocol") == "gre" and not (each.get("local") and each.get("remote")):
-                each.fault("remote", "a GRE tunnel needs local and remote, the IP addresses of its endpoints.")
+                each.fault("remote", "a GRE tunnel needs the options local and remote. Set them to the IP addresses of the tunnel endpoints.")
 
 
 def check_addresses(settings: Settings, reading: Reading) -> None:
@@ -251,7 +253,7 @@ def _check_ranges(settings: Settings, reading: Reading) -> None:
         with suppress(ValueError):
             each = parse_range(text, 4)
             if subnet and not (each.first in subnet and each.last in subnet):
-                reading.fault(where, f"{text} is outside the subnet {subnet}.")
+                reading.fault(where, f"{text} is outside the subnet {subnet}. Use addresses inside that subnet.")
 
 
 def _check_dhcpv6(settings: Settings, reading: Reading) -> None:
@@ -260,11 +262,13 @@ def _check_dhcpv6(settings: Settings, reading: Reading) -> None:
         return
     if side.subnet and side.dhcp and not settings.dhcpv6():
         reading.fault("ipv6_dhcp", (
-            f"needs a prefix of /64 or shorter to derive instance addresses, but the subnet is {side.subnet}. "
+            f"DHCPv6 needs a prefix of /64 or shorter to derive instance addresses, but the subnet is {side.subnet}. "
             "Choose another subnet, or set ipv6_dhcp: false."
         ))
     if side.l3only and side.dhcp and not settings.stateful:
-        reading.fault("ipv6_l3only", "needs ipv6_dhcp_stateful: true, because instances that use SLAAC treat the whole subnet as on-link.")
+        reading.fault("ipv6_l3only", (
+            "this option needs ipv6_dhcp_stateful: true, because otherwise instances use SLAAC and treat the whole subnet as on-link."
+        ))
 
 
 def require_own_addresses(settings: Settings) -> None:
@@ -272,6 +276,6 @@ def require_own_addresses(settings: Settings) -> None:
     side = settings.sides[6]
     if side.subnet and side.subnet.prefixlen < 64 and side.dhcp and not settings.stateful:
         raise ValueError(
-            f"needs a /64 subnet for stateless address autoconfiguration (SLAAC), but the subnet is {side.subnet}. "
-            "Choose a /64, or set ipv6_dhcp_stateful: true or ipv6_dhcp: false."
+            f"the network needs a /64 subnet for stateless address autoconfiguration (SLAAC), but the subnet is {side.subnet}. "
+            "Choose a /64. To keep this subnet, set either ipv6_dhcp_stateful: true or ipv6_dhcp: false."
         )

@@ -57,7 +57,8 @@ def _check_apart(network: Network, other: Network, who: str, reading: Reading) -
         for theirs in other.settings.subnets():
             if mine.version == theirs.version and mine.overlaps(theirs):
                 reading.fault("target_network", (
-                    f"{mine} of {network.name} overlaps {theirs} of {who}. Peered networks must not overlap. Change one of the subnets."
+                    f"the subnet {mine} of {network.name} overlaps {theirs} of {who}. Peered networks must not overlap. "
+                    "Change one of the subnets."
                 ))
 
 

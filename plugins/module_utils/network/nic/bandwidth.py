@@ -26,7 +26,7 @@ def read_bandwidth(reading: Reading) -> Bandwidth:
             reading.fault(option, f"{reading.get(option)!r} conflicts with limits_max, which limits both directions. Set only one of them.")
     priority = reading.get("limits_priority", PRIORITY)
     if not 0 <= priority <= PRIORITY_MOST:
-        reading.fault("limits_priority", f"{priority} is out of range (0 to {PRIORITY_MOST}).")
+        reading.fault("limits_priority", f"the priority {priority} is out of range (0 to {PRIORITY_MOST}).")
     return Bandwidth(_rate(reading, "limits_ingress", most), _rate(reading, "limits_egress", most), priority)
 
 
@@ -46,7 +46,7 @@ def kilobits(text: str) -> int:
     base = 1024 if unit.endswith("i") else 1000
     rate = int(number) * base ** POWERS[unit[:1].lower()] // 1000
     if not 1 <= rate <= RATE_MOST:
-        raise ValueError(f"{text!r} is out of range (1kbit to {RATE_MOST}kbit).")
+        raise ValueError(f"the bandwidth {text!r} is out of range (1kbit to {RATE_MOST}kbit).")
     return rate
 
 

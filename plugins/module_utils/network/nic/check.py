@@ -49,7 +49,10 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
 def _check_base(nic: Nic, reading: Reading) -> None:
     given = reading.get("base_name")
     if given and given != nic.names.base:
-        reading.fault("base_name", f"{given!r} differs from the base_name of network {nic.network}, which is {nic.names.base}. Omit base_name.")
+        reading.fault("base_name", (
+            f"{given!r} differs from the base_name of network {nic.network}, which is {nic.names.base}. "
+            "Omit the base_name option of the NIC."
+        ))
 
 
 def _check_identity(nic: Nic, others: Neighbours, reading: Reading) -> None:
@@ -63,7 +66,7 @@ def _check_identity(nic: Nic, others: Neighbours, reading: Reading) -> None:
     if beside and not nic.nested:
         reading.fault("name", (
             f"instance {nic.instance} already has NIC {beside.device} in network {nic.network}. "
-            "Choose another network, or make one NIC a VLAN on the other with the nested option."
+            "Choose another network, or use the nested option to make this NIC a VLAN interface on the existing NIC."
         ))
     holder = others.other(others.ports, nic.port, nic)
     if holder:
@@ -84,13 +87,13 @@ def _check_denied(nic: Nic, settings: Settings, reading: Reading) -> None:
     for version in VERSIONS:
         if version in _left_open(nic, settings):
             reading.fault(f"ipv{version}_address", (
-                f"must be none or a static address when ipv{6 if version == 4 else 4}_address is none. "
-                "A dynamic address cannot be allocated for only one IP version."
+                f"this option must be none or a static address when ipv{6 if version == 4 else 4}_address is none. "
+                "Dynamic allocation always assigns the IPv4 and IPv6 addresses together."
             ))
         for option in BEHIND if version in nic.denied else ():
             if reading.get(option.format(version)):
                 reading.fault(option.format(version), (
-                    f"cannot be used with ipv{version}_address: none. Remove this option, or assign an address to the NIC."
+                    f"this option cannot be used with ipv{version}_address: none. Remove this option, or assign an address to the NIC."
                 ))
 
 
@@ -106,8 +109,8 @@ def _check_unserved(nic: Nic, settings: Settings, reading: Reading) -> None:
         for option in BEHIND if settings.sides[version].subnet else ():
             if reading.get(option.format(version)):
                 reading.fault(option.format(version), (
-                    f"needs an IPv{version} address on the NIC, but no dynamic addresses are allocated in {settings.sides[version].subnet}. "
-                    f"Set ipv{version}_address, or remove this option."
+                    f"this option needs an IPv{version} address on the NIC, but no dynamic addresses are allocated in "
+                    f"{settings.sides[version].subnet}. Set ipv{version}_address, or remove this option."
                 ))
 
 
@@ -119,7 +122,7 @@ def _fixed(nic: Nic, version: int, address: Address, document: Document) -> None
     if subnet is None:
         raise ValueError(f"{address} cannot be used, because the network has no IPv{version} subnet. Remove the address.")
     if address not in subnet:
-        raise ValueError(f"{address} is outside the network's subnet {subnet}.")
+        raise ValueError(f"{address} is outside the network's subnet {subnet}. Choose an address inside that subnet.")
     if address == side.router or not is_host(address, subnet):
         raise ValueError(f"{address} is the router, network or broadcast address of the subnet. Choose another address.")
     if version == 4 and not side.dhcp and not settings.is_incus:
@@ -137,7 +140,7 @@ def _fixed(nic: Nic, version: int, address: Address, document: Document) -> None
 def _check_families(nic: Nic, settings: Settings, reading: Reading) -> None:
     if 6 in nic.fixed and 4 not in {*nic.fixed, *nic.denied} and settings.sides[4].subnet:
         reading.fault("ipv6_address", (
-            f"{nic.fixed[6]} needs ipv4_address to be a static address or none. "
+            f"the static address {nic.fixed[6]} needs ipv4_address to be a static address or none. "
             "A static IPv6 address cannot be combined with a dynamic IPv4 address."
         ))
 
@@ -145,7 +148,10 @@ def _check_families(nic: Nic, settings: Settings, reading: Reading) -> None:
 def _check_nesting(nic: Nic, others: Neighbours, reading: Reading) -> None:
     if nic.nested is None:
         if nic.vlan is not None:
-            reading.fault("vlan", f"VLAN {nic.vlan} can only be set on a nested NIC. Set nested to the parent NIC, or remove vlan.")
+            reading.fault("vlan", (
+                f"VLAN {nic.vlan} can only be set on a nested NIC. "
+                "Set the nested option to the name of the parent NIC, or remove the vlan option."
+            ))
         return
     parent = next((each for each in others.instances[nic.instance] if each.device == nic.nested and each.identity != nic.identity), None)
     if parent is None:
@@ -153,9 +159,9 @@ def _check_nesting(nic: Nic, others: Neighbours, reading: Reading) -> None:
             f"instance {nic.instance} has no NIC {nic.nested} in network {nic.network}. Create it first, or correct the name."
         ))
     elif parent.nested:
-        reading.fault("nested", f"{nic.nested} is nested in {parent.nested} itself. Choose a parent NIC that is not nested.")
+        reading.fault("nested", f"the parent NIC {nic.nested} is nested in {parent.nested} itself. Choose a parent NIC that is not nested.")
     if nic.vlan is None:
-        reading.fault("vlan", "is required for a nested NIC. Set a VLAN ID from 1 to 4095 that is unique on the parent NIC.")
+        reading.fault("vlan", "this option is required for a nested NIC. Set a VLAN ID from 1 to 4095 that is unique on the parent NIC.")
     for each in others.instances[nic.instance] if parent else ():
         if each.identity != nic.identity and each.nested == nic.nested and each.vlan == nic.vlan:
             reading.fault("vlan", f"VLAN {nic.vlan} on {nic.nested} is already used by NIC {each.device}. Choose another VLAN ID.")
@@ -213,7 +219,10 @@ def _external(nic: Nic, prefix: Prefix, settings: Settings, document: Document) 
     near = settings.is_incus and side.gateway and lies_in(prefix, side.gateway.network)
     if not (near or side.routed(prefix)):
         listed = ", ".join(map(str, side.routes)) or "none"
-        raise ValueError(f"{prefix} is outside the routes of uplink {uplink.name} (ipv{version}_routes: {listed}).")
+        raise ValueError(
+            f"{prefix} is outside the routes of uplink {uplink.name} (ipv{version}_routes: {listed}). "
+            "Choose a prefix within those routes, or add this prefix to them."
+        )
     for option, ranges in (("ovn_ranges, reserved for OVN routers", side.ranges), ("dhcp_ranges, reserved for DHCP clients", side.leased)):
         for each in ranges:
             if prefix[0] in each or each.first in prefix:
@@ -239,6 +248,6 @@ def _check_egress(nic: Nic, settings: Settings, document: Document, reading: Rea
             reading.fault(option, f"{address} cannot be used, because the network has no IPv{version} subnet. Remove this option.")
         elif address not in heard:
             reading.fault(option, (
-                f"{address} is not a listen address of network {nic.network}. "
-                "Create a forward or a load balancer with that listen_address first; it needs no targets."
+                f"{address} is not the listen address of any forward or load balancer in network {nic.network}. "
+                "Create a forward or a load balancer with that listen_address first. You can create it without targets."
             ))

@@ -109,9 +109,13 @@ def _side(reading: Reading, version: int) -> UplinkSide:
     ranges = _ranges(reading, f"ipv{version}_ovn_ranges", version, gateway)
     leased = _ranges(reading, f"ipv{version}_dhcp_ranges", version, gateway)
     if version == 4 and gateway and not reading.get("ipv4_ovn_ranges"):
-        reading.fault("ipv4_ovn_ranges", f"is required with {option}. Set it to the uplink addresses that the networks' routers may use.")
+        reading.fault("ipv4_ovn_ranges", (
+            f"this option is required with {option}. Set it to the uplink addresses that the networks' routers may use."
+        ))
     if not text and ranges:
-        reading.fault(f"ipv{version}_ovn_ranges", f"requires {option}; without it, routers get no IPv{version} address on the uplink.")
+        reading.fault(f"ipv{version}_ovn_ranges", (
+            f"requires {option}; without it, routers get no IPv{version} address on the uplink. Set {option} too."
+        ))
     _check_apart(reading, version, ranges, leased)
     _check_usable(reading, ranges, gateway)
     if version == 6 and gateway and not ranges:
@@ -132,7 +136,7 @@ def _refuse_keys_of_the_other_type(reading: Reading, version: int) -> None:
     if reading.get(other) is not None:
         mine = _gateway_option(reading, version)
         kind = BRIDGE if bridge else PHYSICAL
-        reading.fault(other, f"an uplink of type {kind} sets its gateway with {mine}. Use that option instead.")
+        reading.fault(other, f"an uplink of type {kind} does not support this option. Set its gateway with {mine} instead.")
 
 
 def _hwaddr(reading: Reading, version: int, gateway: str | None) -> str | None:
@@ -141,7 +145,9 @@ def _hwaddr(reading: Reading, version: int, gateway: str | None) -> str | None:
     if not text:
         return None
     if not gateway or gateway == NONE:
-        reading.fault(option, f"sets the MAC address of the gateway, but the uplink has no gateway. Set {_gateway_option(reading, version)}.")
+        reading.fault(option, (
+            f"this option sets the MAC address of the gateway, but the uplink has no gateway. Set {_gateway_option(reading, version)}."
+        ))
     return reading.checked(option, values.unicast_mac, text)
 
 
@@ -151,7 +157,7 @@ def _ranges(reading: Reading, option: str, version: int, gateway: Interface | No
     for where, text in reading.items(option):
         each = reading.checked(where, parse_range, text, version)
         if each and gateway and not (each.first in gateway.network and each.last in gateway.network):
-            reading.fault(where, f"{text} is outside the uplink's subnet {gateway.network}.")
+            reading.fault(where, f"{text} is outside the uplink's subnet {gateway.network}. Use addresses inside that subnet.")
         elif each:
             found.append((where, each))
     return found
@@ -164,14 +170,17 @@ def _check_usable(reading: Reading, ranges: list[tuple[str, Range]], gateway: In
 
 def _usable(each: Range, gateway: Interface) -> None:
     if next(free([each], {gateway.ip}, gateway.network), None) is None:
-        raise ValueError(f"{each} contains no host address other than the gateway {gateway}, so no router can use it. Choose another range.")
+        raise ValueError(
+            f"the range {each} contains no host address other than the gateway {gateway}, so no router can use it. Choose another range."
+        )
 
 
 def _may_choose(gateway: Interface) -> None:
     """Without ranges a router's address follows from its Ethernet address."""
     if gateway.network.prefixlen > 64:
         raise ValueError(
-            f"is required with the gateway {gateway}, because routers can derive their own address only in a prefix of /64 or shorter."
+            f"an address range is required, because the prefix of the gateway {gateway} is longer than /64 and routers cannot derive an "
+            "address in it. Set this option to the uplink addresses that routers may use."
         )
 
 
@@ -179,8 +188,10 @@ def _check_apart(reading: Reading, version: int, ranges: list[tuple[str, Range]]
     for where, mine in ranges:
         for _where, theirs in leased:
             if theirs.first in mine or mine.first in theirs:
-                reading.fault(where, f"{mine} overlaps {theirs} of ipv{version}_dhcp_ranges, which a DHCP server assigns. "
-                                     "Use ranges that do not overlap.")
+                reading.fault(where, (
+                    f"the range {mine} overlaps {theirs} of ipv{version}_dhcp_ranges, whose addresses a DHCP server assigns. "
+                    "Use ranges that do not overlap."
+                ))
 
 
 def _list(reading: Reading, option: str, read: Callable, *args) -> list:

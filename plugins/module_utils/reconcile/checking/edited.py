@@ -55,7 +55,10 @@ def _duplicates(changes: list[RowChange], others: Iterable[Existing]) -> Iterato
         ref = change.wanted.ref
         if ref.key in ids:
             other = f"the id {ids[ref.key]!r}" if ids[ref.key] else "no id"
-            yield change.wanted.fault("id", f"{ref} already exists with {other}. Use the same id, or delete the existing row in the same task.")
+            yield change.wanted.fault("id", (
+                f"{ref} already exists with {other}. "
+                "Make the id option match the existing row, or delete the existing row in the same task."
+            ))
         ids[ref.key] = ref.id
 
 

@@ -65,7 +65,7 @@ class CrossChecks:
             column = self.have.schema.column(link.parent.table.name, link.column)
             if column and column.least and link not in self.hung:
                 path = next((row.path for row in self.want.rows if row.ref == link.parent), "")
-                self.faults.append(Fault(path_to(path, link.column), f"must contain at least {column.least} item."))
+                self.faults.append(Fault(path_to(path, link.column), f"the list must contain at least {column.least} item."))
 
     def _check_conflicts(self, going: set[str]) -> None:
         """New and changed rows that must differ from those beside them do, whether those are there already or come too."""

@@ -93,8 +93,8 @@ class Removal:
 
     def _refuse_to_orphan(self, existing: Existing, child: Existing) -> None:
         self.faults.append(Fault("", (
-            f"deleting {existing.label} would also delete {child.label}, which does not belong to the owner set in this task. "
-            "Delete the child row first, or list its parent in the ignore option."
+            f"deleting {existing.label} would also delete {child.label}, a child row whose owner differs from the owner option of this "
+            "task. Delete the child row first, or list its parent in the ignore option."
         )))
 
     def _check_limits(self, changes: list[RowChange]) -> None:
@@ -103,7 +103,7 @@ class Removal:
         if limit is not None and len(changes) > limit:
             names = first_few(change.label for change in changes)
             self.faults.append(Fault("max_deletes", (
-                f"{len(changes)} rows would be deleted ({names}), but the limit is {most} of {pool} managed rows. "
+                f"too many deletions: {len(changes)} rows would be deleted ({names}), but the limit is {most} of {pool} managed rows. "
                 "List the rows that you want to keep, or raise max_deletes."
             )))
 

@@ -88,7 +88,7 @@ def _faults(params: dict, gateways: Gateways) -> list[Fault]:
             ) if joins else (
                 "With this state, the chassis stops being a gateway for all networks"
             )
-            faults.append(Fault(option, f"cannot be used with state: {params['state']}. {remedy}; remove this option."))
+            faults.append(Fault(option, f"this option cannot be used with state: {params['state']}. {remedy}; remove this option."))
     if params["state"] != "absent" and params["name"] not in gateways.known():
         faults.append(unknown("name", params["name"], gateways))
     if not joins:

@@ -64,8 +64,8 @@ def _faults(name: str, gateways: Gateways) -> list[Fault]:
         return []
     return [Fault("name", (
         f"{name} is still a member of {', '.join(map(str, places))}. "
-        "Remove the chassis from them first with chassis_membership and state: absent. "
-        "In that task, list any that this collection did not create in ha_chassis_groups or router_ports. "
+        "Remove the chassis from them first with the overlay.ovn.chassis_membership module and state: absent. "
+        "If this collection did not create a group or port, name it in that module's ha_chassis_groups or router_ports option. "
         "To delete the chassis anyway, set force: true."
     ))]
 

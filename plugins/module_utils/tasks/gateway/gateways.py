@@ -133,5 +133,7 @@ def await_gateways(connection: Connection, timeout: float, request: Joining | Le
         if watch_until(session, columns, ready, timeout, only):
             return
     listed = "; ".join(f"{place} ({port}; members: {', '.join(sorted(place.members)) or 'none'})" for port, place in waiting.items())
-    raise NotReached(f"after {timeout} s these gateways are {request.goal}: {listed}. The northbound database was updated. Check "
-                     "ovn-northd, and ovn-controller on the chassis named here; then run the task again.")
+    raise NotReached(
+        f"Timed out: after {timeout} s these gateways are {request.goal}: {listed}. The northbound database was updated. "
+        "Check that ovn-northd is running and that ovn-controller is running on the listed chassis. Then run the task again."
+    )
