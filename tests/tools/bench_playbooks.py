@@ -16,7 +16,6 @@ import tempfile
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from functools import partial
 from typing import Any
 
 from lab import PROJECT, comes_true, host, variables
@@ -66,16 +65,15 @@ def new_instance(name: str, overrides: dict[str, Any]) -> tuple[tuple[float, int
         return playbook.result(), answered
 
 
-def show(ping: float, title: str, result: tuple[float, int], target: int | None = None) -> None:
+def line(title: str, result: tuple[float, int], target: int | None = None) -> None:
+    """Print one result. The ping is timed again for each, because the speed of a shared machine changes during a run."""
     seconds, tasks = result
+    ping = median(lambda _number: timed("ansible", "ovn_chassis", "-m", "ping"))[0]
     verdict = f"target {target} x: {'met' if seconds <= target * ping else 'missed'}" if target else ""
-    print(f"{title:48} {seconds:6.1f} s {seconds / ping:5.1f} x ping {f'{tasks} tasks' if tasks else '':>10}  {verdict}".rstrip())
+    print(f"{title:48} {seconds:6.1f} s {seconds / ping:5.1f} x ping ({ping:.1f} s) {f'{tasks} tasks' if tasks else '':>10}  {verdict}".rstrip())
 
 
 def main() -> None:
-    ping = median(lambda _number: timed("ansible", "ovn_chassis", "-m", "ping"))
-    line = partial(show, ping[0])
-    line("ansible -m ping", ping)
     line("first site, packages present", play("site", with_acl(80)))
     line("unchanged site", median(lambda _number: play("site", with_acl(80))), 8)
     line("unchanged site --check", median(lambda _number: play("site", with_acl(80), "--check")), 8)
