@@ -109,7 +109,7 @@ argument_specs:
             description: VLAN ID of the uplink on the parent interface, V(1) to V(4094).
             type: int
           gvrp:
-            description: Whether the hosts register the uplink's VLAN through GVRP.
+            description: Whether the hosts register the uplink's VLAN with the physical switch through GVRP.
             type: bool
           ipv4_address:
             description: For an uplink with C(ovn_uplinks[].type=bridge), the IPv4 address of the bridge in CIDR notation, or V(none).
@@ -197,7 +197,7 @@ argument_specs:
             description: The old name of a network that you want to rename to C(name).
             type: str
           flavor:
-            description: Selects one of two variants of the network's OVN configuration.
+            description: Whether the network behaves like the OVN networks of the container manager LXD or like those of Incus.
             type: str
             choices: [lxd, incus]
             default: lxd
@@ -219,7 +219,7 @@ argument_specs:
             description: The MTU of the underlay interfaces that carry the tunnels between chassis, in bytes.
             type: int
           encap_ip:
-            description: The tunnel IP address of any one chassis.
+            description: The tunnel endpoint address of one of your hosts.
             type: str
           bridge_external_interfaces:
             description: Host interfaces to bridge into the network.
@@ -331,8 +331,7 @@ argument_specs:
             type: bool
             default: true
           l2proxy:
-            description: The OVN mechanism that the network's router uses to answer ARP and neighbor discovery requests on the uplink for
-              addresses behind the router.
+            description: How the network's router implements proxy ARP and proxy NDP on the uplink.
             type: str
             choices: [dnat_and_snat, arp_proxy]
           security_acls:
@@ -354,7 +353,7 @@ argument_specs:
             description: Whether to log packets from an instance that match no ACL rule.
             type: bool
           tunnels:
-            description: A record of the GRE or VXLAN tunnels that extend the network to external hosts.
+            description: Descriptions of the GRE or VXLAN tunnels that extend the network to external hosts.
             type: list
             elements: dict
             options:
@@ -483,16 +482,18 @@ argument_specs:
                 description: The MAC address of the NIC.
                 type: str
               ipv4_address:
-                description: A static IPv4 address for the NIC, within the network's subnet.
+                description: A static IPv4 address for the NIC within the network's subnet, or V(none) for no IPv4 address in OVN.
                 type: str
               ipv6_address:
                 description: A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN.
                 type: str
               ipv4_address_external:
-                description: The IPv4 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
+                description: The external IPv4 address to use as the source of the NIC's outbound connections (SNAT), instead of the
+                  network's NAT address.
                 type: str
               ipv6_address_external:
-                description: The IPv6 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
+                description: The external IPv6 address to use as the source of the NIC's outbound connections (SNAT), instead of the
+                  network's NAT address.
                 type: str
               ipv4_routes:
                 description: IPv4 prefixes to route to the NIC from its own network and from peer networks.
@@ -526,7 +527,7 @@ argument_specs:
                 description: The priority of the NIC's bandwidth limits among the QoS rules of the logical switch, from V(0) to V(32767).
                 type: int
               nested:
-                description: Makes this NIC a VLAN subinterface of the named parent NIC.
+                description: The name of the parent NIC, if this NIC is a VLAN subinterface.
                 type: str
               vlan:
                 description: VLAN ID of a nested NIC, which sends its traffic through another NIC of the instance with this VLAN tag.

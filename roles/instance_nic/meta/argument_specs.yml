@@ -139,8 +139,6 @@ argument_specs:
                   - Whether the NIC is active. Set this to V(false) for a stopped instance.
                   - A disabled NIC keeps its port and IP addresses. Its DNS record, routes and port group memberships are removed until it
                     is enabled again.
-                  - In a network with C(flavor=incus), a disabled NIC that is assigned to a host with C(requested_chassis) also keeps its
-                    DNS record, port group memberships and bandwidth limits.
                 type: bool
                 default: true
               hwaddr:
@@ -149,33 +147,30 @@ argument_specs:
                 type: str
               ipv4_address:
                 description:
-                  - A static IPv4 address for the NIC, within the network's subnet. The network must have C(ipv4_dhcp) enabled or use
-                    C(flavor=incus).
-                  - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, you must then also set C(ipv6_address), either to
-                    an address or to V(none).
+                  - A static IPv4 address for the NIC within the network's subnet, or V(none) for no IPv4 address in OVN.
                   - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges), which default to the whole
                     subnet.
+                  - If you use V(none) in a dual-stack network, you must also set C(ipv6_address).
                 type: str
               ipv6_address:
                 description:
-                  - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. If you set this option in a dual-stack
-                    network, you must also set C(ipv4_address).
-                  - For a static IPv6 address, the network must have C(ipv6_dhcp_stateful) enabled or use C(flavor=incus).
-                  - If this option is omitted, the NIC gets the EUI-64 IPv6 address derived from its MAC address.
-                  - IPv6 addresses are assigned automatically only in a /64 subnet. In other subnets, options such as C(ipv6_routes) require
-                    a static address.
+                  - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN.
+                  - If omitted, a NIC in a /64 subnet gets the EUI-64 address derived from its MAC address.
+                  - If you set this option in a dual-stack network, you must also set C(ipv4_address).
                 type: str
               ipv4_address_external:
                 description:
-                  - The IPv4 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-                  - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without
-                    targets is enough.
+                  - The external IPv4 address to use as the source of the NIC's outbound connections (SNAT), instead of the network's NAT
+                    address.
+                  - First reserve the address by creating a port forward or load balancer that listens on it in the same network. The port
+                    forward or load balancer does not need any targets.
                 type: str
               ipv6_address_external:
                 description:
-                  - The IPv6 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-                  - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without
-                    targets is enough.
+                  - The external IPv6 address to use as the source of the NIC's outbound connections (SNAT), instead of the network's NAT
+                    address.
+                  - First reserve the address by creating a port forward or load balancer that listens on it in the same network. The port
+                    forward or load balancer does not need any targets.
                 type: str
               ipv4_routes:
                 description:
@@ -231,8 +226,9 @@ argument_specs:
                 type: int
               nested:
                 description:
-                  - Makes this NIC a VLAN subinterface of the named parent NIC. The parent carries the traffic, tagged with the VLAN ID in
-                    C(vlan). The parent must belong to the same instance and network.
+                  - The name of the parent NIC, if this NIC is a VLAN subinterface. The parent carries the traffic, tagged with the VLAN ID
+                    in C(vlan).
+                  - The parent must belong to the same instance and network.
                 type: str
               vlan:
                 description:

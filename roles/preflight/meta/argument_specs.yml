@@ -63,8 +63,8 @@ argument_specs:
             type: int
           gvrp:
             description:
-              - Whether the hosts register the uplink's VLAN through GVRP. This is a host setting and does not change the network's OVN
-                configuration.
+              - Whether the hosts register the uplink's VLAN with the physical switch through GVRP.
+              - The value takes effect when the uplink is configured on the hosts, see P(overlay.ovn.uplink#module).
             type: bool
           ipv4_address:
             description:
@@ -122,9 +122,8 @@ argument_specs:
             type: str
           ipv6_ovn_ranges:
             description:
-              - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. If omitted, a router's
-                address is derived from its MAC address.
-              - Routers can get an IPv6 address only from these ranges if the uplink's IPv6 prefix is longer than /64.
+              - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink.
+              - If omitted, each router derives its address from its MAC address, which works only if the uplink's prefix is /64 or shorter.
             type: list
             elements: str
           ipv6_dhcp_ranges:
@@ -193,20 +192,15 @@ argument_specs:
             type: str
           renamed_from:
             description:
-              - The old name of a network that you want to rename to C(name). The network is renamed only if no network has the new name
-                yet.
-              - Renaming keeps the names and UUIDs of the OVN objects, so traffic is not interrupted. References from NICs, forwards, load
-                balancers, peerings and ACL rules are updated.
-              - Leave this option set after the rename, so that later runs do not rename the OVN objects. Alternatively, set C(base_name) to
-                the existing name prefix of those objects. Omit this option for a new network.
+              - The old name of a network that you want to rename to C(name). Renaming does not interrupt traffic.
+              - The network's OVN routers and switches keep their old names and UUIDs. Leave this option set afterwards, or the next run
+                will rename them too.
             type: str
           flavor:
             description:
-              - Selects one of two variants of the network's OVN configuration. The variants match the networks that the container managers
-                LXD and Incus create.
-              - Compared with V(lxd), V(incus) reserves the last address of the IPv4 subnet and enables multicast snooping.
-              - V(incus) also sends the DNS search list through DHCPv4 and marks DHCPv6 as stateful or stateless. If the uplink has no DNS
-                server for an address family, V(incus) advertises the router as the DNS server.
+              - Whether the network behaves like the OVN networks of the container manager LXD or like those of Incus. The two differ in
+                details of DHCP, DNS and multicast.
+              - To manage an existing network that Incus created, use V(incus).
             type: str
             choices: [lxd, incus]
             default: lxd
@@ -226,7 +220,8 @@ argument_specs:
             elements: str
           bridge_hwaddr:
             description:
-              - The MAC address of the network's router. By default it is derived from C(base_name).
+              - The MAC address of the network's router. By default it is generated from the name prefix of the network's OVN objects
+                (C(base_name)).
             type: str
           bridge_mtu:
             description:
@@ -243,8 +238,9 @@ argument_specs:
             type: int
           encap_ip:
             description:
-              - The tunnel IP address of any one chassis. The address only indicates whether the Geneve tunnels run over IPv4 or IPv6, which
-                affects the default MTU of the network. If omitted, IPv4 is assumed.
+              - The tunnel endpoint address of one of your hosts. It is used only to tell whether the tunnels run over IPv4 or IPv6, which
+                determines the default MTU.
+              - Set this option if the tunnels run over IPv6. If omitted, IPv4 is assumed.
             type: str
           bridge_external_interfaces:
             description:
@@ -302,8 +298,8 @@ argument_specs:
             elements: str
           dns_mode:
             description:
-              - Whether OVN answers DNS queries for instance names (V(managed)) or not (V(none)). In both modes, instances are published in
-                the network's DNS zones.
+              - Whether OVN answers DNS queries for instance names (V(managed)) or not (V(none)).
+              - This option does not affect the zone files that P(overlay.ovn.network_zone#module) writes.
             type: str
             choices: [managed, none]
             default: managed
@@ -324,8 +320,7 @@ argument_specs:
           ipv4_address:
             description:
               - The router's IPv4 address and the network's subnet in CIDR notation, such as V(10.10.1.1/24). V(none) disables IPv4.
-              - With the default, V(auto), an existing network keeps its subnet, and a new network gets an unused subnet that is calculated
-                from C(base_name).
+              - The default, V(auto), picks an unused subnet for a new network and keeps the subnet of an existing network.
             type: str
           ipv4_dhcp:
             description:
@@ -355,8 +350,8 @@ argument_specs:
           ipv4_l3only:
             description:
               - Whether IPv4 traffic between instances goes through the router (layer 3 only mode). DHCP then advertises a /32 netmask.
-              - The DHCP reply contains both the subnet's netmask and the /32 netmask. Some DHCP clients, such as dhcpcd and udhcpc, use the
-                subnet's netmask, so their traffic still bypasses the router.
+              - Some DHCP clients, such as dhcpcd and udhcpc, still bypass the router. They use the subnet's real netmask, which OVN also
+                includes in the DHCP reply.
             type: bool
             default: false
           ipv4_nat:
@@ -372,15 +367,14 @@ argument_specs:
           ipv6_address:
             description:
               - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
-              - With the default, V(auto), an existing network keeps its subnet, and a new network gets an unused subnet that is calculated
-                from C(base_name).
-              - NICs get automatic IPv6 addresses only in a /64 subnet. With any other prefix length, a NIC needs a static IPv6 address.
+              - The default, V(auto), picks an unused subnet for a new network and keeps the subnet of an existing network.
+              - If the subnet is not a /64, NICs need static IPv6 addresses.
             type: str
           ipv6_dhcp:
             description:
               - Whether OVN answers DHCPv6 requests from instances. Router advertisements are controlled separately by C(ipv6_ra).
-              - If the subnet is not a /64, set this option to V(false), because stateless address autoconfiguration (SLAAC) works only in a
-                /64. In a subnet larger than a /64, you can set C(ipv6_dhcp_stateful=true) instead.
+              - Stateless DHCPv6 requires a /64 subnet. Stateful DHCPv6 (C(ipv6_dhcp_stateful=true)) also works in larger subnets. For a
+                subnet smaller than a /64, set this option to V(false).
             type: bool
             default: true
           ipv6_dhcp_stateful:
@@ -411,14 +405,11 @@ argument_specs:
             default: true
           l2proxy:
             description:
-              - The OVN mechanism that the network's router uses to answer ARP and neighbor discovery requests on the uplink for addresses
-                behind the router. Applies only if the uplink has C(ovn_ingress_mode=l2proxy).
-              - V(dnat_and_snat) creates a NAT rule for each proxied address, without changing the address. This is the default with
-                C(flavor=lxd).
-              - V(arp_proxy) lists the proxied addresses in the C(arp_proxy) option of a logical switch port. This is the default with
-                C(flavor=incus).
-              - Prefer V(dnat_and_snat) if the network has several gateway chassis. With V(arp_proxy), standby gateways also answer, so a
-                physical switch may send traffic to the wrong chassis until the router next sends a packet.
+              - How the network's router implements proxy ARP and proxy NDP on the uplink. Applies only if the uplink has
+                C(ovn_ingress_mode=l2proxy).
+              - V(dnat_and_snat) creates a NAT rule that maps each proxied address to itself. This is the default with C(flavor=lxd), and is
+                recommended for networks with several gateway chassis.
+              - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with C(flavor=incus).
             type: str
             choices: [dnat_and_snat, arp_proxy]
           security_acls:
@@ -448,9 +439,9 @@ argument_specs:
             type: bool
           tunnels:
             description:
-              - A record of the GRE or VXLAN tunnels that extend the network to external hosts.
-              - The list is stored for compatibility with Incus and creates no OVN objects. You must create the tunnels on the hosts
-                yourself.
+              - Descriptions of the GRE or VXLAN tunnels that extend the network to external hosts.
+              - The list is only stored, so that a configuration from the Incus container manager can be reused. You must create the tunnels
+                on the hosts yourself.
             type: list
             elements: dict
             options:
@@ -500,8 +491,8 @@ argument_specs:
             type: dict
           volatile_bridge_hwaddr:
             description:
-              - A fallback MAC address for the network's router, used only if C(bridge_hwaddr) is not set.
-              - You do not need this option to take over a router that LXD or Incus created, because such a router keeps its MAC address.
+              - A fallback MAC address for the network's router, used only if C(bridge_hwaddr) is not set. You do not normally need this
+                option.
             type: str
           volatile_network_ipv4_address:
             description:
@@ -623,8 +614,6 @@ argument_specs:
                   - Whether the NIC is active. Set this to V(false) for a stopped instance.
                   - A disabled NIC keeps its port and IP addresses. Its DNS record, routes and port group memberships are removed until it
                     is enabled again.
-                  - In a network with C(flavor=incus), a disabled NIC that is assigned to a host with C(requested_chassis) also keeps its
-                    DNS record, port group memberships and bandwidth limits.
                 type: bool
                 default: true
               hwaddr:
@@ -633,33 +622,30 @@ argument_specs:
                 type: str
               ipv4_address:
                 description:
-                  - A static IPv4 address for the NIC, within the network's subnet. The network must have C(ipv4_dhcp) enabled or use
-                    C(flavor=incus).
-                  - V(none) gives the NIC no IPv4 address in OVN. In a dual-stack network, you must then also set C(ipv6_address), either to
-                    an address or to V(none).
+                  - A static IPv4 address for the NIC within the network's subnet, or V(none) for no IPv4 address in OVN.
                   - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges), which default to the whole
                     subnet.
+                  - If you use V(none) in a dual-stack network, you must also set C(ipv6_address).
                 type: str
               ipv6_address:
                 description:
-                  - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN. If you set this option in a dual-stack
-                    network, you must also set C(ipv4_address).
-                  - For a static IPv6 address, the network must have C(ipv6_dhcp_stateful) enabled or use C(flavor=incus).
-                  - If this option is omitted, the NIC gets the EUI-64 IPv6 address derived from its MAC address.
-                  - IPv6 addresses are assigned automatically only in a /64 subnet. In other subnets, options such as C(ipv6_routes) require
-                    a static address.
+                  - A static IPv6 address for the NIC, or V(none) for no IPv6 address in OVN.
+                  - If omitted, a NIC in a /64 subnet gets the EUI-64 address derived from its MAC address.
+                  - If you set this option in a dual-stack network, you must also set C(ipv4_address).
                 type: str
               ipv4_address_external:
                 description:
-                  - The IPv4 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-                  - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without
-                    targets is enough.
+                  - The external IPv4 address to use as the source of the NIC's outbound connections (SNAT), instead of the network's NAT
+                    address.
+                  - First reserve the address by creating a port forward or load balancer that listens on it in the same network. The port
+                    forward or load balancer does not need any targets.
                 type: str
               ipv6_address_external:
                 description:
-                  - The IPv6 source NAT address for the NIC's outbound connections, instead of the network's NAT address.
-                  - A port forward or load balancer in the same network must listen on this address. A port forward or load balancer without
-                    targets is enough.
+                  - The external IPv6 address to use as the source of the NIC's outbound connections (SNAT), instead of the network's NAT
+                    address.
+                  - First reserve the address by creating a port forward or load balancer that listens on it in the same network. The port
+                    forward or load balancer does not need any targets.
                 type: str
               ipv4_routes:
                 description:
@@ -715,8 +701,9 @@ argument_specs:
                 type: int
               nested:
                 description:
-                  - Makes this NIC a VLAN subinterface of the named parent NIC. The parent carries the traffic, tagged with the VLAN ID in
-                    C(vlan). The parent must belong to the same instance and network.
+                  - The name of the parent NIC, if this NIC is a VLAN subinterface. The parent carries the traffic, tagged with the VLAN ID
+                    in C(vlan).
+                  - The parent must belong to the same instance and network.
                 type: str
               vlan:
                 description:

@@ -72,8 +72,8 @@ argument_specs:
             type: int
           gvrp:
             description:
-              - Whether the hosts register the uplink's VLAN through GVRP. This is a host setting and does not change the network's OVN
-                configuration.
+              - Whether the hosts register the uplink's VLAN with the physical switch through GVRP.
+              - The value takes effect when the uplink is configured on the hosts, see P(overlay.ovn.uplink#module).
             type: bool
           ipv4_address:
             description:
@@ -131,9 +131,8 @@ argument_specs:
             type: str
           ipv6_ovn_ranges:
             description:
-              - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. If omitted, a router's
-                address is derived from its MAC address.
-              - Routers can get an IPv6 address only from these ranges if the uplink's IPv6 prefix is longer than /64.
+              - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink.
+              - If omitted, each router derives its address from its MAC address, which works only if the uplink's prefix is /64 or shorter.
             type: list
             elements: str
           ipv6_dhcp_ranges:
