@@ -36,7 +36,7 @@
   ansible.builtin.assert:
     that: ansible_check_mode or ovn_central_confirm | bool
     success_msg: "{{ __central_losses }}"
-    fail_msg: "{{ __central_losses + ['To continue, add -e ovn_central_confirm=true. Nothing was changed.'] }}"
+    fail_msg: "{{ __central_losses | list + ['To continue, add -e ovn_central_confirm=true. Nothing was changed.'] }}"
   run_once: true
   vars:
     __central_losses: >-

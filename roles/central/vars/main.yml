@@ -93,4 +93,5 @@ __central_desired_files: >-
   {%- set _ = files.append({'path': path, 'content': content}) -%}
   {%- endfor -%}
   {{ files }}
-__central_desired_ports: "{{ __central_listeners | map('dict2items') | map('selectattr', 'key', 'eq', 'port') | map('list') | map('items2dict') }}"
+__central_desired_ports: >-
+  {{ __central_listeners | map('dict2items') | map('selectattr', 'key', 'eq', 'port') | map('list') | map('items2dict') }}

@@ -22,7 +22,8 @@
     network_load_balancers: >-
       {{ ovn_network_load_balancers | default([], true)
          | overlay.ovn._with_extra_origin('network_load_balancers', ovn_extra | default(none)) }}
-    network_peers: "{{ ovn_network_peers | default([], true) | overlay.ovn._with_extra_origin('network_peers', ovn_extra | default(none)) }}"
+    network_peers: >-
+      {{ ovn_network_peers | default([], true) | overlay.ovn._with_extra_origin('network_peers', ovn_extra | default(none)) }}
     network_nics: "{{ __common_nic_entries | overlay.ovn._with_extra_origin('network_nics', ovn_extra | default(none)) }}"
     origin: "{{ __common_origin | default(omit) }}"
     prune: "{{ __network_prune.prune | default(omit) }}"

@@ -45,7 +45,8 @@ __network_drawn: "{{ ovn_plan_graph is defined and ansible_check_mode and not __
 
 # For each uplink the system-ids of the gateways that wired all of theirs in this run.
 __network_wired: >-
-  {{ __network_assumed_gateways if __network_assumed_gateways is defined else hostvars | overlay.ovn.wired_gateways(__common_gateway_hosts) }}
+  {{ __network_assumed_gateways if __network_assumed_gateways is defined
+     else hostvars | overlay.ovn.wired_gateways(__common_gateway_hosts) }}
 
 # The system-ids of the hosts that a playbook for some of them is run for.
 __network_chosen: "{{ (hostvars | overlay.ovn.system_ids(__common_asked)).values() | list }}"

@@ -40,7 +40,8 @@
       results: "{{ __survey_control.members }}"
     __central_plan: "{{ __survey_control.cluster_plan }}"
     __pki_plan: "{{ __survey_control.pki_plan }}"
-    __instance_nic_wanted: "{{ __common_assigned.nics | overlay.ovn.nics_to_attach(__network_validated.network_nics | default([]), false) }}"
+    __instance_nic_wanted: >-
+      {{ __common_assigned.nics | overlay.ovn.nics_to_attach(__network_validated.network_nics | default([]), false) }}
   run_once: true
 
 - name: Select which settings to compare with the inventory on each host
