@@ -156,14 +156,12 @@ def test_a_library_that_only_the_module_s_python_has_is_found_there(database, mo
     assert database.count("Logical_Switch") == 0
 
 
-def test_a_nic_that_must_wait_for_addresses_asks_for_the_library_before_it_writes(database, run_module, run_action, monkeypatch):
+def test_a_nic_gets_its_address_without_ovsdbapp(database, run_module, monkeypatch):
     server = {"nb_connection": [database.server.endpoint]}
     run_module("network", name="net1", ipv4_address="10.0.0.1/24", **server)
-    before = database.dump("Logical_Switch_Port", "DNS")
     watch = "ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.replica.IMPORT_ERROR"
     monkeypatch.setattr(watch, ImportError("no ovs"))
-    assert "python3-ovsdbapp" in run_module("network_nic", network="net1", instance="c1", **server)["msg"]
-    assert database.dump("Logical_Switch_Port", "DNS") == before
+    assert run_module("network_nic", network="net1", instance="c1", **server)["ipv4_address"] == "10.0.0.2"
 
 
 def test_without_what_it_needs_of_ansible_it_only_runs_modules(monkeypatch):

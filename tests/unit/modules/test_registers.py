@@ -52,7 +52,7 @@ def tasks(path: Path, trunk: list, conditions: tuple = ()) -> Iterator[tuple[str
 
 def read_elsewhere(task: dict) -> bool:
     """Whether anybody but the task itself reads what it registers."""
-    word = re.compile(rf"\b{task['register']}\b")
+    word = re.compile(rf"\b{task['register']}\b(?!: {{}})")  # Clearing a result is not reading it.
     return sum(len(word.findall(text)) for text in TEXTS.values()) > len(word.findall(str(task)))
 
 

@@ -13,7 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model import northboun
 from ...support.tasks import as_action
 
 PORTS = {"router": "r0", "type": "dnat", "external_ip": "203.0.113.60", "logical_ip": "10.0.0.20", "external_port_range": "22-23"}
-WARNING = "external_port_range: with type dnat"
+WARNING = "external_port_range: this range does not limit"
 
 
 @pytest.fixture
