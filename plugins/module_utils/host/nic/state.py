@@ -179,8 +179,7 @@ def foreign_warnings(view: View) -> list[str]:
     return [(
         f"{', '.join(sorted(names))}: this interface is attached as {iface_id} but is not managed by this task, so it was not deleted. "
         "Delete it with the tool that created it."
-    )
-            for iface_id, names in others.items() if names]
+    ) for iface_id, names in others.items() if names]
 
 
 def address_warnings(view: View) -> list[str]:
@@ -189,8 +188,7 @@ def address_warnings(view: View) -> list[str]:
     return [(
         f"Host-side interface {nic.name} has the address {', '.join(state.addresses)}, which exposes this host on the network of "
         f"{nic.iface_id}. To remove the address, run: {'; '.join(f'ip address del {each} dev {nic.name}' for each in state.addresses)}."
-    )
-            for nic, state in spoken]
+    ) for nic, state in spoken]
 
 
 def _located(nics: list[Nic]) -> list[Nic]:

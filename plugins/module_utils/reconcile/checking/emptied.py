@@ -23,5 +23,4 @@ def check_emptied(plan: Plan, database: Database) -> list[Fault]:
     return [Fault("", (
         f"{Existing(table, uuid, row).label} would be left without {column}, which the database does not allow. "
         f"Keep at least one entry in {column}, or delete that row too."
-    ))
-            for (table, uuid, column), rows in zip(places, database.read_in_pieces(queries)) for row in rows if members(row[column]) <= going]
+    )) for (table, uuid, column), rows in zip(places, database.read_in_pieces(queries)) for row in rows if members(row[column]) <= going]

@@ -107,8 +107,7 @@ def _require(view: View, bridge: str, faults: list[Fault]) -> None:
         faults = faults + [nic.fault("type", (
             "a NIC with type: representor requires hardware offload, which is disabled on this host. "
             "Set hw_offload: true with the overlay.ovn.chassis module, and restart ovs-vswitchd."
-        ))
-                           for nic in coming if nic.type == REPRESENTOR]
+        )) for nic in coming if nic.type == REPRESENTOR]
     if faults:
         raise InvalidInput(faults)
 
