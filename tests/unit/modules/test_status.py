@@ -83,7 +83,7 @@ def test_instances_are_pinged_while_the_first_central_host_is_down(cloud, monkey
     assert cloud.play("site.yml", "--tags", "networks").status == 0
     monkeypatch.setattr(cloud, "centrals", {"central1": DOWN, "central2": {}})
     run = cloud.play("status.yml")
-    assert {each["host"] for each in run.modules if "Ping from" in each["within"]} == {"h0", "h1"}, run.text
+    assert {each["host"] for each in run.modules if "Send test pings" in each["within"]} == {"h0", "h1"}, run.text
     assert run.status == 2 and "host central1 is unreachable" in run.text, run.text
 
 
