@@ -39,7 +39,7 @@ def wait_for_chassis(northbound: Server) -> None:
 class DummyChassis:
     """One chassis whose interfaces write the frames that they transmit to capture files."""
 
-    def __init__(self, number: int, folder: Path, root: Path, southbound: Server, stack: ExitStack):
+    def __init__(self, number: int, folder: Path, root: Path, southbound: Server, stack: ExitStack, wire: str = ""):
         self.name, self.address, self.mac = f"hv{number}", f"198.18.0.{number + 1}", f"02:00:00:00:ff:0{number}"
         self.folder = folder / self.name
         self.folder.mkdir()
@@ -53,6 +53,12 @@ class DummyChassis:
         self._control = stack.enter_context(socket.socket(socket.AF_UNIX))
         self._control.settimeout(TIMEOUT)
         self._control.connect(str(self.folder / "vswitchd.ctl"))
+        # The underlay must exist before ovn-controller creates a tunnel, as in OVN's own test suite.
+        if wire:
+            self.vsctl("add-br br-phys", f"set Bridge br-phys datapath_type=dummy other_config:hwaddr={self.mac}", "add-port br-phys wire",
+                       f"set Interface wire type=dummy options:{wire}")
+            self.appctl("netdev-dummy/ip4addr", "br-phys", f"{self.address}/24")
+            self.appctl("ovs/route/add", "198.18.0.0/24", "br-phys")
         # ovn-controller 25.03 crashes if it connects before ovn-northd has populated the southbound database.
         subprocess.run(["ovn-sbctl", f"--db={southbound.endpoint}", f"--timeout={TIMEOUT}", "wait-until", "SB_Global", ".", "options!={}"], check=True)
         stack.callback(Controller(self.server.endpoint, self.folder).stop)
@@ -103,13 +109,9 @@ class Fabric:
         self.northbound = northbound
         northd = Northd(northbound, folder, root)
         stack.callback(northd.stop)
-        one, two = (DummyChassis(number, folder, root, northd.southbound, stack) for number in range(2))
+        one, two = (DummyChassis(number, folder, root, northd.southbound, stack, f"{stream}:{folder}/wire")
+                    for number, stream in enumerate(("pstream=punix", "stream=unix")))
         self._cabling = (one, two), (two, one)
-        for chassis, stream in ((one, "pstream=punix"), (two, "stream=unix")):
-            chassis.vsctl("add-br br-phys", f"set Bridge br-phys datapath_type=dummy other_config:hwaddr={chassis.mac}", "add-port br-phys wire",
-                          f"set Interface wire type=dummy options:{stream}:{folder}/wire")
-            chassis.appctl("netdev-dummy/ip4addr", "br-phys", f"{chassis.address}/24")
-            chassis.appctl("ovs/route/add", "198.18.0.0/24", "br-phys")
         one.vsctl("add-br br-ext", "set Bridge br-ext datapath_type=dummy", f"set Open_vSwitch . external_ids:ovn-bridge-mappings={UPLINK}:br-ext")
         one.plug({OUTSIDE: OUTSIDE}, "br-ext")
         self._hosts = {OUTSIDE: one}

@@ -96,8 +96,9 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
           args=given if name.startswith("overlay.ovn.") else {})
     if self._task.delegate_to == "localhost":
         return _execute(self, module_name=module_name, module_args=module_args, task_vars=task_vars, **more)
-    if name.endswith(".survey") and task_vars.get("scale_tls"):
+    if (task_vars or {}).get("scale_tls"):
         for database in ANSWERS["cluster_info"]["databases"]:
+            database["remotes"] = []
             database["connections"] = [{**LISTENERS[database["name"]], "inactivity_probe": 60000, "owner": "overlay.ovn.central"}]
     if name.endswith(".survey"):
         return survey(given["checks"], task_vars["inventory_hostname"] in task_vars.get("scale_converged", []))
