@@ -25,6 +25,9 @@ class Vswitchd:
         loader = next(root.rglob("ld-linux-*.so.*"), None)
         libraries = ":".join(str(path) for path in (*root.glob("usr/lib/*-linux-gnu"), *root.glob("lib/*-linux-gnu")))
         starter = [loader, "--library-path", libraries] if loader else []
+        if "--enable-dummy" in options:
+            # Any route change in the daemon's network namespace flushes its dummy routes, which breaks the tunnels.
+            starter = ["unshare", "--net", *starter]
         command = [*starter, binary, server.endpoint, "--disable-system", f"--pidfile={self.pidfile}", "--detach", "--no-chdir"]
         command += [f"--log-file={folder / 'vswitchd.log'}", f"--unixctl={folder / 'vswitchd.ctl'}", "-vconsole:off", *options]
         subprocess.run(command, check=True, env={**os.environ, "OVS_RUNDIR": str(folder)})
