@@ -49,7 +49,7 @@ def test_a_change_is_rehearsed_made_and_taken_back(cloud):
 def test_a_rehearsal_that_is_required_is_never_left_out(cloud):
     required = {"ovn_simulate": "required", "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80}]}
     lost = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, **required, "ovn_southbound_connection": ["unix:/nowhere"]}))
-    assert lost.status != 0 and "unix:/nowhere" in lost.text and "Plan which roles" not in lost.text, lost.text
+    assert lost.status != 0 and "unix:/nowhere" in lost.text and "PLAY [Configure" not in lost.text, lost.text
     gone = [cloud.variables["ovn_instances"][0], {**cloud.variables["ovn_instances"][1], "state": "absent"}]
     short = cloud.play("instances.yml", "-e", json.dumps({**required, "ovn_instances": gone, "ovn_only": "c1"}))
     assert short.status != 0 and "'c1' is not a known" in short.text and not short.on("nics"), short.text
