@@ -7,8 +7,12 @@ action_groups:
   ovn:
     - metadata:
         extend_group: [northbound, southbound, open_vswitch, central, pki]
+    - interconnect_daemon
+    - interconnect_database
+    - interconnect_database_info
     - package_facts
     - survey
+    - transit_switch
     - undo_history
   # Options of the connection to OVN's databases, once for all:
   #   module_defaults:
@@ -29,6 +33,8 @@ action_groups:
     - forwarding_group
     - gateway_chassis
     - ha_chassis_group
+    - interconnect
+    - interconnect_info
     - load_balancer
     - load_balancer_group
     - load_balancer_health_check
@@ -112,6 +118,8 @@ plugin_routing:
     forwarding_group: {action_plugin: overlay.ovn.northbound}
     gateway_chassis: {action_plugin: overlay.ovn.northbound}
     ha_chassis_group: {action_plugin: overlay.ovn.northbound}
+    interconnect: {action_plugin: overlay.ovn.northbound}
+    interconnect_info: {action_plugin: overlay.ovn.northbound}
     load_balancer: {action_plugin: overlay.ovn.northbound}
     load_balancer_group: {action_plugin: overlay.ovn.northbound}
     load_balancer_health_check: {action_plugin: overlay.ovn.northbound}

@@ -15,7 +15,7 @@ from .ovsdb.server_state import require_connected
 from .ovsdb.transport import TIMEOUTS, Transport
 
 DATABASE = "OVN_Southbound"
-COLUMNS = {"Chassis": ["name"], "Port_Binding": ["logical_port", "type", "chassis", "up"]}
+COLUMNS = {"Chassis": ["name", "other_config"], "Port_Binding": ["logical_port", "type", "chassis", "up"]}
 GATEWAY, NIC = "chassisredirect", ""
 CONNECT = 10
 # Report a certificate when it expires within this many seconds.
@@ -108,9 +108,9 @@ class Watch:
 
 
 def _thing(table: str, row: dict) -> tuple[str, str]:
-    """Return the type and name of a row's object. The type is empty for ports that are neither NICs nor gateways."""
+    """Return the type and name of a row's object. The type is empty for chassis of other sites, and for ports that are neither NICs nor gateways."""
     if table == "Chassis":
-        return "chassis", row["name"]
+        return "" if ["is-remote", "true"] in row["other_config"][1] else "chassis", row["name"]
     kind = {GATEWAY: "gateway", NIC: "port"}.get(row["type"], "")
     return kind, row["logical_port"].removeprefix("cr-") if kind == "gateway" else row["logical_port"]
 

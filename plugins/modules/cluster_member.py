@@ -29,6 +29,8 @@ options:
     choices:
       - OVN_Northbound
       - OVN_Southbound
+      - OVN_IC_Northbound
+      - OVN_IC_Southbound
     required: true
   address:
     description:

@@ -36,6 +36,11 @@ options:
         deleted.
     type: int
     default: 14
+  interconnect:
+    description:
+      - Whether to back up the two interconnection databases instead of the northbound and southbound databases. Use a separate O(folder).
+    type: bool
+    default: false
   compact:
     description:
       - Whether to compact the live database files after the backup, which discards their transaction logs. A RAFT leader transfers

@@ -21,6 +21,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import S
 SCHEMAS = {
     "OVN_Northbound": "usr/share/ovn/ovn-nb.ovsschema",
     "OVN_Southbound": "usr/share/ovn/ovn-sb.ovsschema",
+    "OVN_IC_Northbound": "usr/share/ovn/ovn-ic-nb.ovsschema",
+    "OVN_IC_Southbound": "usr/share/ovn/ovn-ic-sb.ovsschema",
     "Open_vSwitch": "usr/share/openvswitch/vswitch.ovsschema",
 }
 

@@ -17,7 +17,7 @@ from ..ovsdb.transport import RpcError
 from .exchange import aside, draft, exchange, flush, locked, result, tool
 from .files import CLUSTERED, STANDALONE, read_file, records
 from .places import ARGUMENTS as PLACES
-from .places import DATABASES, Places, places
+from .places import DATABASES, IC_DATABASES, Places, places
 from .preview import differences
 from .schema import installed_version
 from .status import ask_status
@@ -27,6 +27,7 @@ BACKUP = {
     "folder": {"type": "path", "default": "/var/backups/ovn"},
     "name": {"type": "str"},
     "keep": {"type": "int", "default": 14},
+    "interconnect": {"type": "bool", "default": False},
     "compact": {"type": "bool", "default": False},
     "timeout": {"type": "int", "default": 300},
 }
@@ -53,7 +54,7 @@ def run_database_backup(params: dict, check_mode: bool) -> dict:
         ))])
     if params["keep"] < 1:
         raise InvalidInput([Fault("keep", f"keeping {params['keep']} backups would delete every backup. Use 1 or more.")])
-    backup, both = Path(params["folder"], name), [places(params, each) for each in DATABASES]
+    backup, both = Path(params["folder"], name), [places(params, each) for each in (IC_DATABASES if params.get("interconnect") else DATABASES)]
     with locked(both[0].file.parent, NONE_MADE):
         if backup.exists():
             return {"changed": False, "diff": [], "path": str(backup), "removed": []}
@@ -89,7 +90,8 @@ def _require_current(place: Places) -> None:
         time.sleep(0.1)
         running, status = ask_status(place)
     if not running:
-        raise Refused(f"The {place.database} server is not running on this host. Start ovn-central.", NONE_MADE)
+        unit = f"ovn-ovsdb-server-{IC_DATABASES[place.database]}" if place.database in IC_DATABASES else "ovn-central"
+        raise Refused(f"The {place.database} server is not running on this host. Start {unit}.", NONE_MADE)
     if status and not status.settled:
         raise Refused((
             f"The {place.database} server has no RAFT leader, so its data may be stale. Run the overlay.ovn.status playbook to find the cause."

@@ -72,7 +72,7 @@ def run_cluster_info(params: dict, _check_mode: bool) -> dict:
 def _state(params: dict) -> dict:
     """Return the state of the databases and daemons."""
     deadline = time.monotonic() + params["wait_timeout"]
-    found = [_database(places(params, name), params, deadline) for name in DATABASES]
+    found = [read_database(places(params, name), params, deadline) for name in DATABASES]
     if params["wait_for"] == "all":
         _wait(lambda: _northd(params), deadline)
     southbound = found[1]
@@ -139,7 +139,8 @@ def _northd(params: dict) -> str | None:
     return text and read_northd(text)
 
 
-def _database(place: Places, params: dict, deadline: float) -> dict:
+def read_database(place: Places, params: dict, deadline: float) -> dict:
+    """Return the state of one database and its findings."""
     try:
         (running, status), served, hangs = _awaited(place, params["wait_for"], deadline), _served(place), False
     except TIMEOUTS:

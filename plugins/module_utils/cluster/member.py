@@ -15,12 +15,12 @@ from ..ovsdb.transport import RpcError
 from .exchange import STOPPED, aside, draft, exchange, locked, result, tool
 from .files import CLUSTERED, STANDALONE, has_rows, log_end, read_file, read_log, write_log
 from .places import ARGUMENTS as PLACES
-from .places import DATABASES, Places, places
+from .places import DATABASES, IC_DATABASES, Places, places
 from .status import Status, ask_status
 
 ARGUMENTS = {
     **PLACES,
-    "name": {"type": "str", "choices": list(DATABASES), "required": True},
+    "name": {"type": "str", "choices": [*DATABASES, *IC_DATABASES], "required": True},
     "address": {"type": "str"},
     "remotes": {"type": "list", "elements": "str", "default": []},
     "cluster_id": {"type": "str"},

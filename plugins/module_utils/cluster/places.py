@@ -17,6 +17,10 @@ PORTS = {"OVN_Northbound": 6641, "OVN_Southbound": 6642}
 CLUSTER_PORTS = {"OVN_Northbound": 6643, "OVN_Southbound": 6644}
 # Of the southbound database, for ovn-northd and tools: without the role that chassis have.
 ADMIN_PORT = 16642
+# The interconnection databases, which several sites share.
+IC_DATABASES = {"OVN_IC_Northbound": "ic-nb", "OVN_IC_Southbound": "ic-sb"}
+IC_PORTS = {"OVN_IC_Northbound": 6645, "OVN_IC_Southbound": 6646}
+IC_CLUSTER_PORTS = {"OVN_IC_Northbound": 6647, "OVN_IC_Southbound": 6648}
 ARGUMENTS = {
     "database_folder": {"type": "path", "default": "/var/lib/ovn"},
     "run_folder": {"type": "path", "default": "/var/run/ovn"},
@@ -49,9 +53,10 @@ class Places:
 
 
 def places(params: dict, database: str) -> Places:
-    short = DATABASES[database]
-    socket = Path(params["run_folder"], f"ovn{short}_db.ctl")
+    short = {**DATABASES, **IC_DATABASES}[database]
+    stem = f"ovn{short.replace('ic-', '_ic_')}_db"
+    socket = Path(params["run_folder"], f"{stem}.ctl")
     return Places(
-        database, Path(params["database_folder"], f"ovn{short}_db.db"), socket, socket.with_suffix(".sock"),
+        database, Path(params["database_folder"], f"{stem}.db"), socket, socket.with_suffix(".sock"),
         Path(params["schema_folder"], f"ovn-{short}.ovsschema"), params["timeout"],
     )

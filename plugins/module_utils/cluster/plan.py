@@ -23,8 +23,12 @@ def cluster_plan(
 ) -> tuple[list[Fault], dict[str, list[dict]]]:
     """What keeps the databases from being one cluster, and the steps of each host."""
     found = sites(looks, addresses, running, tls)
-    steps = _steps if len(looks) > 1 else _alone
-    return [fault for site in found for fault in site_faults(site)], {host: [step for site in found for step in steps(site, host)] for host in looks}
+    return [fault for site in found for fault in site_faults(site)], {host: [step for site in found for step in host_steps(site, host)] for host in looks}
+
+
+def host_steps(site: Site, host: str) -> Iterator[dict]:
+    """Return the membership changes of one database on one host."""
+    return (_steps if len(site.looks) > 1 else _alone)(site, host)
 
 
 def _steps(site: Site, host: str) -> Iterator[dict]:

@@ -108,11 +108,13 @@ def looks_of(results: list[dict]) -> dict[str, dict | None]:
     return {each["item"]: None if each.get("unreachable") else each for each in results}
 
 
-def sites(looks: dict[str, dict | None], addresses: dict[str, str], running: list[str], tls: bool = False) -> list[Site]:
+def sites(
+    looks: dict[str, dict | None], addresses: dict[str, str], running: list[str], tls: bool = False, ports: dict[str, int] | None = None,
+) -> list[Site]:
     found = []
     certified = frozenset(host for host, look in looks.items() if look and look.get("has_certificate"))
     admitted = {host: look.get("admitted", []) for host, look in looks.items() if look}
-    for name, port in CLUSTER_PORTS.items():
+    for name, port in (ports or CLUSTER_PORTS).items():
         own = {host: look and next(each for each in look["databases"] if each["name"] == name) for host, look in looks.items()}
         wanted = {host: f"{'ssl' if tls else 'tcp'}:{address}:{port}" for host, address in addresses.items()}
         found.append(Site(name, own, wanted, running, certified, admitted))

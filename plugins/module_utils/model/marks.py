@@ -30,10 +30,12 @@ ADDRESS_SET_MARK = "overlay_address_set"
 FORWARD_MARK = "overlay_forward"
 LOAD_BALANCER_MARK = "overlay_load_balancer"
 PEER_MARK = "overlay_peer"
+# The transit switch of a peering with another site. Also set on that switch in the interconnection northbound database.
+INTERCONNECT_MARK = "overlay_interconnect"
 # Also set on the Open vSwitch bridges and ports created for the uplink.
 UPLINK_MARK = "overlay_uplink"
 # Every generated row has one of these keys.
-ENTRY_MARKS = frozenset((NETWORK_MARK, NIC_MARK, ACL_MARK, ADDRESS_SET_MARK, FORWARD_MARK, LOAD_BALANCER_MARK, PEER_MARK, UPLINK_MARK))
+ENTRY_MARKS = frozenset((NETWORK_MARK, NIC_MARK, ACL_MARK, ADDRESS_SET_MARK, FORWARD_MARK, LOAD_BALANCER_MARK, PEER_MARK, INTERCONNECT_MARK, UPLINK_MARK))
 # On the port of a NIC without static addresses: the addresses that were allocated to it.
 ADDRESSES_MARK = "overlay_addresses"
 # The network that a NIC's or an ACL's row belongs to.
@@ -56,8 +58,12 @@ FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 ORIGIN_MARK = "overlay_origin"
 # On an ACL that has member groups in all networks that use it.
 ACL_LAYOUT = ("overlay_acl_layout", "2")
+# Key prefix, followed by a site name. On a transit switch and a transit router, the value is that site's side of the peering as JSON.
+SITE_MARK = "overlay_site_"
 
 # On NB_Global.
+# The options with which the site connects to the interconnection databases, as JSON.
+MEMBERSHIP_MARK = "overlay_interconnect_databases"
 
 # Set when all stored resources have USES_MARK, which older rows lack until rewritten. The value is the version of the required keys.
 MARKED = ("overlay_memory", "2")

@@ -13,6 +13,7 @@ from .judge import Pair, Verdict
 from .packet import ICMP, Service
 from .paths import indirect_paths, published_services
 from .places import Places, Spot
+from .reasons import OTHER_SITE
 from .wiring import Wiring
 
 HIGHEST_PORT = 65535
@@ -163,7 +164,7 @@ def _exposed(indirect: Iterable[Pair], verdicts: dict[Pair, Verdict]) -> dict[Pa
 def in_words(verdict: Verdict, *, with_service: bool = False) -> str:
     """Describe a verdict in one sentence."""
     pair = verdict.pair
-    does = "reaches" if verdict.is_reached or verdict.is_partial else "does not reach"
+    does = "reaches" if verdict.is_reached or verdict.is_partial else "may reach" if verdict.obstacle == OTHER_SITE else "does not reach"
     return "".join((
         f"{pair.source} {does} {pair.target}",
         f" on {pair.service}" if with_service else "",

@@ -14,7 +14,7 @@ from .packet import NoWay, Service, handed_on, packet
 from .paths import Path
 from .placement import Placement
 from .places import Spot
-from .reasons import NO_WAY, Obstacle, Reasons
+from .reasons import NO_WAY, OTHER_SITE, Obstacle, Reasons
 from .trace import Flow, Trace
 from .tracer import Tracer
 from .wiring import LOCALNET, NORMAL, Door, Port, Wiring, address_and_port
@@ -149,6 +149,8 @@ class Judge:
             traces, obstacles = [], [Obstacle(str(exc), NO_WAY)]
         if not obstacles:
             return verdict
+        if OTHER_SITE in obstacles:
+            return replace(verdict, obstacle=OTHER_SITE)
         obstacle = obstacles[0]._replace(reason=f"the reply does not return: {obstacles[0].reason}")
         return replace(verdict, obstacle=obstacle, is_partial=len(obstacles) < len(traces))
 

@@ -47,6 +47,8 @@ class Service:
 
 def packet(sender: Spot, receiver: Spot, service: Service, wiring: Wiring, *, is_answer: bool = False, door: Door | None = None) -> str:
     """Return the microflow of a first packet or reply. C(door) selects the gateway for an outside sender. Raises NoWay."""
+    if not (sender.port or door) and (transit := wiring.transit_between(sender.address, receiver.address)):
+        return _words(transit.port.name, transit.port.mac, transit.beside.mac, sender, receiver, service, is_answer)
     inport, mac, hop = _from_port(sender.port, sender, receiver, wiring) if sender.port else _from_outside(receiver, wiring, door)
     return _words(inport, mac, hop, sender, receiver, service, is_answer)
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from ..model.marks import ACL_MARK, NIC_MARK
 from .places import Spot
 from .trace import Flow, Trace
-from .wiring import LOCALNET, Wiring
+from .wiring import LOCALNET, REMOTE, Wiring
 
 # ovn-northd adds this offset to an ACL's priority in logical flows (OVN_ACL_PRI_OFFSET).
 OFFSET = 1000
@@ -43,6 +43,10 @@ class Obstacle(NamedTuple):
     is_delivered: bool = False
 
 
+OTHER_SITE = Obstacle("this site allows the connection, but the ACLs and ports of the other site cannot be checked",
+                      "Test the connection from an instance.", is_delivered=True)
+
+
 @dataclass(frozen=True)
 class Reasons:
     """Derives obstacles from traces. C(read_acls) reads the ACL table, and is called only if an ACL blocks a packet."""
@@ -59,6 +63,8 @@ class Reasons:
 
     def of(self, trace: Trace, target: Spot) -> Obstacle:
         """Return the obstacle that kept the packet from its target."""
+        if any(kind == REMOTE for _port, kind in trace.outputs):
+            return OTHER_SITE
         if trace.outputs:
             return self._astray(trace.outputs, target)
         if trace.last is None:

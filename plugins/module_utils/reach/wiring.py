@@ -29,7 +29,7 @@ COLUMNS = {
     "Load_Balancer_Group": ["_uuid", "load_balancer"],
     "Port_Group": ["name", "ports", "external_ids"],
 }
-ROUTER, NORMAL = "router", ""
+ROUTER, REMOTE, NORMAL = "router", "remote", ""
 NAMED = {"name": {"type": "str", "required": True}}
 NIC = {"network": {"type": "str", "required": True}, "instance": {"type": "str", "required": True}, "name": {"type": "str"}}
 
@@ -216,6 +216,20 @@ class Wiring:
         internal = [text for hop in self.routed if hop in self.holders and any(hop in prefix for prefix in hidden)
                     for port in self.holders[hop] for text in json.loads(port.intent or "{}").get(f"ipv{hop.version}_routes") or ()]
         return [*hidden, *_read(_prefix, internal)]
+
+    @cached_property
+    def _transits(self) -> list[Door]:
+        """The ports of other sites, each with a local router on the same transit switch."""
+        return [Door(port, beside, router) for _name, port in sorted(self.ports.items()) if port.kind == REMOTE
+                for beside in self.gateways.get(port.switch, ()) for router in self.routers if beside in router.ports]
+
+    def transit_between(self, source: Address, target: Address) -> Door | None:
+        """Return the transit switch port through which an address of another site sends to a local address, if there is one."""
+        for each in self._transits:
+            back, onward = ({hop for prefix, hop in each.router.routes if address in prefix} for address in (source, target))
+            if any(map(each.beside.is_on_link, back)) and (onward or each.has_inside(target)):
+                return each
+        return None
 
     def localnet(self, port: Port) -> Port | None:
         """Return the localnet port that bridges a port's switch to a physical network, if there is one."""

@@ -16,7 +16,10 @@ from .state.change import Hole, Plan, RowChange
 from .state.have import Have, members
 from .summary import VERBS, summary
 
-TOOLS = {"OVN_Northbound": "ovn-nbctl", "OVN_Southbound": "ovn-sbctl", "Open_vSwitch": "ovs-vsctl"}
+TOOLS = {
+    "OVN_Northbound": "ovn-nbctl", "OVN_Southbound": "ovn-sbctl", "Open_vSwitch": "ovs-vsctl",
+    "OVN_IC_Northbound": "ovn-ic-nbctl", "OVN_IC_Southbound": "ovn-ic-sbctl",
+}
 
 
 def told(plan: Plan, have: Have, most: int | None) -> dict:

@@ -26,7 +26,7 @@ def strangers(session: Session) -> list[dict]:
                 for name in sorted(children)]
     answers = session.read(queries)
     unmarked = {row["_uuid"]: Existing(name, row["_uuid"], row) for name, rows in zip(sorted(children), answers[len(held):])
-                for row in rows if OWNER_MARK not in row["external_ids"]}
+                for row in rows if row["external_ids"].keys().isdisjoint((OWNER_MARK, "ic-learned-route"))}
     return [
         {"row": unmarked[uuid].label, "at": Existing(name, place["_uuid"], place).label, "whose": whose(unmarked[uuid])}
         for (name, columns), places in zip(held.items(), answers) for place in places if ENTRY_MARKS & place["external_ids"].keys()

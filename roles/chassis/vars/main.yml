@@ -36,6 +36,8 @@ __chassis_arguments: >-
     'datapath_type': ovn_bridge_datapath_type | default(none, true),
     'force': ovn_chassis_force | default(none),
     'sb_connection': none if __common_northbound_missing or __chassis_unsigned else southbound,
+    'is_interconn': true if ovn_interconnect_site | default('')
+                    and inventory_hostname in query('ansible.builtin.vars', '__common_interconnect_gateways')[0] else none,
     'rbac': __common_rbac,
     'ca_cert': ssl.ca_cert | default(none),
     'certificate': ssl.certificate | default(none),

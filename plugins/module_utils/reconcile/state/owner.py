@@ -46,6 +46,9 @@ class Owner:
 
     def is_others(self, existing: Existing, holder: Existing | None = None) -> bool:
         owner = _marks(existing).get(OWNER_MARK)
+        # ovn-ic does not tag the ports that it creates for other sites.
+        if not owner and existing.columns.get("type") == "remote":
+            return True
         return owner != self.name if owner else bool(foreign_sign(existing) or (place_sign(holder) and not self.adopt))
 
 

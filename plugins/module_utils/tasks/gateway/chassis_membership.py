@@ -15,7 +15,7 @@ from ...model.rows import Want
 from ...network.gateway.membership import Gateways, Joining, Leaving, place_faults, unknown
 from ...ovsdb.database import Database
 from ...ovsdb.watch import require_library
-from .gateways import await_gateways, read_gateways, read_southbound
+from .gateways import await_gateways, read_gateways, read_local_chassis, read_southbound
 
 SOUTHBOUND = {"sb_connection": endpoints("OVN_SB_DB", "unix:/var/run/ovn/ovnsb_db.sock")}
 TEXTS = {"type": "list", "elements": "str"}
@@ -45,7 +45,7 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
     if params["wait"]:
         require_library()
     connection = Connection.of(params)
-    registered = read_southbound(connection)[0]
+    registered = read_local_chassis(connection, params["name"])
     seen: list[Gateways] = []
 
     def program(database: Database) -> Want:

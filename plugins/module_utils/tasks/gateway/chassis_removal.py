@@ -16,7 +16,7 @@ from ...ovsdb.session import Session
 from ...ovsdb.watch import require_library, watch_until
 from ...reconcile.engine import reconcile
 from .chassis_membership import SOUTHBOUND
-from .gateways import read_gateways, read_southbound
+from .gateways import read_gateways, read_local_chassis, read_southbound
 
 ARGUMENTS = merge(
     {
@@ -33,7 +33,7 @@ ARGUMENTS = merge(
 def run_chassis_removal(params: dict, check_mode: bool) -> dict:
     """The result of the module: what is removed, and the ports that were meant for the chassis."""
     name, connection = params["name"], Connection.of(params)
-    registered = read_southbound(connection)[0]
+    registered = read_southbound(connection)[0] if params["force"] else read_local_chassis(connection, name)
     gateways, requested = _northbound(connection, name, registered)
     faults = [] if params["force"] else _faults(name, gateways)
     if faults:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from contextlib import suppress
 
 from ...connect import Connection
-from ...errors import NotReached
+from ...errors import Fault, InvalidInput, NotReached
 from ...model import northbound as nb
 from ...model.marks import ENTRY_MARKS, KIND_MARK, NETWORK_MARK, OWNER_MARK
 from ...model.rows import Ref
@@ -110,6 +110,14 @@ def read_southbound(connection: Connection) -> tuple[frozenset[str], dict[str, s
     active = {row["logical_port"]: names.get(row["chassis"]) for row in ports if row["type"] in ("chassisredirect", "external")}
     remote = frozenset(row["name"] for row in chassis if row["other_config"].get("is-remote") == "true")
     return frozenset(names.values()), active, remote
+
+
+def read_local_chassis(connection: Connection, name: str) -> frozenset[str]:
+    """Return the registered chassis of this site. Raises InvalidInput if C(name) is a gateway of another site."""
+    registered, _active, remote = read_southbound(connection)
+    if name in remote:
+        raise InvalidInput([Fault("name", f"{name} is a chassis of another site, which ovn-ic has imported. Manage it with that site's inventory.")])
+    return registered - remote
 
 
 def await_gateways(connection: Connection, timeout: float, request: Joining | Leaving, chosen: list[GatewayGroup]) -> None:

@@ -5,6 +5,8 @@
 __common_central_hosts: "{{ groups[ovn_central_group] | default([]) }}"
 __common_chassis_hosts: "{{ groups[ovn_chassis_group] | default([]) }}"
 __common_gateway_hosts: "{{ groups[ovn_gateways_group] | default([], true) or __common_chassis_hosts }}"
+__common_interconnect_gateways: >-
+  {{ groups[ovn_interconnect_gateways_group | default('ovn_interconnect_gateways')] | default([], true) or __common_gateway_hosts }}
 
 # The hosts, and the instances, that a playbook for some of them is run for: a list, or a text with commas or lines.
 __common_asked: "{{ ovn_hosts | default([]) | overlay.ovn.names }}"

@@ -1,0 +1,16 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Remove the site from the interconnection
+  ansible.builtin.include_tasks: leave.yml
+  when: __interconnect_leaving
+
+- name: Stop ovn-ic on a host that is no longer a central host
+  overlay.ovn.interconnect_daemon:
+    state: absent
+  when: inventory_hostname not in __common_central_hosts
+
+- name: Delete the CA certificates that ovn-ic trusted
+  ansible.builtin.file:
+    path: "{{ __interconnect_folder }}/ca.pem"
+    state: absent

@@ -1,0 +1,13 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Back up the interconnection databases and verify the backup
+  overlay.ovn.database_backup:
+    interconnect: true
+    folder: "{{ ovn_central_backup_dir | default('/var/backups/ovn', true) | regex_replace('/+$', '') }}-interconnect"
+    name: "{{ __central_backup | default(omit) }}"
+    keep: "{{ ovn_central_backup_keep | default(omit) }}"
+    compact: "{{ ovn_central_compact | default(omit) }}"
+  loop: "{{ __interconnect_hosts }}"
+  delegate_to: "{{ item }}"
+  run_once: true

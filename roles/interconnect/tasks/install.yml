@@ -1,0 +1,32 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Install the interconnection database packages
+  run_once: true
+  when: __common_manages_packages and not ansible_check_mode
+  block:
+    - name: Install the interconnection database packages with apt
+      ansible.builtin.apt:
+        name: [ovn-ic-db, openssl]
+        install_recommends: false
+        update_cache: true
+        policy_rc_d: 101
+      loop: "{{ __interconnect_reachable | rejectattr('installed') | selectattr('apt') | map(attribute='item') }}"
+      delegate_to: "{{ item }}"
+
+    - name: Install the interconnection database RPM packages
+      ansible.builtin.package:
+        name: ["{{ hostvars[item].ovn_central_packages | default(__common_central_packages) | first }}", openssl]
+      loop: "{{ __interconnect_reachable | rejectattr('installed') | rejectattr('apt') | map(attribute='item') }}"
+      delegate_to: "{{ item }}"
+
+- name: Create the CA of each new interconnection database host
+  overlay.ovn.pki_authority:
+    name: interconnect
+    folder: "{{ __interconnect_folder }}/database"
+  loop: "{{ __interconnect_reachable | rejectattr('ca_cert') | map(attribute='item') }}"
+  delegate_to: "{{ item }}"
+  run_once: true
+
+- name: Read the CA certificates of the new interconnection database hosts
+  ansible.builtin.import_tasks: read.yml

@@ -1,0 +1,48 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Validate the interconnection settings unless the site playbook already did
+  ansible.builtin.include_tasks: validate.yml
+  when: __common_optional_role is not defined
+
+- name: Install the ovn-ic package
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: packages
+  vars:
+    common_packages: [ovn-ic]
+    common_start: false
+  # RPM distributions ship ovn-ic in the central package.
+  when: __common_known.package_manager == 'apt'
+
+- name: Configure the interconnection databases and ovn-ic
+  ansible.builtin.import_tasks: services.yml
+
+- name: Register the site and configure its peerings with other sites
+  overlay.ovn.interconnect:
+    site: "{{ __interconnect_site }}"
+    peers: "{{ __interconnect_settings.peers }}"
+    gateways: "{{ __common_interconnect_gateways | map('extract', __common_system_ids) }}"
+    origin: "{{ ovn_origin | default('inventory', true) }}"
+    prune: "{{ ovn_prune | default(false, true) }}"
+    force: "{{ ovn_interconnect_force }}"
+    nb_connection: "{{ __common_central.admin.northbound }}"
+    sb_connection: "{{ __common_central.admin.southbound }}"
+    ic_nb_connection: "{{ __interconnect_endpoints[0] }}"
+    ic_sb_connection: "{{ __interconnect_endpoints[1] }}"
+    ic_ca_cert: "{{ __interconnect_folder }}/ca.pem"
+    wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
+  when: not __interconnect_pending
+  register: __interconnect_applied
+  run_once: true
+  delegate_to: "{{ __common_working_central }}"
+  environment: "{{ __interconnect_credentials }}"
+
+- name: Report that check mode cannot preview the peerings with other sites
+  ansible.builtin.debug:
+    msg: The interconnection services need changes first, so check mode validated the peerings but cannot show their database rows.
+  when: __interconnect_applied is skipped
+  run_once: true
+
+- name: Disable interconnection on former gateways
+  ansible.builtin.import_tasks: former_gateways.yml

@@ -1,0 +1,93 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Validation of the role variables, and the plan for the database hosts."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import IC_DATABASES
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.peering import Peering, prefixes
+from ansible_collections.overlay.ovn.plugins.plugin_utils.interconnect import DatabaseHosts, Request, plan_databases, validate_inventory
+
+EAST, WEST, NEW = (f"-----BEGIN CERTIFICATE-----\n{name}\n-----END CERTIFICATE-----\n" for name in ("east", "west", "new"))
+HOSTVARS = {f"host{number}": {"ansible_host": f"198.18.0.{number}"} for number in (1, 2, 3)}
+ENTRY = {"network": "web", "target_site": "west", "target_network": "db"}
+REMOTE = Peering("west", "db", "east", "web", subnets=prefixes(["10.2.0.0/24"]))
+SETTINGS = {
+    "site": "east", "peers": [ENTRY], "connections": [[], []], "ca_cert": "", "other_sites": {}, "tls": True, "ipsec": False, "manages_services": True,
+    "central": ["host1"], "chassis": {"host1": "host1"}, "gateways": ["host1"], "existing_networks": [], "local_peers": [],
+    "networks": [{"name": "web", "ipv4_address": "10.1.0.1/24", "ipv6_address": "auto"}, {"name": "other", "ipv4_address": "10.2.0.1/16"}],
+}
+
+
+def state(number: int, **sites: str) -> dict[str, Any]:
+    """Return the state of a standalone database host that trusts these sites, or of a new host."""
+    address = f"198.18.0.{number}" if sites else ""
+    database = {"model": "standalone" if sites else "absent", "has_rows": bool(sites), "status": None, "server_id": "", "installed_schema_version": "1"}
+    return {
+        "item": f"host{number}", "databases": [{"name": name, **database} for name in IC_DATABASES], "address": address, "sites": sites,
+        "members": {address: "ca"} if sites else {}, "ca_cert": "ca", "outdated": False, "gateways": {"west1": "west"},
+        "transit_switches": {REMOTE.switch: {"overlay_site_west": REMOTE.stored()}},
+    }
+
+
+def calls(request: Request, *states: dict[str, Any]) -> dict[str, Any]:
+    return {each["host"]: each["args"] for each in plan_databases(DatabaseHosts(list(states), HOSTVARS), request)["calls"]}
+
+
+@pytest.mark.parametrize(("settings", "path"), [
+    ({"site": "a/b"}, "ovn_interconnect_site"),
+    ({"chassis": {"host1": "west1"}}, "ovn_interconnect_site"),
+    ({"tls": False}, "ovn_tls"),
+    ({"ipsec": True}, "ovn_ipsec"),
+    ({"gateways": ["host2"]}, "ovn_interconnect_gateways"),
+    ({"connections": [["tcp:198.18.0.9:6645"], []]}, "ovn_interconnect"),
+    ({"other_sites": {"north": "north.pem"}}, "ovn_interconnect_trusted_sites.north"),
+    ({"peers": [{**ENTRY, "network": "missing"}]}, "ovn_interconnect_peers[0].network"),
+    ({"peers": [{"network": "web", "target_site": "west"}]}, "ovn_interconnect_peers[0].target_network"),
+    ({"networks": [{"name": "web", "ipv4_address": "10.2.0.1/16"}]}, "ovn_interconnect_peers[0]"),
+    ({"local_peers": [{"network": "other", "target_network": "web"}]}, "ovn_interconnect_peers[0]"),
+])
+def test_invalid_settings_are_rejected(settings: dict[str, Any], path: str) -> None:
+    hosts = DatabaseHosts([state(1, west=WEST)], HOSTVARS)
+    validate_inventory(hosts, HOSTVARS, SETTINGS)
+    with pytest.raises(InvalidInput) as caught:
+        validate_inventory(hosts, HOSTVARS, {**SETTINGS, **settings})
+    assert {fault.path for fault in caught.value.faults} == {path}
+
+
+def test_a_site_updates_only_its_own_ca() -> None:
+    host = state(1, east=EAST, west=WEST)
+    assert not calls(Request("east", [EAST]), host)
+    assert calls(Request("east", [NEW], retired=[EAST]), host)["host1"]["sites"] == {"east": NEW}
+
+
+def test_the_host_with_data_bootstraps_the_cluster_and_new_hosts_trust_all_sites() -> None:
+    planned = calls(Request("east", [EAST]), state(1), state(2, west=WEST), state(3))
+    assert list(planned) == ["host2", "host1", "host3"]
+    assert [each["remotes"] for each in planned["host1"]["cluster"]] == [["ssl:198.18.0.2:6647"], ["ssl:198.18.0.2:6648"]]
+    assert planned["host1"]["sites"] == {"east": EAST, "west": WEST}
+
+
+@pytest.mark.parametrize(("states", "path"), [
+    ([state(1, west=EAST)], "ovn_interconnect_site"),
+    ([state(1, east=WEST)], "ovn_interconnect_site"),
+    ([state(1, east=EAST), state(2, west=WEST)], "ovn_interconnect"),
+    ([state(1), {"item": "host2", "unreachable": True}], "ovn_interconnect"),
+], ids=["shared CA", "name in use", "separate databases", "unreachable at bootstrap"])
+def test_unsafe_changes_are_rejected(states: list[dict[str, Any]], path: str) -> None:
+    with pytest.raises(InvalidInput) as caught:
+        calls(Request("east", [EAST]), *states)
+    assert {fault.path for fault in caught.value.faults} == {path}
+
+
+def test_the_databases_are_removed_only_with_the_last_site() -> None:
+    leaving = Request("", [EAST])
+    assert calls(leaving, state(1, east=EAST, west=WEST))["host1"]["sites"] == {"east": None}
+    assert calls(leaving, state(1, east=EAST))["host1"]["state"] == "absent"
+    assert not calls(leaving, state(1, west=WEST))
