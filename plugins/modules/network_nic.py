@@ -131,6 +131,11 @@ options:
         limited to 64 addresses (C(/122)).
     type: list
     elements: str
+  configure_netns:
+    description:
+      - Whether the C(instance_nic) role creates the NIC's network namespace and configures its IP addresses, routes and DNS servers, so
+        that the instance needs no DHCP client. The namespace and its configuration survive a reboot. Disabled by default.
+    type: bool
   dns_domain:
     description:
       - The domain of the instance's DNS record. The default is the network's C(dns_domain).
@@ -315,6 +320,11 @@ ipv6_address:
   returned: when O(state=present)
   type: str
   sample: fd42:10:1:0:216:3eff:fe12:3456
+guest_config:
+  description: The IP configuration of the NIC's network namespace, for O(overlay.ovn.nic#module:guest_config).
+  returned: when O(state=present) and O(configure_netns=true), unless the network does not exist yet in check mode
+  type: dict
+  sample: {addresses: [10.10.1.2/24], routes: [{to: 0.0.0.0/0, via: 10.10.1.1}], nameservers: [198.18.1.1], search: [ovn]}
 previous:
   description: The configuration from before the change. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
   returned: when O(return_previous=true) and the task wrote a change

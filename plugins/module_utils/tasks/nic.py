@@ -9,6 +9,7 @@ from ..arguments import NORTHBOUND, PREVIOUS, STATE, WAIT, merge
 from ..model.values import spelt
 from ..network.base.reading import Reading
 from ..network.document.compiler import Compiled
+from ..network.nic.guest_config import guest_config
 from ..network.nic.read import read_nic
 from ..network.state.nic import KIND, Nic
 from ..network.state.nic_addressing import addressing
@@ -46,4 +47,5 @@ def facts(nic: Nic, compiled: Compiled) -> dict:
         "mtu": here.settings.mtu if here else None,
         "ipv4_address": addresses.get(4),
         "ipv6_address": addresses.get(6),
+        **({"guest_config": guest_config(here)} if here and nic.options.get("configure_netns") else {}),
     }

@@ -126,7 +126,7 @@ argument_specs:
             type: list
             elements: str
           ipv4_dhcp_ranges:
-            description: The IPv4 ranges, as V(FIRST-LAST), that an existing DHCP server on the uplink assigns.
+            description: The IPv4 ranges, as V(FIRST-LAST), that a managed bridge or another DHCP server on the uplink assigns.
             type: list
             elements: str
           ipv4_routes:
@@ -151,7 +151,7 @@ argument_specs:
             type: list
             elements: str
           ipv6_dhcp_ranges:
-            description: The IPv6 ranges, as V(FIRST-LAST), that an existing DHCP server on the uplink assigns.
+            description: The IPv6 ranges, as V(FIRST-LAST), that a managed bridge or another DHCP server on the uplink assigns.
             type: list
             elements: str
           ipv6_routes:
@@ -180,6 +180,69 @@ argument_specs:
             default: present
           description:
             description: Free-form description of the uplink.
+            type: str
+          managed:
+            description: Whether the C(uplink) role creates the uplink's bridge on each gateway host, with IP forwarding, NAT, DHCP and DNS.
+            type: bool
+          bridge_driver:
+            description: Whether a managed bridge is a Linux bridge (V(native), the default) or an Open vSwitch bridge.
+            type: str
+            choices: [native, openvswitch]
+          bridge_hwaddr:
+            description: The MAC address of a managed bridge.
+            type: str
+          bridge_mtu:
+            description: The MTU of a managed bridge, from V(1280) to V(16384) bytes.
+            type: int
+          ipv4_nat:
+            description: Whether the host applies source NAT to IPv4 traffic that leaves the subnet of a managed bridge.
+            type: bool
+          ipv4_nat_address:
+            description: The source address for IPv4 NAT of a managed bridge.
+            type: str
+          ipv4_routing:
+            description: Whether the host forwards IPv4 traffic to and from a managed bridge.
+            type: bool
+          ipv4_dhcp:
+            description: Whether a managed bridge offers DHCPv4 to machines that are attached directly to it.
+            type: bool
+          ipv4_dhcp_expiry:
+            description: The DHCPv4 lease time on a managed bridge, such as V(30m).
+            type: str
+          ipv6_nat:
+            description: Whether the host applies source NAT to IPv6 traffic that leaves the subnet of a managed bridge.
+            type: bool
+          ipv6_nat_address:
+            description: The source address for IPv6 NAT of a managed bridge.
+            type: str
+          ipv6_routing:
+            description: Whether the host forwards IPv6 traffic to and from a managed bridge.
+            type: bool
+          ipv6_dhcp:
+            description: Whether a managed bridge offers DHCPv6 to machines that are attached directly to it.
+            type: bool
+          ipv6_dhcp_expiry:
+            description: The DHCPv6 lease time on a managed bridge, such as V(30m).
+            type: str
+          ipv4_dhcp_gateway:
+            description: The default gateway for DHCP clients of a managed bridge, or V(none).
+            type: str
+          ipv6_dhcp_stateful:
+            description: Whether a managed bridge assigns addresses from C(ovn_uplinks[].ipv6_dhcp_ranges) through DHCPv6.
+            type: bool
+          dns_domain:
+            description: The local DNS domain of a managed bridge.
+            type: str
+          dns_mode:
+            description: Which names the local DNS domain of a managed bridge contains.
+            type: str
+            choices: [managed, dynamic, none]
+          dns_search:
+            description: The DNS search domains for DHCP clients of a managed bridge.
+            type: list
+            elements: str
+          raw_dnsmasq:
+            description: Additional lines for the dnsmasq configuration file of a managed bridge.
             type: str
       ovn_networks:
         description: List of the OVN networks to manage.
@@ -562,3 +625,7 @@ argument_specs:
                 type: str
                 choices: [present, absent]
                 default: present
+              configure_netns:
+                description: Whether the C(instance_nic) role creates the NIC's network namespace and configures its IP addresses, routes
+                  and DNS servers, so that the instance needs no DHCP client.
+                type: bool

@@ -276,6 +276,12 @@ argument_specs:
                 type: str
                 choices: [present, absent]
                 default: present
+              configure_netns:
+                description:
+                  - Whether the C(instance_nic) role creates the NIC's network namespace and configures its IP addresses, routes and DNS
+                    servers, so that the instance needs no DHCP client. The namespace and its configuration survive a reboot. Disabled by
+                    default.
+                type: bool
       ovn_only: &only
         description:
           - Names of the instances (containers and virtual machines) whose NICs are configured in this run, as a list or as a string

@@ -89,8 +89,8 @@ argument_specs:
             elements: str
           ipv4_dhcp_ranges:
             description:
-              - The IPv4 ranges, as V(FIRST-LAST), that an existing DHCP server on the uplink assigns. OVN routers must not use these
-                addresses.
+              - The IPv4 ranges, as V(FIRST-LAST), that a managed bridge or another DHCP server on the uplink assigns. OVN routers must not
+                use these addresses.
             type: list
             elements: str
           ipv4_routes:
@@ -128,8 +128,8 @@ argument_specs:
             elements: str
           ipv6_dhcp_ranges:
             description:
-              - The IPv6 ranges, as V(FIRST-LAST), that an existing DHCP server on the uplink assigns. OVN routers must not use these
-                addresses.
+              - The IPv6 ranges, as V(FIRST-LAST), that a managed bridge or another DHCP server on the uplink assigns. OVN routers must not
+                use these addresses.
             type: list
             elements: str
           ipv6_routes:
@@ -171,6 +171,97 @@ argument_specs:
           description:
             description:
               - Free-form description of the uplink. It is stored with the configuration and does not affect traffic.
+            type: str
+          managed:
+            description:
+              - Whether the C(uplink) role creates the uplink's bridge on each gateway host, with IP forwarding, NAT, DHCP and DNS. A
+                managed bridge needs no spare interface. Requires C(ovn_uplinks[].type=bridge).
+              - The bridge has the name of the uplink, unless C(ovn_uplinks[].parent) sets another name. By default, the bridge must already
+                exist.
+            type: bool
+          bridge_driver:
+            description:
+              - Whether a managed bridge is a Linux bridge (V(native), the default) or an Open vSwitch bridge. To change the driver, delete
+                the uplink first.
+            type: str
+            choices: [native, openvswitch]
+          bridge_hwaddr:
+            description:
+              - The MAC address of a managed bridge. The default is derived from the uplink's name and is the same on every host.
+            type: str
+          bridge_mtu:
+            description:
+              - The MTU of a managed bridge, from V(1280) to V(16384) bytes. The default is C(ovn_uplinks[].mtu), or V(1500) if that is not
+                set.
+            type: int
+          ipv4_nat:
+            description:
+              - Whether the host applies source NAT to IPv4 traffic that leaves the subnet of a managed bridge. Disabled by default.
+            type: bool
+          ipv4_nat_address:
+            description:
+              - The source address for IPv4 NAT of a managed bridge. The default is the address of the host's outgoing interface.
+            type: str
+          ipv4_routing:
+            description:
+              - Whether the host forwards IPv4 traffic to and from a managed bridge. Enabled by default.
+            type: bool
+          ipv4_dhcp:
+            description:
+              - Whether a managed bridge offers DHCPv4 to machines that are attached directly to it. Enabled by default if
+                C(ovn_uplinks[].ipv4_dhcp_ranges) is set.
+            type: bool
+          ipv4_dhcp_expiry:
+            description:
+              - The DHCPv4 lease time on a managed bridge, such as V(30m). The default is one hour.
+            type: str
+          ipv6_nat:
+            description:
+              - Whether the host applies source NAT to IPv6 traffic that leaves the subnet of a managed bridge. Disabled by default.
+            type: bool
+          ipv6_nat_address:
+            description:
+              - The source address for IPv6 NAT of a managed bridge. The default is the address of the host's outgoing interface.
+            type: str
+          ipv6_routing:
+            description:
+              - Whether the host forwards IPv6 traffic to and from a managed bridge. Enabled by default.
+            type: bool
+          ipv6_dhcp:
+            description:
+              - Whether a managed bridge offers DHCPv6 to machines that are attached directly to it. Enabled by default.
+            type: bool
+          ipv6_dhcp_expiry:
+            description:
+              - The DHCPv6 lease time on a managed bridge, such as V(30m). The default is one hour.
+            type: str
+          ipv4_dhcp_gateway:
+            description:
+              - The default gateway for DHCP clients of a managed bridge, or V(none). The default is the address of the bridge.
+            type: str
+          ipv6_dhcp_stateful:
+            description:
+              - Whether a managed bridge assigns addresses from C(ovn_uplinks[].ipv6_dhcp_ranges) through DHCPv6. By default, clients use
+                SLAAC.
+            type: bool
+          dns_domain:
+            description:
+              - The local DNS domain of a managed bridge. Queries for this domain are not forwarded. The default is V(ovn).
+            type: str
+          dns_mode:
+            description:
+              - Which names the local DNS domain of a managed bridge contains. With V(managed), the default, it contains only C(_gateway).
+                V(dynamic) adds the host names that DHCP clients send. V(none) disables the local domain.
+            type: str
+            choices: [managed, dynamic, none]
+          dns_search:
+            description:
+              - The DNS search domains for DHCP clients of a managed bridge.
+            type: list
+            elements: str
+          raw_dnsmasq:
+            description:
+              - Additional lines for the dnsmasq configuration file of a managed bridge.
             type: str
       ovn_networks:
         description:
@@ -751,3 +842,9 @@ argument_specs:
                 type: str
                 choices: [present, absent]
                 default: present
+              configure_netns:
+                description:
+                  - Whether the C(instance_nic) role creates the NIC's network namespace and configures its IP addresses, routes and DNS
+                    servers, so that the instance needs no DHCP client. The namespace and its configuration survive a reboot. Disabled by
+                    default.
+                type: bool

@@ -12,6 +12,7 @@ from ...model import values
 from ..base import forms
 from ..base.addresses import Address, Interface, Prefix, Range, free, lies_in, parse_range
 from ..base.reading import Reading
+from .managed_bridge import ManagedBridge, read_managed_bridge
 
 PHYSICAL, BRIDGE = "physical", "bridge"
 L2PROXY, ROUTED = "l2proxy", "routed"
@@ -46,6 +47,7 @@ class Uplink:
     nameservers: tuple[Address, ...] = ()
     ingress_mode: str = L2PROXY
     options: dict = field(default_factory=dict, compare=False)
+    bridge: ManagedBridge | None = field(default=None, compare=False)
 
     @property
     def identity(self) -> tuple:
@@ -75,12 +77,14 @@ def read_uplink(reading: Reading, entries: dict | None = None) -> Uplink:
     """The uplink of an entry; what is wrong with it goes to the reading."""
     reading.judged("name", forms.physical_network, reading.get("name"))
     _read_link(reading)
+    sides = {version: _side(reading, version) for version in (4, 6)}
     uplink = Uplink(
         name=reading.get("name"),
-        sides={version: _side(reading, version) for version in (4, 6)},
+        sides=sides,
         nameservers=tuple(_list(reading, "dns_nameservers", forms.address)),
         ingress_mode=reading.get("ovn_ingress_mode", L2PROXY),
         options=reading.options,
+        bridge=read_managed_bridge(reading, {version: side.gateway for version, side in sides.items()}),
     )
     if not uplink.sides[4].gateway and not uplink.sides[6].gateway:
         one, two = (_gateway_option(reading, version) for version in (4, 6))

@@ -27,6 +27,7 @@ OPTIONS = {
     "hwaddr": TEXT,
     **_family(4),
     **_family(6),
+    "configure_netns": {"type": "bool"},
     "dns_domain": TEXT,
     "limits_egress": TEXT,
     "limits_ingress": TEXT,

@@ -18,6 +18,11 @@ def _family(version: int) -> dict:
         f"ipv{version}_dhcp_ranges": TEXTS,
         f"ipv{version}_routes": TEXTS,
         f"ipv{version}_routes_anycast": FLAG,
+        f"ipv{version}_nat": FLAG,
+        f"ipv{version}_nat_address": TEXT,
+        f"ipv{version}_routing": FLAG,
+        f"ipv{version}_dhcp": FLAG,
+        f"ipv{version}_dhcp_expiry": TEXT,
     }
 
 
@@ -30,6 +35,16 @@ OPTIONS = {
     "gvrp": FLAG,
     **_family(4),
     **_family(6),
+    "managed": FLAG,
+    "bridge_driver": {"type": "str", "choices": ["native", "openvswitch"]},
+    "bridge_hwaddr": TEXT,
+    "bridge_mtu": NUMBER,
+    "ipv4_dhcp_gateway": TEXT,
+    "ipv6_dhcp_stateful": FLAG,
+    "dns_domain": TEXT,
+    "dns_mode": {"type": "str", "choices": ["managed", "dynamic", "none"]},
+    "dns_search": TEXTS,
+    "raw_dnsmasq": TEXT,
     "dns_nameservers": TEXTS,
     "ovn_ingress_mode": {"type": "str", "choices": ["l2proxy", "routed"], "default": "l2proxy"},
     "description": TEXT,

@@ -1,0 +1,138 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Parse and validate the options of an uplink whose bridge the collection creates. The option names are those of LXD's bridge networks."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from ...model import values
+from ..base import forms
+from ..base.addresses import Address, Interface, stable_mac
+from ..base.reading import Reading
+
+MANAGED_ONLY = (
+    "bridge_driver", "bridge_hwaddr", "bridge_mtu", "ipv4_dhcp_gateway", "ipv6_dhcp_stateful", "dns_domain", "dns_mode", "dns_search",
+    "raw_dnsmasq", *(f"ipv{version}_{key}" for version in (4, 6) for key in ("nat", "nat_address", "routing", "dhcp", "dhcp_expiry")),
+)
+MTU_RANGE = range(1280, 16385)
+# Stricter than the kernel, because the name also appears in nftables rules and in the dnsmasq configuration.
+NAME = re.compile(r"(?!(all|default)$)[A-Za-z][A-Za-z0-9_-]{0,14}")
+# dnsmasq silently extends shorter leases.
+MIN_LEASE_SECONDS = 120
+
+
+@dataclass(frozen=True)
+class BridgeFamily:
+    """The settings of a managed bridge for one IP version."""
+
+    address: Interface
+    routing: bool
+    nat: bool
+    nat_address: Address | None
+    dhcp: bool
+    # Whether DHCP assigns addresses. Stateless DHCPv6 does not.
+    leases: bool
+    lease_seconds: int
+
+
+@dataclass(frozen=True)
+class ManagedBridge:
+    """A managed bridge with all defaults applied. `families` has the IP versions in which the bridge has an address."""
+
+    name: str
+    is_ovs: bool
+    hwaddr: str
+    mtu: int
+    families: Mapping[int, BridgeFamily]
+    # None advertises the bridge's address, and an empty string advertises no gateway.
+    dhcp_gateway: str | None
+    domain: str
+    dns_mode: str
+    search: tuple[str, ...]
+    raw_dnsmasq: str
+
+
+def read_managed_bridge(reading: Reading, addresses: Mapping[int, Interface | None]) -> ManagedBridge | None:
+    """Return the bridge of an uplink, or None if the uplink has no managed bridge. Validation errors are added to `reading`."""
+    if not reading.get("managed"):
+        for option in MANAGED_ONLY:
+            if reading.get(option) is not None:
+                reading.fault(option, "this option applies only to a managed bridge. Set type: bridge and managed: true, or remove the option.")
+        return None
+    if reading.get("type") != "bridge":
+        reading.fault("managed", "only a bridge can be managed. Set type: bridge, or remove this option.")
+        return None
+    for option in ("vlan", "gvrp"):
+        if reading.get(option):
+            reading.fault(option, "a managed bridge is not connected to a VLAN. Remove this option.")
+    return ManagedBridge(
+        name=_parsed(reading, "parent" if reading.get("parent") else "name", _name),
+        is_ovs=reading.get("bridge_driver") == "openvswitch",
+        hwaddr=_parsed(reading, "bridge_hwaddr", values.unicast_mac) or stable_mac(f"bridge {reading.get('name')}"),
+        mtu=_parsed(reading, "mtu" if reading.get("bridge_mtu") is None else "bridge_mtu", forms.within, MTU_RANGE, " bytes") or 1500,
+        families={version: family for version, address in addresses.items() if (family := _family(reading, version, address))},
+        dhcp_gateway=_parsed(reading, "ipv4_dhcp_gateway", lambda text: "" if text == "none" else str(forms.address(text, 4))),
+        domain=_parsed(reading, "dns_domain", _domain) or "ovn",
+        dns_mode=reading.get("dns_mode", "managed"),
+        search=tuple(reading.checked(where, _domain, text) for where, text in reading.items("dns_search")),
+        raw_dnsmasq=reading.get("raw_dnsmasq", ""),
+    )
+
+
+def _family(reading: Reading, version: int, address: Interface | None) -> BridgeFamily | None:
+    ip = f"ipv{version}"
+    if address is None:
+        for option in (f"{ip}_nat", f"{ip}_dhcp_ranges", f"{ip}_routes"):
+            if reading.get(option) and reading.get(f"{ip}_address", "none") == "none":
+                reading.fault(option, f"the bridge has no IPv{version} address. Set {ip}_address, or remove this option.")
+        return None
+    ranges = reading.get(f"{ip}_dhcp_ranges")
+    dhcp = reading.get(f"{ip}_dhcp", version == 6 or bool(ranges))
+    family = BridgeFamily(
+        address=address,
+        routing=reading.get(f"{ip}_routing", True),
+        nat=reading.get(f"{ip}_nat", False),
+        nat_address=_parsed(reading, f"{ip}_nat_address", forms.address, version),
+        dhcp=dhcp,
+        leases=dhcp and (version == 4 or reading.get("ipv6_dhcp_stateful", False)),
+        lease_seconds=_parsed(reading, f"{ip}_dhcp_expiry", _lease) or 3600,
+    )
+    if family.leases and not ranges:
+        reading.fault(f"{ip}_dhcp_ranges", f"this option is required to assign addresses through DHCP. Use a range outside {ip}_ovn_ranges.")
+    if family.leases and version == 6 and address.network.prefixlen < 64:
+        reading.fault("ipv6_address", f"{address} is too large a subnet for stateful DHCPv6. Use a prefix length of at least 64.")
+    if family.nat_address and not family.nat:
+        reading.fault(f"{ip}_nat_address", f"{family.nat_address} has no effect without NAT. Set {ip}_nat: true, or remove this option.")
+    return family
+
+
+def _parsed(reading: Reading, option: str, parse: Callable[..., Any], *args: object) -> Any:
+    """Return the parsed value of an option, or None if it is unset or invalid."""
+    return None if reading.get(option) is None else reading.checked(option, parse, reading.get(option), *args)
+
+
+def _name(text: str) -> str:
+    if not NAME.fullmatch(text):
+        raise ValueError(
+            f"{text!r} is not a valid name for a managed bridge. Use up to 15 letters, digits, hyphens and underscores, beginning with a "
+            "letter. The option parent gives the bridge a different name from the uplink."
+        )
+    return text
+
+
+def _domain(text: str) -> str:
+    if "/" in text:
+        raise ValueError(f"{text!r} is not a domain name. Remove the slash.")
+    return forms.domain(text)
+
+
+def _lease(text: str) -> int:
+    seconds = forms.duration(text)
+    if seconds < MIN_LEASE_SECONDS:
+        raise ValueError(f"the lease time {text!r} is too short for dnsmasq. Use at least 2m.")
+    return seconds
