@@ -12,6 +12,7 @@ version_added: 0.1.0
 description:
   - Returns the network configuration stored in the northbound database, in the format that M(overlay.ovn.networks) accepts.
   - Reports drift, which is any manual change that makes database rows differ from the stored configuration.
+  - Lists all allocated IP addresses with their users, and the free space in each address range.
   - Returns the IP addresses of NICs. With O(sb_connection), the module also returns the active gateway chassis, the state and location of
     ports, and the health of load balancer backends.
 author:
@@ -220,6 +221,71 @@ nics:
     chassis:
       description: The chassis that the NIC's port is bound to. Null without O(sb_connection).
       type: str
+allocations:
+  description:
+    - All allocated IP addresses and prefixes, in ascending order.
+    - O(names) limits the list to the named networks and their uplinks. O(instances) and O(owner) do not affect it.
+  returned: unless O(document_only=true)
+  type: list
+  elements: dict
+  contains:
+    address:
+      description: The IP address, or the prefix in CIDR notation for a subnet or route.
+      type: str
+    type:
+      description:
+        - What the address is used for. V(gateway) is the gateway of an uplink, V(route) is a prefix that is routed to a NIC, and
+          V(health_check) is the source address of load balancer health checks.
+        - V(unmanaged) is a port or NAT rule that another tool created in a network or in the OVN ranges of an uplink.
+      type: str
+      choices: [subnet, router, nic, route, snat, forward, load_balancer, health_check, gateway, unmanaged]
+    used_by:
+      description: The name of the network, uplink or unmanaged port that uses the address. For a NIC, the instance name and the NIC name.
+      type: str
+      sample: web1 eth0
+    network:
+      description: The network that the address belongs to. Null for gateways and unmanaged addresses on an uplink.
+      type: str
+    uplink:
+      description: The uplink from whose address space the address was taken. Null for addresses inside a network.
+      type: str
+    nat:
+      description: Whether source NAT replaces the address in outbound traffic.
+      type: bool
+    hwaddr:
+      description: The MAC address of the NIC, router or gateway that has the address, if known.
+      type: str
+address_ranges:
+  description:
+    - The usage of each range from which IP addresses are allocated automatically.
+    - The IPv6 subnets of networks are not listed, because NICs derive their IPv6 addresses from their MAC addresses.
+  returned: unless O(document_only=true)
+  type: list
+  elements: dict
+  contains:
+    type:
+      description: Whether the range belongs to a V(network) or an V(uplink).
+      type: str
+    name:
+      description: The name of the network or uplink.
+      type: str
+    option:
+      description: The network or uplink option that defines the range.
+      type: str
+      sample: ipv4_ovn_ranges
+    range:
+      description: The first and last address of the range, or the prefix of an uplink route.
+      type: str
+      sample: 198.18.1.100-198.18.1.199
+    size:
+      description: The number of usable addresses in the range, which excludes gateway, network and broadcast addresses.
+      type: int
+    used:
+      description: The number of usable addresses that are allocated.
+      type: int
+    free:
+      description: The number of addresses that can still be allocated.
+      type: int
 health:
   description: The health check status of each monitored load balancer backend, from the southbound database.
   returned: unless O(document_only=true)

@@ -14,7 +14,8 @@ from ..model.northbound import TABLES
 from ..model.rows import Want
 from ..network.base.memory import Remembered
 from ..network.base.uses import Address
-from ..network.document.compiler import survey
+from ..network.document.allocations import address_usage
+from ..network.document.compiler import DocumentChange, survey
 from ..network.document.damage import damage
 from ..network.document.kinds import KINDS
 from ..network.state.document import Document, Network
@@ -73,6 +74,7 @@ def _all(params: dict, connection: Connection) -> dict:
 
     def program(database: Database) -> Want:
         read = read_whole(database)
+        read.load_other_ports(DocumentChange(), False)
         memory, observed = read.remembered(), read.observed()
         seen["stored"] = memory
         seen["chosen"] = [each for each in memory if _is_chosen(each, params)]
@@ -91,6 +93,7 @@ def _all(params: dict, connection: Connection) -> dict:
         "findings": [*map(str, [*seen["compiled"].findings, *faults]), *map(damage, document.observed.unread)],
         "networks": [_network(network, south) for name, network in sorted(document.networks.items()) if _named(name, params)],
         "nics": [_nic(nic, document, south) for nic in nics if _of_instance(nic.instance, nic.network, params)],
+        **address_usage(document, params["names"]),
         "health": south["health"],
         "chassis": south["chassis"],
         "evacuated": sorted(document.observed.evacuated),
