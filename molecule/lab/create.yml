@@ -95,3 +95,6 @@
           state=$(systemctl is-system-running --wait 2>/dev/null); [ "$state" != running ] || exit 0; sleep 0.5;
         done; echo "systemd is $state"; systemctl --failed --no-legend; exit 1
       changed_when: false
+
+- name: Add extra packages to the lab hosts
+  ansible.builtin.import_playbook: packages.yml
