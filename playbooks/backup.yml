@@ -23,3 +23,9 @@
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: backup
+
+    - name: Back up the interconnection databases
+      ansible.builtin.include_role:
+        name: overlay.ovn.interconnect
+        tasks_from: backup
+      when: ovn_interconnect_site | default('', true) | string | length > 0

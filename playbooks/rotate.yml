@@ -55,3 +55,9 @@
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: restart
+
+    - name: Update the certificates of the interconnection with other sites
+      ansible.builtin.include_role:
+        name: overlay.ovn.interconnect
+        tasks_from: rotate
+      when: ovn_interconnect_site | default('', true) | string | length > 0

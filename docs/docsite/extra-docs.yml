@@ -16,6 +16,7 @@ sections:
       - guide_acls
       - guide_forwards
       - guide_peering
+      - guide_interconnect
       - guide_dns
       - guide_topology
   - title: Operations

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.plugin_utils.interconnect_status import interconnect_status
 
 
 def _interconnect_errors(results: list[dict[str, Any]], hostvars: Any, settings: dict[str, Any]) -> str:
@@ -33,4 +34,4 @@ class FilterModule:
     """Registers the filters with Ansible."""
 
     def filters(self) -> dict[str, Callable[..., object]]:
-        return {"_interconnect_errors": _interconnect_errors, "_interconnect_plan": _interconnect_plan}
+        return {"_interconnect_errors": _interconnect_errors, "_interconnect_plan": _interconnect_plan, "_interconnect_status": interconnect_status}

@@ -36,7 +36,7 @@ file ovs-datapath.txt "datapath ports and statistics" ovs-appctl dpctl/show --st
 file ovn-controller.txt "whether ovn-controller reaches the southbound database" ovn-appctl -t ovn-controller connection-status
 file journal.txt "recent journal entries of OVN and Open vSwitch" \
     journalctl --no-pager --output=short-iso --lines=3000 --unit='ovn*' --unit='ovs*' --unit='openvswitch*'
-for log in "$ovn"/ovn-northd.log "$ovn"/ovn-controller.log "$ovn"/ovsdb-server*.log "$ovs"/ovs-vswitchd.log "$ovs"/ovsdb-server.log; do
+for log in "$ovn"/ovn-northd.log "$ovn"/ovn-controller.log "$ovn"/ovn-ic.log "$ovn"/*ovsdb-server*.log "$ovs"/ovs-vswitchd.log "$ovs"/ovsdb-server.log; do
     [ ! -e "$log" ] || file "$(basename "$log")" "the end of $log" tail -n 3000 "$log"
 done
 

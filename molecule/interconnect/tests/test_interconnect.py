@@ -1,0 +1,166 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Two sites from deployment to removal. Each test continues from the state that the previous one left."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+
+from lab import LAB, PROJECT, Instance, Run, comes_true, host, rows, run_playbook_command
+from loss import pinging
+
+SCENARIO = Path(__file__).parents[1]
+EAST, WEST = Instance("c1", "host1", "web", "c1"), Instance("c2", "outside", "web", "c2")
+FAMILIES, MEMBERS = ("inet", "inet6"), ("outside", "host1", "host3")
+CLUSTER, ONLY = f"--inventory={SCENARIO / 'cluster'}", "--tags=ovn_interconnect"
+IDENTITY = "/etc/ovn/pki/central/current"
+
+
+def play(site: str, name: str, *options: str, rc: int = 0) -> Run:
+    run = run_playbook_command(["ansible-playbook", f"--inventory={SCENARIO / site}", *options, str(PROJECT / "playbooks" / f"{name}.yml")])
+    print(run.text)
+    assert run.rc == rc
+    return run
+
+
+def targets() -> dict[str, str]:
+    return {family: WEST.address(family) for family in FAMILIES}
+
+
+def is_connected() -> bool:
+    return bool(comes_true(lambda: all(map(EAST.pings, targets().values())), 60))
+
+
+def west_gateway_is(name: str) -> bool:
+    """Return whether site east starts to send to this chassis."""
+    def is_bound() -> bool:
+        return rows("ovn-sbctl", "port_binding", "chassis", where="type=remote") == [
+            {"chassis": each["_uuid"]} for each in rows("ovn-sbctl", "chassis", "_uuid", where=f"name={name}")]
+    return bool(comes_true(is_bound, 60))
+
+
+def opens(client: str, endpoint: str, files: str = IDENTITY) -> bool:
+    """Return whether the server accepts the client's certificate. The client accepts any server."""
+    return host(client).run(f"ovsdb-client --timeout=10 -p {files}/key.pem -c {files}/cert.pem -C none list-dbs ssl:{endpoint}").rc == 0
+
+
+def learned_routes(central: str) -> list[str]:
+    routes = rows("ovn-nbctl", "logical_router_static_route", "ip_prefix", "external_ids", on=central)
+    return sorted(each["ip_prefix"] for each in routes if "ic-learned-route" in each["external_ids"])
+
+
+def test_check_mode_on_new_hosts_changes_nothing() -> None:
+    play("east", "site", "--check", "--diff")
+    assert not any(host(name).file("/etc/overlay-ovn/interconnect").exists for name in MEMBERS)
+
+
+def test_the_first_site_waits_for_its_peer() -> None:
+    play("east", "site")
+    assert opens("host1", "198.18.0.1:6645") and not learned_routes("host1")
+
+
+def test_an_overlapping_subnet_is_rejected_before_any_change() -> None:
+    run = play("west", "site", "-e", "subnet=10.10.1.129/25", rc=2)
+    assert "ovn_interconnect_peers[0]" in run.text and not any(run.changed.values())
+
+
+def test_the_second_site_completes_the_peering() -> None:
+    play("west", "site")
+    assert comes_true(lambda: len(EAST.addresses()) == len(WEST.addresses()) == 2, 90)
+    assert is_connected() and WEST.pings(EAST.address("inet")) and EAST.pings("198.18.1.1")
+    assert learned_routes("host2") == ["10.10.1.0/24", "fd42:10:1::/64"]
+
+
+def test_acls_apply_to_untranslated_addresses() -> None:
+    host(WEST.host).run("systemd-run --unit=listen ip netns exec c2 python3 /usr/local/lib/lab/listen.py c2 80 81")
+    assert comes_true(lambda: ":81 " in WEST.output("ss -ltn"))
+    for family, address in targets().items():
+        allowed, denied = (EAST.run(f"timeout 5 bash -c 'cat < /dev/tcp/{address}/{port}'").stdout for port in (80, 81))
+        assert (allowed, denied) == (f"c2 {EAST.address(family)}\n", "")
+
+
+def test_certificates_do_not_open_the_databases_of_another_site() -> None:
+    for client, own, other in (("host1", "198.18.0.11", "198.18.0.12"), ("host2", "198.18.0.12", "198.18.0.11")):
+        assert opens(client, f"{own}:6641") and opens(client, "198.18.0.1:6645")
+        assert not opens(client, f"{other}:6641") and not opens(client, f"{other}:6642")
+        assert not opens("outside", f"{own}:6641", "/etc/overlay-ovn/interconnect/database/server/current")
+    assert not opens("host3", "198.18.0.1:6645", "/etc/ovn/pki/chassis/current")
+
+
+def test_the_databases_grow_into_a_cluster_without_an_outage() -> None:
+    with pinging(EAST, targets(), "the databases become a cluster") as loss:
+        for site in ("east", "west"):
+            play(site, "site", CLUSTER, ONLY)
+    status = host("host3").check_output("ovs-appctl -t /var/run/ovn/ovn_ic_sb_db.ctl cluster/status OVN_IC_Southbound")
+    assert status.partition("Servers:")[2].count(" at ssl:") == 3
+    loss.require_below(1)
+
+
+def test_another_run_changes_nothing_and_finds_no_drift() -> None:
+    assert not any(play("east", "site", CLUSTER, "-e", "ovn_prune=true", "-e", "ovn_wait=hv").changed.values())
+    play("east", "drift", CLUSTER)
+
+
+def test_status_shows_the_peering_and_a_stopped_daemon() -> None:
+    assert "west/web" in play("east", "status", CLUSTER).text
+    host("host1").check_output("systemctl stop ovn-ic")
+    try:
+        assert "ovn-ic" in play("east", "status", CLUSTER, rc=2).text
+    finally:
+        host("host1").check_output("systemctl start ovn-ic")
+
+
+def test_ca_rotation_revokes_the_old_certificate() -> None:
+    host("host1").check_output(f"cp -rLT {IDENTITY} /run/old")
+    play("east", "rotate", CLUSTER, "-e", "ovn_rotate=authorities")
+    for address in ("198.18.0.1", "198.18.0.11", "198.18.0.13"):
+        assert opens("host1", f"{address}:6646") and not opens("host1", f"{address}:6646", "/run/old")
+    assert is_connected()
+
+
+def test_a_backup_can_be_restored() -> None:
+    play("east", "backup", CLUSTER, "-e", "ovn_central_backup_name=before")
+    host("outside").check_output("ovn-ic-nbctl --no-leader-only ts-add later")
+    host("outside").check_output(
+        "ovsdb-client --no-leader-only restore unix:/var/run/ovn/ovn_ic_nb_db.sock < /var/backups/ovn-interconnect/before/ovn_ic_nb_db.db")
+    assert "later" not in host("outside").check_output("ovn-ic-nbctl --no-leader-only ts-list") and is_connected()
+
+
+def test_evacuation_moves_the_gateway() -> None:
+    assert west_gateway_is("host3")
+    with pinging(EAST, targets(), "evacuation") as loss:
+        play("west", "evacuate", CLUSTER, "-e", "ovn_hosts=host3")
+        assert west_gateway_is("host2") and is_connected()
+    play("west", "return_to_service", CLUSTER, "-e", "ovn_hosts=host3")
+    loss.require_below(2)
+
+
+def test_traffic_survives_the_loss_of_a_gateway_and_database_host() -> None:
+    assert west_gateway_is("host3") and is_connected()
+    try:
+        with pinging(EAST, targets(), "gateway failure") as loss:
+            subprocess.run(["podman", "pause", f"{LAB}-host3"], check=True)
+            assert west_gateway_is("host2") and is_connected()
+    finally:
+        subprocess.run(["podman", "unpause", f"{LAB}-host3"], check=True)
+    assert west_gateway_is("host3") and is_connected()
+    # If the host was also a RAFT leader, failover has to wait for an election and for ovn-ic to reconnect.
+    loss.require_below(30)
+
+
+def test_teardown_leaves_no_learned_route_in_either_site() -> None:
+    play("east", "teardown", CLUSTER)
+    assert comes_true(lambda: not learned_routes("host1") + learned_routes("host2"))
+    assert not rows("ovn-sbctl", "chassis", "name") and not rows("ovn-nbctl", "logical_switch", "name")
+    assert not opens("host1", "198.18.0.1:6645") and opens("host2", "198.18.0.11:6645")
+
+
+def test_disabling_the_last_site_removes_all_services() -> None:
+    play("west", "site", CLUSTER, ONLY, "-e", "ovn_interconnect_site=")
+    assert rows("ovn-nbctl", "logical_router", "name", on="host2") == [{"name": "overlay-web-lr"}]
+    assert "is-interconn" not in host("host3").check_output("ovs-vsctl get Open_vSwitch . external_ids")
+    for name in (*MEMBERS, "host2"):
+        assert host(name).run("pgrep -f 'ovn[-_]ic'").rc == 1
+        assert not host(name).run("find /etc/systemd/system /etc/overlay-ovn -name 'ovn*-ic*' -o -path '*/interconnect/*'").stdout

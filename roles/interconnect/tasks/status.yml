@@ -1,0 +1,27 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Read the state of the interconnection databases
+  ansible.builtin.import_tasks: read.yml
+
+- name: Read whether ovn-ic is active or on standby
+  ansible.builtin.command:
+    argv: [ovn-appctl, --timeout=10, --target=ovn-ic, status]
+  register: __interconnect_running
+  changed_when: false
+  failed_when: false
+  check_mode: false
+
+- name: Read the state of the peerings with other sites
+  overlay.ovn.interconnect_info:
+    nb_connection: "{{ __common_central.admin.northbound }}"
+    sb_connection: "{{ __common_central.admin.southbound }}"
+    timeout: 10
+  when: inventory_hostname == __common_working_central
+  register: __interconnect_info
+  environment: "{{ __interconnect_credentials }}"
+
+- name: Summarize the state of the interconnection
+  ansible.builtin.set_fact:
+    __interconnect_status: >-
+      {{ __interconnect_databases.results | overlay.ovn._interconnect_status(__interconnect_running, __interconnect_info) }}
