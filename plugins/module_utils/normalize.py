@@ -42,7 +42,7 @@ VERBATIM = frozenset({"owner", "system_id_file"})
 # Options outside LXD-style resources whose values cannot begin or end with whitespace.
 TRIMMED = re.compile(r"\w+_(connection|ip)|dns_(nameservers|contact)|address|remotes?|parent|guest_name|integration_bridge|from|to")
 # Options that take the keywords none or auto in place of an address.
-ADDRESS_OR_KEYWORD = frozenset({"ipv4_address", "ipv6_address", "ipv4_dhcp_gateway"})
+ADDRESS_OR_KEYWORD = frozenset({"ipv4_address", "ipv6_address", "ipv4_dhcp_gateway", "ipv4_gateway", "ipv6_gateway"})
 CONVERTERS: dict[str, tuple[Callable[[Any], Any], str]] = {
     "bool": (check_type_bool, "true or false"),
     "int": (check_type_int, "an integer"),
@@ -131,10 +131,14 @@ class Normalizer:
         items = list(given.items())
         if _is_resource(spec) and isinstance(given.get("config"), dict):
             items = [*(item for item in items if item[0] != "config"), *given["config"].items()]
+        if "tunnels" in spec:
+            items = _group_tunnel_keys(items)
         result: dict[str, Any] = {}
         user = {}
         for key, value in items:
             name = key if key in known or not path and str(key).startswith("_ansible_") else fold(key)
+            if name == "attached" and "connected" in spec:  # Incus's key for a NIC
+                name = "enabled"
             if _is_resource(spec) and str(key).startswith("user."):
                 user[key.partition(".")[2]] = value
             elif name not in known and (path or not name.startswith("_ansible_")):
@@ -229,6 +233,18 @@ class Normalizer:
         self.faults.append(Fault(path, message))
         if len(self.faults) >= MAX_ERRORS:
             raise InvalidInput(self.faults)
+
+
+def _group_tunnel_keys(items: list[tuple[str, Any]]) -> list[tuple[str, Any]]:
+    """Replace keys of the form tunnel.NAME.KEY with the list tunnels."""
+    tunnels: dict[str, dict[str, Any]] = {}
+    others = []
+    for key, value in items:
+        if match := re.fullmatch(r"tunnel\.([^.]+)\.([^.]+)", str(key)):
+            tunnels.setdefault(match[1], {"name": match[1]})[match[2]] = value
+        else:
+            others.append((key, value))
+    return [*others, ("tunnels", list(tunnels.values()))] if tunnels else items
 
 
 def _is_resource(spec: Spec) -> bool:

@@ -119,6 +119,13 @@ options:
           - The VLAN ID of the uplink on its host interface, from V(1) to V(4094).
           - The value takes effect when the uplink is configured on the hosts, see M(overlay.ovn.uplink).
         type: int
+      vlan_tagged:
+        description:
+          - Additional VLANs that the uplink carries with their tags, as VLAN IDs or ranges such as V(100-199). The uplink's parent must be
+            a Linux bridge with VLAN filtering.
+          - Networks use the untagged VLAN. To use a tagged VLAN, create a C(localnet) port with that tag.
+        type: list
+        elements: str
       gvrp:
         description:
           - Whether the hosts register the uplink's VLAN with the physical switch through GVRP.
@@ -358,9 +365,8 @@ options:
   bridge_external_interfaces:
     description:
       - Host interfaces to bridge into the network. Each interface gets its own logical switch port.
-      - You must also add each interface to the integration bridge of its host with M(overlay.ovn.ovs_port). In
-        O(overlay.ovn.ovs_port#module:interface_external_ids), set C(iface-id) to C(BASE-external-CHASSIS-NAME). BASE is the value of
-        O(base_name), CHASSIS is the system ID of the host, and NAME is the interface name.
+      - The C(site) playbook attaches the interfaces, which must not have IP addresses. The network modules create only the logical switch
+        ports.
     type: list
     elements: dict
     suboptions:
@@ -376,13 +382,11 @@ options:
         required: true
       parent:
         description:
-          - The name of the underlying interface, if the host interface is a VLAN interface. The value is for information only. You must
-            create the VLAN interface on the host yourself.
+          - The interface on which to create the host interface as a VLAN interface. Requires C(vlan).
         type: str
       vlan:
         description:
-          - The VLAN ID, if the host interface is a VLAN interface on top of C(parent). The value is for information only. You must create
-            the VLAN interface on the host yourself.
+          - The VLAN ID of the interface to create on C(parent).
         type: int
   bridge_multicast_snooping:
     description:
@@ -549,11 +553,15 @@ options:
     description:
       - Whether to log packets from an instance that match no ACL rule.
     type: bool
+  security_acls_default_log_rate_limit:
+    description:
+      - The maximum number of log messages per second for packets that match no ACL rule, from V(1) to V(1000000).
+      - The limit applies separately to each NIC, direction and chassis, and does not affect the traffic. By default, logging is not limited.
+    type: int
   tunnels:
     description:
-      - Descriptions of the GRE or VXLAN tunnels that extend the network to external hosts.
-      - The list is only stored, so that a configuration from the Incus container manager can be reused. You must create the tunnels on the
-        hosts yourself.
+      - GRE or VXLAN tunnels that extend the network, at layer 2, to hosts outside OVN.
+      - The C(site) playbook creates the tunnel interfaces on the hosts. The network modules create only the logical switch ports.
     type: list
     elements: dict
     suboptions:
@@ -568,6 +576,11 @@ options:
         type: str
         choices: [gre, vxlan]
         required: true
+      chassis:
+        description:
+          - The system ID of the chassis on which the tunnel ends.
+          - The default is the chassis that has the address C(local), or the first gateway host of the inventory if C(local) is not set.
+        type: str
       local:
         description:
           - The IP address of the local tunnel endpoint. Required for GRE tunnels.
@@ -579,23 +592,23 @@ options:
         elements: str
       port:
         description:
-          - The UDP port of a VXLAN tunnel.
+          - The UDP port of a VXLAN tunnel. The default is V(8472), as in Linux and Incus. Most other devices use V(4789).
         type: int
       id:
         description:
-          - The network identifier (VNI) of a VXLAN tunnel.
+          - The network identifier (VNI) of a VXLAN tunnel. The default is V(1).
         type: int
       group:
         description:
-          - The multicast group address of a VXLAN tunnel, used if C(remote) is not set.
+          - The multicast group address of a VXLAN tunnel, used if C(remote) is not set. The default is V(239.0.0.1).
         type: str
       interface:
         description:
-          - The host interface for the tunnel's multicast traffic.
+          - The host interface that carries the tunnel's packets. By default, the host's routing table decides.
         type: str
       ttl:
         description:
-          - The time to live (TTL) of the tunnel's multicast packets.
+          - The time to live (TTL) of the tunnel's packets. The default is V(1) for multicast and V(64) otherwise.
         type: int
   description:
     description:

@@ -70,6 +70,17 @@ options:
       - The name prefix of the OVN port groups that implement the ACL. The default is C(overlay_acl_NAME).
       - To manage an existing ACL that LXD or Incus created, specify the name of its port group, such as V(lxd_acl1) or V(incus_acl1).
     type: str
+  renamed_from:
+    description:
+      - The old name of an ACL that you want to rename to O(name). References from networks, NICs and other ACLs are updated too.
+      - The ACL's OVN port groups and rules do not change, so traffic is not interrupted. If you remove this option later, the port groups
+        are recreated under the new name.
+    type: str
+  log_rate_limit:
+    description:
+      - The maximum number of log messages per second for each rule with C(state=logged), on each chassis, from V(1) to V(1000000).
+      - The limit applies only to logging and does not affect the traffic. By default, logging is not limited.
+    type: int
   flavor:
     description:
       - Which rule wins when several ACL rules match a packet. The choices are named after the container managers LXD and Incus.

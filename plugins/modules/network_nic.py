@@ -75,6 +75,26 @@ options:
         again.
     type: bool
     default: true
+  connected:
+    description:
+      - Whether the NIC passes traffic. If omitted, it does.
+      - With V(false), OVN drops all packets of the NIC. The instance keeps its interface, addresses and DNS record.
+    type: bool
+  mtu:
+    description:
+      - The MTU of the NIC, in bytes, which is set on its interface and announced through DHCP.
+      - The default, and the maximum, is the MTU of the network.
+    type: int
+  ipv4_gateway:
+    description:
+      - The IPv4 default gateway of the instance, or V(none) for no default route through this NIC. The default is the network's gateway.
+      - The gateway is announced through DHCP, and is also applied by O(configure_netns).
+    type: str
+  ipv6_gateway:
+    description:
+      - The IPv6 default gateway of the instance, or V(none) for no default route through this NIC. The default is the network's router.
+      - Requires O(configure_netns=true), because all NICs of a network receive the same router advertisements.
+    type: str
   hwaddr:
     description:
       - The MAC address of the NIC. By default it is derived from the network, instance and NIC names.

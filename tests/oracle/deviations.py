@@ -141,6 +141,13 @@ DEVIATIONS = [
         _without_host_lengths,
     ),
     Deviation(
+        "Logical_Switch_Port",
+        "The collection creates the logical port of a tunnel together with the network. Incus creates the port, under another name, when "
+        "a host becomes the network's active gateway.",
+        lambda row: "-tunnel-" in row["name"],
+        "incus",
+    ),
+    Deviation(
         "Load_Balancer",
         "If a forward lists no ports, the collection keeps an empty, unattached load balancer to store the forward's configuration. LXD "
         "and Incus create no load balancer for a forward without any target. Incus also creates no load balancer for a forward that has "

@@ -56,6 +56,8 @@ FORMAT = ("overlay_format", "3")
 FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 # Which source defines the resource, such as an inventory. Missing on resources that an earlier release created.
 ORIGIN_MARK = "overlay_origin"
+# On a network whose tunnels have logical ports. Earlier releases only stored the tunnel options.
+TUNNELS_MARK = "overlay_tunnel_ports"
 # On an ACL that has member groups in all networks that use it.
 ACL_LAYOUT = ("overlay_acl_layout", "2")
 # Key prefix, followed by a site name. On a transit switch and a transit router, the value is that site's side of the peering as JSON.
@@ -82,3 +84,5 @@ PORT_BEFORE_MARK = "overlay_before"
 MAPPED_MARK = "overlay_uplinks"
 # On the port of a temporarily closed interface: the interface type to restore.
 TYPE_MARK = "overlay_type"
+# On the port of an external interface or tunnel: the settings that the interface had before it was attached, as JSON.
+EXTERNAL_PORT_MARK = "overlay_external_port"

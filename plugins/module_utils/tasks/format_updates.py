@@ -24,6 +24,7 @@ from ..model.marks import (
     NETWORK_MARK,
     NIC_NETWORK_MARK,
     ORIGIN_MARK,
+    TUNNELS_MARK,
     UPLINK_MARK,
     USES_MARK,
 )
@@ -78,6 +79,7 @@ class _Formats:
         self.first_networks = {base for base, each in networks.items() if not _lists_dependencies(each.marks)}
         # It also had no row for an uplink, and updating a network does not add one. Only networks of earlier releases lack an origin.
         self.uplinks = {each.options.get("network", "") for each in stored if each.kind == "networks" and ORIGIN_MARK not in each.marks}
+        self.portless_tunnels = {each.marks.get(NETWORK_MARK, "") for each in stored if each.options.get("tunnels") and TUNNELS_MARK not in each.marks}
         self.acls = {each.marks.get(ACL_MARK, "") for each in stored if each.kind == "network_acls" and ACL_LAYOUT not in each.marks.items()}
         self.listeners = {each.marks[key] for each in old for key in (FORWARD_MARK, LOAD_BALANCER_MARK) if key in each.marks}
         incus = {each.options["name"] for each in stored if each.kind == "networks" and each.options.get("flavor") == "incus"}
@@ -117,6 +119,8 @@ class _Formats:
             return row.get("priority") == HUSHED_PRIORITY and ids.get(NETWORK_MARK) in self.first_networks
         if change.table == "Logical_Router_Policy":
             return row.get("priority") == SPOOFING_PRIORITY and ids.get(NETWORK_MARK) in self.networks
+        if change.table == "Logical_Switch_Port":
+            return ids.get(NETWORK_MARK) in self.portless_tunnels and row["name"].startswith(f"{ids[NETWORK_MARK]}-tunnel-")
         if change.table == "Copp":
             return ids.get(UPLINK_MARK) in self.uplinks
         return change.uuid in self.default_targets
@@ -129,7 +133,7 @@ class _Formats:
     def _updated(self, change: RowChange, name: str, column: ColumnChange) -> Any:
         """Return the column's current value with only the format updates applied."""
         if name == "external_ids":
-            keys = {FORMAT[0], ACL_LAYOUT[0]}
+            keys = {FORMAT[0], ACL_LAYOUT[0], TUNNELS_MARK}
             if _records_dynamic_addresses(change):
                 keys.add(ADDRESSES_MARK)
             if not _lists_dependencies(column.old):

@@ -88,9 +88,9 @@ def _taking_back(params: dict) -> dict:
         raise InvalidInput([Fault("rollback_since", (
             f"the changes to roll back were made by tasks with different owners ({', '.join(owners)}). Roll them back one by one."
         ))])
-    if len(kept) > 1 and any(entry.get("renamed_from") for each in kept for entry in each["document"].get("networks", ())):
+    if len(kept) > 1 and any(entry.get("renamed_from") for each in kept for kind in ENTRIES for entry in each["document"].get(kind, ())):
         raise InvalidInput([Fault("rollback_since", (
-            "one of the changes to roll back renamed a network, so the changes cannot be rolled back together. Roll the changes back one by one."
+            "one of the changes to roll back renamed a network or an ACL, so the changes cannot be rolled back together. Roll the changes back one by one."
         ))])
     addresses: dict[str, list[str]] = {}
     for name, some in (item for each in kept for item in each["document"].get(UPLINK_ADDRESSES, {}).items()):

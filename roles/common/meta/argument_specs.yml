@@ -244,6 +244,10 @@ argument_specs:
           raw_dnsmasq:
             description: Additional lines for the dnsmasq configuration file of a managed bridge.
             type: str
+          vlan_tagged:
+            description: Additional VLANs that the uplink carries with their tags, as VLAN IDs or ranges such as V(100-199).
+            type: list
+            elements: str
       ovn_networks:
         description: List of the OVN networks to manage.
         type: raw
@@ -298,10 +302,10 @@ argument_specs:
                 type: str
                 required: true
               parent:
-                description: The name of the underlying interface, if the host interface is a VLAN interface.
+                description: The interface on which to create the host interface as a VLAN interface.
                 type: str
               vlan:
-                description: The VLAN ID, if the host interface is a VLAN interface on top of C(parent).
+                description: The VLAN ID of the interface to create on C(parent).
                 type: int
           bridge_multicast_snooping:
             description: Whether to enable multicast (IGMP and MLD) snooping on the network's switch.
@@ -416,7 +420,7 @@ argument_specs:
             description: Whether to log packets from an instance that match no ACL rule.
             type: bool
           tunnels:
-            description: Descriptions of the GRE or VXLAN tunnels that extend the network to external hosts.
+            description: GRE or VXLAN tunnels that extend the network, at layer 2, to hosts outside OVN.
             type: list
             elements: dict
             options:
@@ -429,6 +433,9 @@ argument_specs:
                 type: str
                 required: true
                 choices: [gre, vxlan]
+              chassis:
+                description: The system ID of the chassis on which the tunnel ends.
+                type: str
               local:
                 description: The IP address of the local tunnel endpoint.
                 type: str
@@ -446,10 +453,10 @@ argument_specs:
                 description: The multicast group address of a VXLAN tunnel, used if C(remote) is not set.
                 type: str
               interface:
-                description: The host interface for the tunnel's multicast traffic.
+                description: The host interface that carries the tunnel's packets.
                 type: str
               ttl:
-                description: The time to live (TTL) of the tunnel's multicast packets.
+                description: The time to live (TTL) of the tunnel's packets.
                 type: int
           user:
             description: Custom key-value metadata for your own use.
@@ -471,6 +478,9 @@ argument_specs:
           description:
             description: Free-form description of the network.
             type: str
+          security_acls_default_log_rate_limit:
+            description: The maximum number of log messages per second for packets that match no ACL rule, from V(1) to V(1000000).
+            type: int
       ovn_instances:
         description: List of instances (containers and virtual machines) and their NICs.
         type: raw
@@ -629,3 +639,15 @@ argument_specs:
                 description: Whether the C(instance_nic) role creates the NIC's network namespace and configures its IP addresses, routes
                   and DNS servers, so that the instance needs no DHCP client.
                 type: bool
+              connected:
+                description: Whether the NIC passes traffic.
+                type: bool
+              mtu:
+                description: The MTU of the NIC, in bytes, which is set on its interface and announced through DHCP.
+                type: int
+              ipv4_gateway:
+                description: The IPv4 default gateway of the instance, or V(none) for no default route through this NIC.
+                type: str
+              ipv6_gateway:
+                description: The IPv6 default gateway of the instance, or V(none) for no default route through this NIC.
+                type: str

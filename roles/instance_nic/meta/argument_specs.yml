@@ -282,6 +282,28 @@ argument_specs:
                     servers, so that the instance needs no DHCP client. The namespace and its configuration survive a reboot. Disabled by
                     default.
                 type: bool
+              connected:
+                description:
+                  - Whether the NIC passes traffic. If omitted, it does.
+                  - With V(false), OVN drops all packets of the NIC. The instance keeps its interface, addresses and DNS record.
+                type: bool
+              mtu:
+                description:
+                  - The MTU of the NIC, in bytes, which is set on its interface and announced through DHCP.
+                  - The default, and the maximum, is the MTU of the network.
+                type: int
+              ipv4_gateway:
+                description:
+                  - The IPv4 default gateway of the instance, or V(none) for no default route through this NIC. The default is the network's
+                    gateway.
+                  - The gateway is announced through DHCP, and is also applied by C(configure_netns).
+                type: str
+              ipv6_gateway:
+                description:
+                  - The IPv6 default gateway of the instance, or V(none) for no default route through this NIC. The default is the network's
+                    router.
+                  - Requires C(configure_netns=true), because all NICs of a network receive the same router advertisements.
+                type: str
       ovn_only: &only
         description:
           - Names of the instances (containers and virtual machines) whose NICs are configured in this run, as a list or as a string

@@ -263,6 +263,13 @@ argument_specs:
             description:
               - Additional lines for the dnsmasq configuration file of a managed bridge.
             type: str
+          vlan_tagged:
+            description:
+              - Additional VLANs that the uplink carries with their tags, as VLAN IDs or ranges such as V(100-199). The uplink's parent must
+                be a Linux bridge with VLAN filtering.
+              - Networks use the untagged VLAN. To use a tagged VLAN, create a C(localnet) port with that tag.
+            type: list
+            elements: str
       ovn_networks:
         description:
           - List of the OVN networks to manage. Each item defines one network with the options of P(overlay.ovn.network#module). If you are
@@ -336,9 +343,8 @@ argument_specs:
           bridge_external_interfaces:
             description:
               - Host interfaces to bridge into the network. Each interface gets its own logical switch port.
-              - You must also add each interface to the integration bridge of its host with P(overlay.ovn.ovs_port#module). In
-                C(interface_external_ids), set C(iface-id) to C(BASE-external-CHASSIS-NAME). BASE is the value of C(base_name), CHASSIS is
-                the system ID of the host, and NAME is the interface name.
+              - The C(site) playbook attaches the interfaces, which must not have IP addresses. The network modules create only the logical
+                switch ports.
             type: list
             elements: dict
             options:
@@ -354,13 +360,11 @@ argument_specs:
                 required: true
               parent:
                 description:
-                  - The name of the underlying interface, if the host interface is a VLAN interface. The value is for information only. You
-                    must create the VLAN interface on the host yourself.
+                  - The interface on which to create the host interface as a VLAN interface. Requires C(vlan).
                 type: str
               vlan:
                 description:
-                  - The VLAN ID, if the host interface is a VLAN interface on top of C(parent). The value is for information only. You must
-                    create the VLAN interface on the host yourself.
+                  - The VLAN ID of the interface to create on C(parent).
                 type: int
           bridge_multicast_snooping:
             description:
@@ -530,9 +534,8 @@ argument_specs:
             type: bool
           tunnels:
             description:
-              - Descriptions of the GRE or VXLAN tunnels that extend the network to external hosts.
-              - The list is only stored, so that a configuration from the Incus container manager can be reused. You must create the tunnels
-                on the hosts yourself.
+              - GRE or VXLAN tunnels that extend the network, at layer 2, to hosts outside OVN.
+              - The C(site) playbook creates the tunnel interfaces on the hosts. The network modules create only the logical switch ports.
             type: list
             elements: dict
             options:
@@ -547,6 +550,12 @@ argument_specs:
                 type: str
                 required: true
                 choices: [gre, vxlan]
+              chassis:
+                description:
+                  - The system ID of the chassis on which the tunnel ends.
+                  - The default is the chassis that has the address C(local), or the first gateway host of the inventory if C(local) is not
+                    set.
+                type: str
               local:
                 description:
                   - The IP address of the local tunnel endpoint. Required for GRE tunnels.
@@ -558,23 +567,23 @@ argument_specs:
                 elements: str
               port:
                 description:
-                  - The UDP port of a VXLAN tunnel.
+                  - The UDP port of a VXLAN tunnel. The default is V(8472), as in Linux and Incus. Most other devices use V(4789).
                 type: int
               id:
                 description:
-                  - The network identifier (VNI) of a VXLAN tunnel.
+                  - The network identifier (VNI) of a VXLAN tunnel. The default is V(1).
                 type: int
               group:
                 description:
-                  - The multicast group address of a VXLAN tunnel, used if C(remote) is not set.
+                  - The multicast group address of a VXLAN tunnel, used if C(remote) is not set. The default is V(239.0.0.1).
                 type: str
               interface:
                 description:
-                  - The host interface for the tunnel's multicast traffic.
+                  - The host interface that carries the tunnel's packets. By default, the host's routing table decides.
                 type: str
               ttl:
                 description:
-                  - The time to live (TTL) of the tunnel's multicast packets.
+                  - The time to live (TTL) of the tunnel's packets. The default is V(1) for multicast and V(64) otherwise.
                 type: int
           user:
             description:
@@ -605,6 +614,12 @@ argument_specs:
             description:
               - Free-form description of the network. It is stored with the configuration and does not affect traffic.
             type: str
+          security_acls_default_log_rate_limit:
+            description:
+              - The maximum number of log messages per second for packets that match no ACL rule, from V(1) to V(1000000).
+              - The limit applies separately to each NIC, direction and chassis, and does not affect the traffic. By default, logging is not
+                limited.
+            type: int
       ovn_instances:
         description:
           - List of instances (containers and virtual machines) and their NICs.
@@ -848,3 +863,25 @@ argument_specs:
                     servers, so that the instance needs no DHCP client. The namespace and its configuration survive a reboot. Disabled by
                     default.
                 type: bool
+              connected:
+                description:
+                  - Whether the NIC passes traffic. If omitted, it does.
+                  - With V(false), OVN drops all packets of the NIC. The instance keeps its interface, addresses and DNS record.
+                type: bool
+              mtu:
+                description:
+                  - The MTU of the NIC, in bytes, which is set on its interface and announced through DHCP.
+                  - The default, and the maximum, is the MTU of the network.
+                type: int
+              ipv4_gateway:
+                description:
+                  - The IPv4 default gateway of the instance, or V(none) for no default route through this NIC. The default is the network's
+                    gateway.
+                  - The gateway is announced through DHCP, and is also applied by C(configure_netns).
+                type: str
+              ipv6_gateway:
+                description:
+                  - The IPv6 default gateway of the instance, or V(none) for no default route through this NIC. The default is the network's
+                    router.
+                  - Requires C(configure_netns=true), because all NICs of a network receive the same router advertisements.
+                type: str

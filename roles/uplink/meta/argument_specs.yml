@@ -272,6 +272,13 @@ argument_specs:
             description:
               - Additional lines for the dnsmasq configuration file of a managed bridge.
             type: str
+          vlan_tagged:
+            description:
+              - Additional VLANs that the uplink carries with their tags, as VLAN IDs or ranges such as V(100-199). The uplink's parent must
+                be a Linux bridge with VLAN filtering.
+              - Networks use the untagged VLAN. To use a tagged VLAN, create a C(localnet) port with that tag.
+            type: list
+            elements: str
       ovn_uplink_parents:
         description:
           - Selects the interface that connects this host to each uplink. Set it for hosts whose interface differs from the one in

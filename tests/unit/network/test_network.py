@@ -81,7 +81,7 @@ SETTINGS = "other_config of Logical_Switch int"
     ({"ipv6_dhcp_stateful": True}, {INNER}),
     ({"ipv6_ra": False}, {INNER}),
     ({"security_acls_default_ingress_action": "drop"}, set()),
-    ({"tunnels": [{"name": "t1", "protocol": "vxlan", "id": 7}]}, set()),
+    ({"tunnels": [{"name": "t1", "protocol": "vxlan", "id": 7}]}, {"Logical_Switch_Port"}),
     ({"user": {"owner": "me"}}, set()),
 ])
 def test_an_option_changes_what_follows_from_it_and_can_be_taken_back(tasks, four_steps, options, changes):

@@ -234,7 +234,7 @@ def test_leftovers_are_looked_for_only_where_there_can_be_any():
     assert {scope.table.name for scope in nic_scopes(now.nics[0], now)} == {"Logical_Router_Static_Route", "QoS"}
     moved = after(new, make_world(nic(**FIXED, instance_id="2f1c"), network=TRANSLATED))
     assert {scope.marks for scope in nic_scopes(moved.nics[0], moved)} == {(("overlay_nic", PORT),)}
-    assert len(nic_scopes(moved.nics[0], moved)) == 6
+    assert len(nic_scopes(moved.nics[0], moved)) == 7
 
 
 def test_with_a_nic_goes_what_it_has_in_the_rows_of_all():

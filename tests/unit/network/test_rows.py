@@ -86,13 +86,12 @@ def test_a_network_without_addresses_that_reaches_no_other_is_a_switch():
     assert {row.ref.table.name for row in found} == {"Logical_Switch", "ACL", "Address_Set", "Port_Group", "Copp"}
 
 
-def test_zones_tunnels_and_names_make_no_rows():
+def test_zones_and_names_make_no_rows():
     def plain(**options):
         found = compiled(options).want.rows
         return [(row.ref, {name: value for name, value in row.columns.items() if name != "external_ids"}) for row in found]
 
-    tunnel = {"name": "t1", "protocol": "vxlan", "id": 77}
-    assert plain(dns_zone_forward=["lab.example"], tunnels=[tunnel], user={"a": "b"}, dns_mode="none") == plain()
+    assert plain(dns_zone_forward=["lab.example"], user={"a": "b"}, dns_mode="none") == plain()
 
 
 def test_the_database_remembers_the_network_and_its_uplink():

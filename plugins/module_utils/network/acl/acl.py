@@ -13,6 +13,7 @@ from ..base.flavors import FLAVORS
 from ..base.reading import Reading
 from ..state.acl import Acl, Rule, Subject
 from ..state.document import Document, Network
+from .log_meter import read_log_rate
 from .rule import DIRECTIONS, read_rule
 from .subjects import read_name
 
@@ -24,10 +25,15 @@ def lexable(name: str) -> str:
     return name.replace("-", ".")
 
 
+def default_group(name: str) -> str:
+    """Return the default base_name of an ACL."""
+    return PREFIX + lexable(name)
+
+
 def read_acl(reading: Reading, _things: dict | None = None) -> Acl:
     """One entry alone; faults go to the reading."""
     name = reading.checked("name", read_name, reading.get("name", "")) or ""
-    group = reading.checked("base_name", values.lexable, reading.get("base_name", PREFIX + lexable(name))) or PREFIX
+    group = reading.checked("base_name", values.lexable, reading.get("base_name", default_group(name))) or PREFIX
     rules = [
         rule
         for direction in DIRECTIONS
@@ -35,7 +41,7 @@ def read_acl(reading: Reading, _things: dict | None = None) -> Acl:
         if (rule := read_rule(each, direction, index))
     ]
     _check_duplicates(rules, reading)
-    return Acl(name, group, FLAVORS[reading.get("flavor", "lxd")], tuple(rules), reading.options)
+    return Acl(name, group, FLAVORS[reading.get("flavor", "lxd")], tuple(rules), reading.options, read_log_rate(reading, "log_rate_limit"))
 
 
 def _check_duplicates(rules: list[Rule], reading: Reading) -> None:

@@ -19,8 +19,9 @@ from ..state.acl import Acl, member_group
 from ..state.document import Document, Network
 from ..state.nic import Nic
 from .acl import concerns_networks, read_acl
+from .log_meter import meter_columns, meter_rows, meter_scopes
 from .members import joined_groups, member_group_rows, network_marks_of, networks_using, peer_networks
-from .rule_rows import acl_row, failsafe_row, rule_rows
+from .rule_rows import acl_row, default_log_name, failsafe_row, rule_rows
 from .spoofing import spoofing_rows
 
 # What is done with packets of a NIC that no rule of its ACLs says anything about: direction, priority, the side it is on.
@@ -37,7 +38,7 @@ def acl_rows(acl: Acl, document: Document) -> list[Row]:
     rules = _rule_rows(acl, document, marks, None)
     networks = document.users_of(acl.name) if concerns_networks(acl, document) else []
     pairs = [each for network in networks for each in acl_network_rows(acl, network, document)]
-    return [*groups, *failsafes, *rules, *pairs, *_moved(acl, document)]
+    return [*groups, *failsafes, *rules, *pairs, *meter_rows(acl, marks), *_moved(acl, document)]
 
 
 def acl_home(options: dict) -> Ref:
@@ -59,10 +60,11 @@ def _moved(acl: Acl, document: Document) -> list[Row]:
 def acl_scopes(acl: Acl, document: Document) -> list[Scope]:
     former = document.former_acl(acl.identity)
     groups = dict.fromkeys([acl.group, *([former.group] if former else [])])
+    meters = [scope for group in groups for scope in meter_scopes(acl, former, (ACL_MARK, group))]
     if not concerns_networks(acl, document):
-        return [Scope(nb.ACL, ((ACL_MARK, acl.group),), _rules_of(acl.groups))]
+        return [Scope(nb.ACL, ((ACL_MARK, acl.group),), _rules_of(acl.groups)), *meters]
     places = _rules_of([*acl.groups, *(group for network in document.users_of(acl.name) for group in acl.groups_in(network.names))])
-    return [scope for group in groups for scope in _scopes((ACL_MARK, group), places)]
+    return [scope for group in groups for scope in _scopes((ACL_MARK, group), places)] + meters
 
 
 def _scopes(mark: tuple[str, str], places: tuple[Link, ...]) -> list[Scope]:
@@ -162,15 +164,16 @@ def _former_acls(nic: Nic, document: Document) -> list[Acl]:
     return list(filter(None, map(document.acls.get, names))) if former else []
 
 
-def nic_default_rows(nic: Nic, network: Network) -> list[Row]:
+def nic_default_rows(nic: Nic, network: Network, document: Document) -> list[Row]:
     """What is done with packets of a NIC that has ACLs, and that these say nothing about."""
     group, marks = refs_of(network.names).port_group, nic_marks(network.names, nic.port)
     rows = []
     for direction, priority, side in DEFAULTS:
         logged = nic_default(nic, network, direction, "logged")
-        log_name = f"{nic.instance_id}-{nic.device}-{direction}" if logged else None
+        log_name = default_log_name(nic, direction) if logged else None
+        meter = meter_columns(network.settings, document.former_network((network.name,)), logged)
         action = nic_default(nic, network, direction, "action")
-        rows.append(acl_row(group, priority, f'{side} == "{nic.port}"', action, marks, log_name))
+        rows.append(acl_row(group, priority, f'{side} == "{nic.port}"', action, marks, log_name, **meter))
     return rows
 
 

@@ -15,7 +15,9 @@ from ...model.rows import Ref, Row, row
 from ..base.flavors import Lxd, Variant
 from ..state.acl import Acl, Rule, Subject, member_group
 from ..state.document import Document, Network
+from ..state.nic import Nic
 from .address_set import set_name
+from .log_meter import meter_columns
 from .members import networks_using, peer_networks
 from .rule import ICMP
 
@@ -28,13 +30,14 @@ FIELDS = {"source": "src", "destination": "dst"}
 LOG_NAME_MAX = 63
 
 
-def acl_row(group: Ref, priority: int, match: str, action: str, marks: Merge, log_name: str | None = None) -> Row:
+def acl_row(group: Ref, priority: int, match: str, action: str, marks: Merge, log_name: str | None = None, **columns: str | None) -> Row:
     """A rule of a group of ports; with a name it is logged."""
     return row(nb.ACL, (STAGE, priority, match, None), {
         "action": ACTIONS.get(action, action),
         "log": log_name is not None,
-        "name": log_name and fitted(log_name),
+        "name": log_name,
         "external_ids": marks,
+        **columns,
     }, parent=group)
 
 
@@ -46,11 +49,22 @@ def failsafe_row(group: str, flavor: Lxd, marks: Merge) -> Row:
 
 def rule_rows(acl: Acl, rule: Rule, document: Document, marks: Merge, network: Network | None) -> Iterator[Row]:
     """Yield the rows of a rule: those in one network, or without a network those that all networks share."""
+    meter = meter_columns(acl, document.former_acl(acl.identity), rule.state == "logged")
     for variant in acl.flavor.variants(acl.group, rule.direction):
-        log_name = f"{variant.group}-{rule.direction}-{rule.index}" if rule.state == "logged" else None
+        log_name = rule_log_name(variant, rule) if rule.state == "logged" else None
         for group, parts in _matches(acl, rule, variant, document, network):
             match = " && ".join(f"({part})" for part in parts)
-            yield acl_row(Ref(nb.PORT_GROUP, (group,)), variant.priorities[rule.action], match, rule.action, marks, log_name)
+            yield acl_row(Ref(nb.PORT_GROUP, (group,)), variant.priorities[rule.action], match, rule.action, marks, log_name, **meter)
+
+
+def rule_log_name(variant: Variant, rule: Rule) -> str:
+    """Return the name under which a rule is logged."""
+    return fitted(f"{variant.group}-{rule.direction}-{rule.index}")
+
+
+def default_log_name(nic: Nic, direction: str) -> str:
+    """Return the name under which a NIC's default action is logged."""
+    return fitted(f"{nic.instance_id}-{nic.device}-{direction}")
 
 
 def fitted(name: str) -> str:

@@ -68,6 +68,11 @@ class Names:
         """The port of an interface of a host that is joined to the network."""
         return f"{self.base}-external-{chassis}-{interface}"
 
+    def tunnel_ports(self, tunnel: dict) -> dict[str, list[str]]:
+        """Return the logical ports of a tunnel, each with its remote addresses. GRE needs one port for each remote address."""
+        name, remotes = f"{self.base}-tunnel-{tunnel['name']}", list(tunnel.get("remote") or ())
+        return {f"{name}-{remote}": [remote] for remote in remotes} if tunnel["protocol"] == "gre" else {name: remotes}
+
     def nic(self, instance: str, device: str) -> str:
         return f"{self.base}-instance-{instance}-{device}"
 

@@ -15,7 +15,7 @@ from ..base.uses import Address
 from .kinds import KINDS
 from .orphans import DEFAULT_ORIGIN, stored_origin
 from .renaming import OPTION as RENAMED_FROM
-from .renaming import under_names
+from .renaming import Renames, under_names
 
 
 def entry_changes(
@@ -26,12 +26,12 @@ def entry_changes(
 
 
 def way_back(
-    present: Mapping[Address, Reading], removed: Mapping[Address, Reading], homes: Mapping[Address, list[Remembered]], renames: dict[str, str],
+    present: Mapping[Address, Reading], removed: Mapping[Address, Reading], homes: Mapping[Address, list[Remembered]], renames: Renames,
     gateways: Callable[[str], dict],
 ) -> dict[str, list[dict]]:
     """The document that takes a change back: entries as they were, and those that are new as absent. C(renames) are the new names of networks
-    by their old ones, C(gateways) gives the options with which a network gets the gateways back that it had."""
-    former = {new: old for old, new in renames.items()}
+    and ACLs, C(gateways) gives the options with which a network gets the gateways back that it had."""
+    former = {(kind, new): old for (kind, old), new in renames.items()}
     back: dict[str, list[dict]] = {}
     for address, reading in present.items():
         kind, known = address[0], homes.get(address)
@@ -40,7 +40,7 @@ def way_back(
             continue
         with_gateways = gateways(address[1][0]) if kind == "networks" else {}
         if with_gateways or known[0].text != reading.text:
-            renamed_from = {RENAMED_FROM: address[1][0]} if kind == "networks" and address[1][0] in former else {}
+            renamed_from = {RENAMED_FROM: address[1][0]} if (kind, address[1][0]) in former else {}
             back.setdefault(kind, []).append({**json.loads(known[0].text), **renamed_from, **with_gateways})
     for address in removed:
         if address in homes:
@@ -57,7 +57,7 @@ def _given(present: Mapping[Address, Reading], homes: Mapping[Address, list[Reme
         if not known:
             yield _change("add", address, {}, given(reading.options))
         elif known[0].text != reading.text:
-            before, after = given(known[0].options), given(reading.options)
+            before, after = given(json.loads(known[0].text)), given(reading.options)
             differing = {option for option in before.keys() | after.keys() if before.get(option) != after.get(option)}
             yield _change("change", address, _only(before, differing), _only(after, differing))
 

@@ -23,7 +23,6 @@ from ..acl.rows import check_anchors
 from ..acl.takeover import superseded
 from ..base.addresses import Address as IpAddress
 from ..base.memory import Remembered, text
-from ..base.names import PREFIX
 from ..base.reading import Reading
 from ..base.uses import Address, use_mark
 from ..gateway.turnover import turned_back
@@ -56,7 +55,7 @@ from .orphans import (
     stored_origin,
 )
 from .renaming import OPTION as RENAMED_FROM
-from .renaming import names_to_change, renamed
+from .renaming import default_base, names_to_change, renamed
 from .takeover import take_over
 from .users import needs, users_of
 
@@ -138,8 +137,7 @@ class _Compiler:
         self.observed = observed
         self.looks = Looks(known)
         self.made = made
-        there = {each.options["name"] for each in memory if each.kind == "networks"}
-        self.renames, self.faults = names_to_change(change.present, change.absent, there)
+        self.renames, self.faults = names_to_change(change.present, change.absent, memory)
         self.homes: dict[Address, list[Remembered]] = {}
         for each in renamed(memory, self.renames):
             self.homes.setdefault((each.kind, KINDS[each.kind].identity(each.options)), []).append(each)
@@ -296,12 +294,12 @@ class _Compiler:
                 self.readings[address].stored = self.homes[address][0].options
 
     def _with_base(self, address: Address, options: dict) -> dict:
-        """A network that got another name keeps the names of its rows, which need not be said where they follow from its name again."""
+        """A renamed network or ACL keeps the names of its rows, which need not be said where they follow from its name again."""
         if not options.get(RENAMED_FROM):
             return options
         kept = [home.options.get("base_name") for home in self.homes.get(address, ())]
         base = options.get("base_name") or next(iter(kept), None)
-        return {**options, RENAMED_FROM: None, "base_name": None if base == PREFIX + options["name"] else base}
+        return {**options, RENAMED_FROM: None, "base_name": None if base == default_base(address[0], options["name"]) else base}
 
     def _with_place(self, address: Address, options: dict) -> dict:
         there = self.readings.get(address) if self.change.in_place and address[0] == "network_nics" else None
@@ -449,7 +447,7 @@ class _Compiler:
         return [address for address in touched if address in self.readings]
 
     def _rewritten(self) -> list[Address]:
-        """The entries that speak of a network by its new name."""
+        """The entries that reference a network or an ACL by its new name."""
         return [address for address, homes in self.homes.items() if self.renames and homes[0].text != text(homes[0].options)]
 
     def _is_news(self, address: Address) -> bool:

@@ -1,10 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A network gets another name: what is remembered of it, and of all that speaks of it, as if it had always been called so. Pure.
+"""Rename networks and ACLs in the stored configuration, including all references to them.
 
-Its rows keep their names, so they stay, with their UUIDs and all packets: the base name that they begin with is remembered
-with the network from then on.
+The rows keep their names and UUIDs, so traffic is not interrupted. The prefix of the row names is stored as base_name from then on.
 """
 
 from __future__ import annotations
@@ -13,73 +12,85 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from ...errors import Fault, path_to
+from ..acl.acl import default_group
 from ..acl.rule import DIRECTIONS, NAMED_SIDE
 from ..base.memory import Remembered
-from ..base.names import base_name
+from ..base.names import PREFIX
 
 OPTION = "renamed_from"
-# The options that hold a network's name, by the kind of entry.
+NETWORKS, ACLS = "networks", "network_acls"
+# The resource types that can be renamed.
+TITLES = {NETWORKS: "network", ACLS: "ACL"}
+# The options that reference a network, by resource type.
 PLACES = {
-    "networks": ("name",),
     "network_forwards": ("network",),
     "network_load_balancers": ("network",),
     "network_peers": ("network", "target_network"),
     "network_nics": ("network",),
 }
+# New names, by resource type and old name.
+Renames = dict[tuple[str, str], str]
 
 
-def names_to_change(entries: Iterable[tuple[str, dict, str]], gone: Iterable[tuple[str, dict, str]], there: set[str]) -> tuple[dict, list[Fault]]:
-    """The new names of networks by their old ones, and what speaks against it. C(there) are the names that are remembered."""
-    networks = [(options, path) for kind, options, path in entries if kind == "networks"]
-    spoken = {options["name"] for options, _path in networks} | {options["name"] for kind, options, _path in gone if kind == "networks"}
-    names: dict[str, str] = {}
+def default_base(kind: str, name: str) -> str:
+    """Return the default base_name of a network or an ACL."""
+    return default_group(name) if kind == ACLS else PREFIX + name
+
+
+def names_to_change(entries: list[tuple[str, dict, str]], gone: list[tuple[str, dict, str]], memory: Iterable[Remembered]) -> tuple[Renames, list[Fault]]:
+    """Return the renames that a task requests and that are not done yet, and the validation errors."""
+    stored = {(each.kind, each.options["name"]) for each in memory if each.kind in TITLES}
+    listed = {(kind, options["name"]) for kind, options, _path in (*entries, *gone) if kind in TITLES}
+    names: Renames = {}
     faults = []
-    for options, path in networks:
-        old, new = options.get(OPTION), options["name"]
-        wrong = _wrong(old, new, spoken, there, names) if old else None
-        if wrong:
-            faults.append(Fault(path_to(path, OPTION), wrong))
-        elif old in there:
-            names[old] = new
+    for kind, options, path in entries:
+        if old := options.get(OPTION):
+            if wrong := _wrong(kind, old, options["name"], listed, stored, names):
+                faults.append(Fault(path_to(path, OPTION), wrong))
+            elif (kind, old) in stored:
+                names[kind, old] = options["name"]
     return names, faults
 
 
-def _wrong(old: str, new: str, spoken: set[str], there: set[str], names: dict[str, str]) -> str | None:
-    if old in spoken:
-        return f"cannot rename the network, because this task also lists network {old}. Remove that network from the task, or omit renamed_from."
-    if old in names:
-        return f"network {old} is already being renamed to {names[old]}. Rename it only once."
-    if old in there and new in there:
-        return f"cannot rename network {old} because network {new} already exists. Delete one of them, or omit renamed_from."
-    if old not in there and new not in there:
-        return f"network {old} does not exist and cannot be renamed to {new}. Correct the name, or omit renamed_from to create {new}."
+def _wrong(kind: str, old: str, new: str, listed: set[tuple[str, str]], stored: set[tuple[str, str]], names: Renames) -> str | None:
+    title = TITLES[kind]
+    if (kind, old) in listed:
+        return f"cannot rename the {title}, because this task also lists {title} {old}. Remove that {title} from the task, or omit renamed_from."
+    if (kind, old) in names:
+        return f"{title} {old} is already being renamed to {names[kind, old]}. Rename it only once."
+    if (kind, old) in stored and (kind, new) in stored:
+        return f"cannot rename {title} {old} because {title} {new} already exists. Delete one of them, or omit renamed_from."
+    if (kind, old) not in stored and (kind, new) not in stored:
+        return f"{title} {old} does not exist and cannot be renamed to {new}. Correct the name, or omit renamed_from to create {new}."
     return None
 
 
-def renamed(memory: list[Remembered], names: dict[str, str]) -> list[Remembered]:
-    """What rows remember, with the new names."""
+def renamed(memory: list[Remembered], names: Renames) -> list[Remembered]:
+    """Return the stored resources with the new names."""
     return [replace(each, options=under_names(each.kind, each.options, names)) for each in memory] if names else memory
 
 
-def under_names(kind: str, options: dict, names: dict[str, str]) -> dict:
-    """An entry with the new names of networks in it."""
-    if kind == "network_acls":
-        return {**options, **{each: [_rule(rule, each, names) for rule in options[each]] for each in DIRECTIONS if options.get(each)}}
-    changed = {place: names[options[place]] for place in PLACES.get(kind, ()) if options[place] in names}
-    if changed and kind == "networks":
-        changed["base_name"] = base_name(options["name"], options.get("base_name"))
-    return {**options, **changed} if changed else options
+def under_names(kind: str, options: dict, names: Renames) -> dict:
+    """Return a resource's options with the new names of networks and ACLs."""
+    changed: dict = {place: names.get((NETWORKS, options[place]), options[place]) for place in PLACES.get(kind, ())}
+    if kind in TITLES and (new := names.get((kind, options["name"]))):
+        changed |= {"name": new, "base_name": options.get("base_name") or default_base(kind, options["name"])}
+    if options.get("security_acls"):
+        changed["security_acls"] = [names.get((ACLS, name), name) for name in options["security_acls"]]
+    if kind == ACLS:
+        changed |= {each: [_rule(rule, each, names) for rule in options[each]] for each in DIRECTIONS if options.get(each)}
+    return {**options, **changed}
 
 
-def _rule(rule: dict, direction: str, names: dict[str, str]) -> dict:
-    """Names stand on one side of a rule."""
+def _rule(rule: dict, direction: str, names: Renames) -> dict:
+    """Return a rule with the new names. Only one side of a rule can contain names."""
     side = NAMED_SIDE[direction]
     return {**rule, side: [",".join(_word(word, names) for word in text.split(",")) for text in rule[side]]} if rule.get(side) else rule
 
 
-def _word(word: str, names: dict[str, str]) -> str:
-    """A peer is the only subject that names networks."""
+def _word(word: str, names: Renames) -> str:
+    """Return a rule's subject, which may be an ACL or a peer network, with the new names."""
     network, slash, target = word.strip().removeprefix("@").partition("/")
-    if not (slash and word.strip().startswith("@")) or not {network, target} & names.keys():
-        return word
-    return f"@{names.get(network, network)}/{names.get(target, target)}"
+    if slash and word.strip().startswith("@") and {(NETWORKS, network), (NETWORKS, target)} & names.keys():
+        return f"@{names.get((NETWORKS, network), network)}/{names.get((NETWORKS, target), target)}"
+    return names.get((ACLS, word.strip()), word)

@@ -43,7 +43,11 @@ def _of_uplink(identity: tuple, document: Document, former: Document) -> list[Ad
 
 
 def _told_by_uplink(identity: tuple, document: Document, former: Document) -> list[Address]:
-    return [("networks", each) for each in document.using("networks", ("uplinks", identity))] if _only_tells(identity, document, former) else []
+    if not _only_tells(identity, document, former):
+        return []
+    same_servers = is_same("uplinks", identity, document, former, lambda uplink: uplink.nameservers)
+    kinds = ("networks",) if same_servers else ("networks", "network_nics")
+    return [(kind, each) for kind in kinds for each in document.using(kind, ("uplinks", identity))]
 
 
 def _only_tells(identity: tuple, document: Document, former: Document) -> bool:

@@ -10,6 +10,7 @@ from contextlib import suppress
 
 from ...errors import Lack
 from ...model import values
+from ..acl.log_meter import read_log_rate
 from ..base import forms
 from ..base.addresses import Address, Prefix, last_usable, parse_range, stable_mac
 from ..base.names import Names, base_name
@@ -18,6 +19,7 @@ from ..state.settings import (
     ARP_PROXY,
     DNAT_AND_SNAT,
     INCUS,
+    IPV6_MIN_MTU,
     LXD,
     MTU_RANGE,
     OVERHEAD,
@@ -34,7 +36,6 @@ ISOLATED = "none"
 AUTO = "auto"
 DEFAULT_DOMAIN = "ovn"
 UNDERLAY_RANGE = range(MTU_RANGE.start + max(OVERHEAD.values()), 65537)
-IPV6_MIN_MTU = 1280
 TUNNEL_RANGES = {"port": range(65536), "id": range(2**24), "ttl": range(256)}
 # What a task says of hosts and not of the network: it is not remembered.
 PASSING = ("chassis", "chassis_absent")
@@ -87,6 +88,8 @@ class _NetworkReader:
             relay=self.get("bridge_multicast_relay"),
             l2proxy=self.get("l2proxy") or (ARP_PROXY if self.get("flavor") == INCUS else DNAT_AND_SNAT),
             external_ports=self._external_ports(),
+            tunnel_ports=tuple(dict.fromkeys(port for each in self.get("tunnels", ()) for port in names.tunnel_ports(each))),
+            log_rate=read_log_rate(self.reading, "security_acls_default_log_rate_limit"),
             acls=tuple(dict.fromkeys(self.get("security_acls", ()))),
             defaults={direction: self._default(direction) for direction in ("ingress", "egress")},
             auto=frozenset(version for version in (4, 6) if self._is_auto(version)),
@@ -214,7 +217,7 @@ class _NetworkReader:
             self._checked(f"dns_zone_reverse_ipv{version}", forms.reverse_zone, version)
 
     def _tunnels(self) -> None:
-        """Tunnels to hosts outside: kept for the hosts, the rows do not depend on them."""
+        """Validate the tunnel options. The external_ports module validates what depends on the host."""
         for each in self.reading.each("tunnels"):
             for option in ("local", "group"):
                 if each.get(option):

@@ -11,6 +11,7 @@ from ...errors import sure
 from ...model import northbound as nb
 from ...model.marks import NETWORK_MARK
 from ...model.rows import Guard, Ref, Row, Scope, row
+from ..acl.log_meter import meter_rows, meter_scopes
 from ..acl.rows import acl_network_scopes, network_acl_rows
 from ..base.addresses import Prefix
 from ..base.names import Names, base_name
@@ -40,6 +41,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *address_set_rows(settings, refs, _behind(settings, document)),
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
         *network_acl_rows(network, document),
+        *meter_rows(settings, network_marks(settings.names)),
         *binding_absent_rows(former, settings),
     ]
 
@@ -78,6 +80,7 @@ def network_absent(settings: Settings, document: Document) -> list[Row]:
 def network_scopes(settings: Settings, document: Document) -> list[Scope]:
     refs = refs_of(settings.names)
     own = [Scope(table, ((NETWORK_MARK, settings.names.base),), refs.places.get(table)) for table in NETWORK_TABLES]
+    own += meter_scopes(settings, document.former_network(settings.identity), (NETWORK_MARK, settings.names.base))
     return [*own, *acl_network_scopes(Network(settings), document)]
 
 

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable
 from ...errors import never, sure
 from ...model import northbound as nb
 from ...model.edits import Merge
-from ...model.marks import NETWORK_MARK
+from ...model.marks import NETWORK_MARK, TUNNELS_MARK
 from ...model.rows import Row, row
 from ..base.addresses import Address, excluded, last_usable
 from ..base.memory import remembered
@@ -38,7 +38,8 @@ def _internal(settings: Settings, refs: Refs, reserved: Iterable[Address]) -> Ro
     snooping = settings.snooping if settings.snooping is not None or not settings.is_incus else True
     return row(nb.LOGICAL_SWITCH, refs.internal_switch.key, {
         "other_config": Merge({**_address_management(settings, reserved), "mcast_snoop": flag(snooping)}),
-        "external_ids": Merge({NETWORK_MARK: settings.names.base, **remembered("networks", settings.options)}),
+        "external_ids": Merge({NETWORK_MARK: settings.names.base, **remembered("networks", settings.options),
+                               TUNNELS_MARK: "true" if settings.tunnel_ports else None}),
     })
 
 
@@ -62,11 +63,11 @@ def _excluded(settings: Settings, reserved: Iterable[Address]) -> str:
 def _external_ports(settings: Settings, refs: Refs) -> list[Row]:
     """The ports of interfaces that the hosts join to the network."""
     return [
-        row(nb.LOGICAL_SWITCH_PORT, (settings.names.external_port(each.chassis, each.name),), {
+        row(nb.LOGICAL_SWITCH_PORT, (name,), {
             "addresses": ["unknown"],
             "external_ids": network_marks(settings.names),
         }, parent=refs.internal_switch)
-        for each in settings.external_ports
+        for name in settings.host_ports()
     ]
 
 

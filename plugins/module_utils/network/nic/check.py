@@ -17,6 +17,7 @@ from ..state.nic import Nic
 from ..state.nic_addresses import unserved
 from ..state.settings import Settings
 from .neighbours import Neighbours, neighbours
+from .overrides import check_overrides
 
 VERSIONS = (4, 6)
 # What needs an address of the NIC.
@@ -43,6 +44,7 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
     _check_routes(nic, network.settings, others, document, reading)
     _check_external(nic, network.settings, document, reading)
     _check_egress(nic, network.settings, document, reading)
+    check_overrides(nic, network.settings, reading)
     check_acls(nic.acls, "security_acls", nic.network, document, reading)
 
 

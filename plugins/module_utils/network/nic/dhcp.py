@@ -5,10 +5,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from ...model import northbound as nb
 from ...model.edits import Replace
 from ...model.rows import Row, row
-from ..base.refs import Refs, network_marks
+from ..base.refs import Refs, network_marks, nic_marks
+from ..state.nic import Nic
 from ..state.settings import Settings, served
 
 # Under l3only nothing but the router is on the link.
@@ -26,6 +29,18 @@ def dhcp_rows(settings: Settings, refs: Refs) -> list[Row]:
         })
         for version in served(settings)
     ]
+
+
+def nic_dhcp_rows(nic: Nic, settings: Settings) -> list[Row]:
+    """Return the NIC's own DHCPv4 options, if it overrides the MTU or the gateway of its network."""
+    if not (nic.overrides_dhcp and 4 in served(settings)):
+        return []
+    lease = replace(settings.lease, gateway=nic.gateways.get(4, settings.lease.gateway))
+    return [row(nb.DHCP_OPTIONS, (f"{nic.port}-ip4",), {
+        "cidr": str(settings.sides[4].subnet),
+        "options": Replace(_four(replace(settings, mtu=nic.mtu or settings.mtu, lease=lease))),
+        "external_ids": nic_marks(nic.names, nic.port),
+    })]
 
 
 def _four(settings: Settings) -> dict:

@@ -20,7 +20,7 @@ def guest_config(addressing: Addressing) -> dict[str, Any]:
     for address in addressing.known:
         side = settings.sides[address.version]
         addresses.append(f"{address}/{side.subnet.prefixlen if side.subnet and not side.l3only else address.max_prefixlen}")
-        gateway = settings.lease.gateway if address.version == 4 else side.router
+        gateway = addressing.nic.gateways.get(address.version, settings.lease.gateway if address.version == 4 else side.router)
         if gateway:
             routes[DEFAULT_ROUTES[address.version]] = str(gateway)
         if address.version == 4:

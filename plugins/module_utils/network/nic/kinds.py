@@ -19,6 +19,7 @@ from ..state.document import Document
 from ..state.kind import Kind, acls_of, its_network, network_of
 from ..state.nic import Nic
 from .check import check_nic
+from .dhcp import nic_dhcp_rows
 from .read import network_around, read_nic
 from .rows import nic_absent, nic_rows, nic_scopes
 
@@ -57,6 +58,11 @@ def _published_by_nic(nic: Nic) -> list[tuple]:
     return [(nic.uplink,)] if nic.uplink and nic.published else []
 
 
+def _dhcp_uplink(nic: Nic) -> list[tuple]:
+    """Return the uplink whose DNS servers are in the NIC's own DHCP options."""
+    return [(nic.uplink,)] if nic.uplink and nic.overrides_dhcp else []
+
+
 def _nic_around(nic: Nic) -> list[tuple]:
     return [(nic.network, nic.instance, nic.nested)] if nic.nested else []
 
@@ -85,6 +91,7 @@ NICS = Kind(
     neighbours=tuple(LISTENERS),
     publishes_on=_published_by_nic,
     as_user="NIC {1} {2} of network {0}".format,
-    references={"networks": network_of, "network_acls": acls_of, "network_nics": _nic_around},
+    references={"networks": network_of, "network_acls": acls_of, "network_nics": _nic_around, "uplinks": _dhcp_uplink},
+    told_rows=lambda nic, document: nic_dhcp_rows(nic, document.networks[nic.network].settings),
     draws_on={kind: _sources_of(kind) for kind in LISTENERS},
 )

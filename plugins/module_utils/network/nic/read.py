@@ -13,7 +13,7 @@ from ..base.addresses import Address, Prefix, stable_mac
 from ..base.names import Names, base_name
 from ..base.reading import Reading
 from ..state.nic import Nic
-from ..state.settings import Settings
+from ..state.settings import MTU_RANGE, Settings
 from .bandwidth import read_bandwidth
 
 NAME = re.compile(r"[a-zA-Z0-9]([a-zA-Z0-9_.-]*[a-zA-Z0-9])?")
@@ -51,6 +51,9 @@ def read_nic(reading: Reading, entries: dict | None = None) -> Nic:
         vlan=_vlan(reading),
         bandwidth=read_bandwidth(reading),
         enabled=reading.get("enabled", True),
+        connected=reading.get("connected", True),
+        mtu=None if reading.get("mtu") is None else reading.checked("mtu", forms.within, reading.get("mtu"), MTU_RANGE, " bytes"),
+        gateways=_gateways(reading),
         chassis=reading.get("requested_chassis"),
         domain=_domain(reading),
         is_incus=is_incus,
@@ -89,6 +92,12 @@ def _addresses(reading: Reading, option: str) -> dict[int, Address]:
         if text and text != NO_ADDRESS and (address := reading.checked(name, forms.address, text, version)):
             found[version] = address
     return found
+
+
+def _gateways(reading: Reading) -> dict[int, Address | None]:
+    """Return the default gateways that the NIC overrides, by IP version."""
+    return {version: None if text == NO_ADDRESS else reading.checked(option, forms.address, text, version)
+            for version, option in ((4, "ipv4_gateway"), (6, "ipv6_gateway")) if (text := reading.get(option))}
 
 
 def _prefixes(reading: Reading, option: str) -> dict[int, tuple[Prefix, ...]]:

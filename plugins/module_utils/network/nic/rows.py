@@ -22,6 +22,7 @@ from ..state.nic_addresses import is_dynamic, port_addresses
 from ..state.nic_addressing import Addressing, addressing, former_addressing
 from ..state.settings import served
 from .bandwidth import limit_rows
+from .dhcp import nic_dhcp_rows
 from .dns import dns_rows
 from .neighbours import neighbours
 from .publish import may_be_translated, publication_rows, withdrawal_rows
@@ -34,9 +35,11 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
     """The rows of a NIC."""
     network = document.networks[nic.network]
     refs, here, before = refs_of(nic.names), addressing(nic, document), former_addressing(nic, document)
-    port = _port(nic, here, refs, document)
+    dhcp = nic_dhcp_rows(nic, here.settings)
+    port = _port(nic, here, refs, dhcp[0].ref if dhcp else refs.dhcp[4], document)
     return [
         port,
+        *dhcp,
         *dns_rows(here, refs, is_new=before is None),
         *group_rows(nic, port.ref, network, refs, document),
         *route_rows(here, refs),
@@ -46,18 +49,18 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
     ]
 
 
-def _port(nic: Nic, here: Addressing, refs: Refs, document: Document) -> Row:
-    families = served(here.settings)
+def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Document) -> Row:
+    families, enabled = served(here.settings), nic.enabled and nic.connected
     parent = document.entries[KIND].get((nic.network, nic.instance, nic.nested)) if nic.nested else None
     allocated = " ".join(map(spelt, here.known)) if here.known and is_dynamic(nic, here.settings) else None
     return row(nb.LOGICAL_SWITCH_PORT, (nic.port,), {
         "addresses": port_addresses(nic, here.addresses),
-        "dhcpv4_options": refs.dhcp[4] if 4 in families else None,
+        "dhcpv4_options": dhcpv4 if 4 in families else None,
         "dhcpv6_options": refs.dhcp[6] if 6 in families else None,
         "parent_name": parent.port if parent else None,
         "tag_request": nic.vlan,
         # LXD leaves the column unset, which means the same as true.
-        "enabled": None if nic.enabled and not nic.is_incus else nic.enabled,
+        "enabled": None if enabled and not nic.is_incus else enabled,
         "options": Merge({"requested-chassis": nic.chassis}),
         "external_ids": Merge({**nic_marks(nic.names, nic.port).items, KIND_MARK: KIND, CONFIG_MARK: nic.text, ADDRESSES_MARK: allocated}),
     }, parent=refs.internal_switch)
@@ -68,7 +71,7 @@ def group_rows(nic: Nic, port: Ref, network: Network, refs: Refs, document: Docu
     if not nic.is_known:
         return [Row(refs.port_group, {"ports": Members(remove=frozenset([port]))}), *nic_group_rows(nic, port, [], document)]
     acls = document.acls_of(nic)
-    defaults = nic_default_rows(nic, network) if acls else []
+    defaults = nic_default_rows(nic, network, document) if acls else []
     return [Row(refs.port_group, {"ports": Members(add=frozenset([port]))}), *nic_group_rows(nic, port, acls, document), *defaults]
 
 
@@ -106,6 +109,7 @@ def _tables(here: Addressing) -> list[Table]:
     return [
         *([nb.STATIC_ROUTE] if nic.has_prefixes else []),
         *([nb.NAT] if may_be_translated(here) else []),
+        *([nb.DHCP_OPTIONS] if nic.overrides_dhcp else []),
         *([nb.QOS] if nic.bandwidth != UNLIMITED else []),
         *([nb.ACL] if nic.acls or settings.acls else []),
     ]

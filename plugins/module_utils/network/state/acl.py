@@ -89,6 +89,7 @@ class Acl:
     flavor: Lxd
     rules: tuple[Rule, ...]
     options: dict
+    log_rate: int | None = None
 
     @property
     def identity(self) -> tuple:

@@ -50,6 +50,10 @@ class Nic:
     vlan: int | None = None
     bandwidth: Bandwidth = Bandwidth()
     enabled: bool = True
+    connected: bool = True
+    mtu: int | None = None
+    # The default gateways that override those of the network, by IP version. None means no default route.
+    gateways: dict[int, Address | None] = field(default_factory=dict)
     chassis: str | None = None
     domain: str | None = None
     is_incus: bool = False
@@ -75,6 +79,11 @@ class Nic:
     def is_known(self) -> bool:
         """Whether the NIC is in DNS, in its groups, and limited: while it runs; with Incus, once it was on a chassis."""
         return self.enabled or (self.is_incus and self.chassis is not None)
+
+    @property
+    def overrides_dhcp(self) -> bool:
+        """Whether the NIC needs DHCPv4 options that differ from those of its network."""
+        return self.mtu is not None or 4 in self.gateways
 
     @property
     def all_routes(self) -> list[Prefix]:

@@ -14,6 +14,7 @@ from .uplink import Uplink
 LXD, INCUS = "lxd", "incus"
 DNAT_AND_SNAT, ARP_PROXY = "dnat_and_snat", "arp_proxy"
 ETHERNET_MTU = 1500
+IPV6_MIN_MTU = 1280
 MTU_RANGE = range(68, 16385)
 # Geneve with OVN's option, UDP, IP and the inner Ethernet header, by the family of the tunnels' addresses.
 OVERHEAD = {4: 58, 6: 78}
@@ -105,6 +106,10 @@ class Settings:
     # How routers answer on the uplink for addresses behind them.
     l2proxy: str = DNAT_AND_SNAT
     external_ports: tuple[ExternalPort, ...] = ()
+    # The names of the logical ports of its tunnels.
+    tunnel_ports: tuple[str, ...] = ()
+    # The rate limit for logging the default actions.
+    log_rate: int | None = None
     acls: tuple[str, ...] = ()
     defaults: dict[str, Default] = field(default_factory=dict)
     # Address families whose subnet is still to be chosen.
@@ -138,6 +143,10 @@ class Settings:
     def addressing(self) -> tuple:
         """What the addresses of its NICs follow from."""
         return self.flavor, self.stateful, self.sides
+
+    def host_ports(self) -> list[str]:
+        """Return the names of the logical ports of external interfaces and tunnels."""
+        return [*(self.names.external_port(each.chassis, each.name) for each in self.external_ports), *self.tunnel_ports]
 
     def subnets(self) -> list[Prefix]:
         return [side.subnet for side in self.sides.values() if side.subnet]

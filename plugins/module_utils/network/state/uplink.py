@@ -9,6 +9,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from ...model import values
+from ...model.vlans import vlan_range
 from ..base import forms
 from ..base.addresses import Address, Interface, Prefix, Range, free, lies_in, parse_range
 from ..base.reading import Reading
@@ -94,6 +95,7 @@ def read_uplink(reading: Reading, entries: dict | None = None) -> Uplink:
 
 def _read_link(reading: Reading) -> None:
     """What only the hosts need."""
+    _list(reading, "vlan_tagged", vlan_range)
     for option, allowed, unit in (("mtu", MTU_RANGE, " bytes"), ("vlan", VLAN_RANGE, "")):
         if reading.get(option) is not None:
             reading.checked(option, forms.within, reading.get(option), allowed, unit)

@@ -22,6 +22,8 @@ RULE = {
 OPTIONS = {
     "name": {"type": "str", "required": True},
     "base_name": TEXT,
+    "renamed_from": TEXT,
+    "log_rate_limit": NUMBER,
     "flavor": {"type": "str", "choices": ["lxd", "incus"], "default": "lxd"},
     "description": TEXT,
     "ingress": {"type": "list", "elements": "dict", "options": RULE},

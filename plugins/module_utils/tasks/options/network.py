@@ -16,6 +16,7 @@ EXTERNAL_INTERFACE = {
 TUNNEL = {
     "name": {"type": "str", "required": True},
     "protocol": {"type": "str", "choices": ["gre", "vxlan"], "required": True},
+    "chassis": TEXT,
     "local": TEXT,
     "remote": TEXTS,
     "port": NUMBER,
@@ -65,6 +66,7 @@ OPTIONS = {
     "ipv6_ra": {"type": "bool", "default": True},
     "l2proxy": {"type": "str", "choices": ["dnat_and_snat", "arp_proxy"]},
     **SECURITY,
+    "security_acls_default_log_rate_limit": NUMBER,
     "tunnels": {"type": "list", "elements": "dict", "options": TUNNEL},
     "description": TEXT,
     "user": {"type": "dict"},

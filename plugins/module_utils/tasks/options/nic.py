@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
-from .common import NUMBER, SECURITY, TEXT, TEXTS
+from .common import FLAG, NUMBER, SECURITY, TEXT, TEXTS
 
 
 def _family(version: int) -> dict:
     return {
         f"ipv{version}_address": TEXT,
         f"ipv{version}_address_external": TEXT,
+        f"ipv{version}_gateway": TEXT,
         f"ipv{version}_routes": TEXTS,
         f"ipv{version}_routes_external": TEXTS,
     }
@@ -24,7 +25,9 @@ OPTIONS = {
     "instance_id": TEXT,
     "name": {"type": "str", "default": "eth0"},
     "enabled": {"type": "bool", "default": True},
+    "connected": FLAG,
     "hwaddr": TEXT,
+    "mtu": NUMBER,
     **_family(4),
     **_family(6),
     "configure_netns": {"type": "bool"},

@@ -32,6 +32,7 @@ OPTIONS = {
     "parent": TEXT,
     "mtu": NUMBER,
     "vlan": NUMBER,
+    "vlan_tagged": TEXTS,
     "gvrp": FLAG,
     **_family(4),
     **_family(6),

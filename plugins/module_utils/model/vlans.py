@@ -1,0 +1,17 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Parse lists of VLAN IDs."""
+
+from __future__ import annotations
+
+import re
+
+
+def vlan_range(text: str) -> range:
+    """Return the VLAN IDs of a value such as 10 or 100-199. Raises ValueError if it is invalid."""
+    match = re.fullmatch(r"([0-9]{1,4})(?:-([0-9]{1,4}))?", text)
+    first, last = (int(match[1]), int(match[2] or match[1])) if match else (0, 0)
+    if not 1 <= first <= last <= 4094:
+        raise ValueError(f"{text!r} is not a VLAN ID or an ascending range of VLAN IDs. Use values from 1 to 4094, such as 10 or 100-199.")
+    return range(first, last + 1)
