@@ -71,6 +71,13 @@
             name: overlay.ovn.instance_nic
             tasks_from: detach
 
+        - name: Remove the configuration created by optional roles
+          ansible.builtin.import_role:
+            name: overlay.ovn.common
+            tasks_from: remove_optional_roles
+          vars:
+            common_keep_central: true
+
         - name: Detach the host from its uplinks
           ansible.builtin.import_role:
             name: overlay.ovn.uplink

@@ -8,6 +8,7 @@
 #   uplinks    uplinks on the gateway hosts. To add or remove gateways of networks, use --tags uplinks,networks
 #   networks   networks, ACLs, address sets, forwards, load balancers, peerings and the logical ports of NICs
 #   nics       the logical ports of NICs and their host interfaces
+# Each optional feature also has a tag: ovn_backup_schedule, ovn_bgp, ovn_interconnect, ovn_ipsec, ovn_lxd and ovn_metrics.
 # Resources that were removed from the inventory are listed in the summary. To delete them: -e ovn_prune=true
 # A change that would disconnect chassis from the databases is rejected. To apply it anyway: -e ovn_central_force=true
 # To update chassis and uplinks in batches, for changes that interrupt traffic: -e ovn_serial=1 (or 20%)
@@ -22,7 +23,8 @@
         name: overlay.ovn.common
         tasks_from: selected
       vars:
-        common_tags: [central, chassis, uplinks, networks, nics]
+        common_tags: &stages
+          [central, chassis, uplinks, networks, nics, ovn_backup_schedule, ovn_bgp, ovn_interconnect, ovn_ipsec, ovn_lxd, ovn_metrics]
         common_limit: true
 
 # The chassis come first, so that the resource lists are read from the same host as in the plays that apply them.
@@ -32,7 +34,7 @@
   hosts: &certified >-
     {{ [ovn_chassis_group | default('ovn_chassis'), ovn_central_group | default('ovn_central')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
-  tags: [central, chassis, uplinks, networks, nics]
+  tags: *stages
   gather_facts: true
   gather_subset: ["!all", min, network]
   tasks:
@@ -52,6 +54,22 @@
 
 # A play in which the survey found no work has no hosts. Otherwise it has its whole group, because Ansible ends the playbook when all
 # hosts of a play fail, and one failed host must not stop the others.
+- name: Validate the settings of optional features
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.optional | default(true) else hostvars.localhost.__survey_plan.all }}"
+  tags: *stages
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Validate the settings of each optional feature that the inventory enables
+      ansible.builtin.include_role:
+        name: overlay.ovn.{{ __common_optional_role.name }}
+        tasks_from: validate
+      loop: "{{ hostvars.localhost.__survey_plan.optional }}"
+      loop_control:
+        loop_var: __common_optional_role
+        label: "{{ __common_optional_role.name }}"
+      when: inventory_hostname in __common_optional_role.apply
+
 - name: Verify that every chassis will stay connected to the database
   hosts: >-
     {{ '!all' if hostvars.localhost.__survey_plan.idle.central | default(false)
@@ -117,6 +135,20 @@
       ansible.builtin.include_role:
         name: overlay.ovn.chassis
       when: inventory_hostname in hostvars.localhost.__survey_plan.hosts.chassis
+
+- name: Configure optional features that networks depend on, such as IPsec
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.early_optional | default(true) else hostvars.localhost.__survey_plan.all }}"
+  tags: *stages
+  gather_facts: false
+  tasks:
+    - name: Apply or remove each optional feature that networks depend on
+      ansible.builtin.include_role:
+        name: overlay.ovn.common
+        tasks_from: optional_role
+      loop: "{{ hostvars.localhost.__survey_plan.optional | selectattr('early') }}"
+      loop_control:
+        loop_var: __common_optional_role
+        label: "{{ __common_optional_role.name }}"
 
 - name: Configure uplinks on gateway hosts
   hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.uplink | default(false) else ovn_chassis_group | default('ovn_chassis') }}"
@@ -194,6 +226,20 @@
         __instance_nic_told_later: true
         __instance_nic_hosts: "{{ hostvars.localhost.__survey_plan.hosts.instance_nic }}"
 
+- name: Configure optional features such as BGP and metrics
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.late_optional | default(true) else hostvars.localhost.__survey_plan.all }}"
+  tags: *stages
+  gather_facts: false
+  tasks:
+    - name: Apply or remove each optional feature
+      ansible.builtin.include_role:
+        name: overlay.ovn.common
+        tasks_from: optional_role
+      loop: "{{ hostvars.localhost.__survey_plan.optional | rejectattr('early') }}"
+      loop_control:
+        loop_var: __common_optional_role
+        label: "{{ __common_optional_role.name }}"
+
 - name: Remove obsolete gateways and uplinks
   hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.removal | default(false) else ovn_chassis_group | default('ovn_chassis') }}"
   tags: [uplinks, networks]
@@ -243,7 +289,7 @@
 - name: Summarize the changes
   hosts: *certified
   gather_facts: false
-  tags: [central, chassis, uplinks, networks, nics]
+  tags: *stages
   tasks:
     - name: Publish the summary of changes as an AWX job artifact
       ansible.builtin.set_stats:

@@ -32,7 +32,7 @@
         name: overlay.ovn.common
         tasks_from: gather
 
-- name: Delete instance NICs, networks and uplinks
+- name: Verify that the networks can be deleted
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
   vars:
@@ -44,6 +44,25 @@
         tasks_from: judge
       run_once: true
 
+- name: Remove optional features such as BGP, IPsec and metrics
+  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}:{{ ovn_central_group | default('ovn_central') }}"
+  gather_facts: false
+  vars:
+    ovn_state: absent
+  tasks:
+    - name: Remove the configuration created by optional roles
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: remove_optional_roles
+      vars:
+        common_keep_central: "{{ not ovn_teardown_central | default(false) | bool }}"
+
+- name: Delete instance NICs, networks and uplinks
+  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  gather_facts: false
+  vars:
+    ovn_state: absent
+  tasks:
     - name: Detach instance NICs
       ansible.builtin.import_role:
         name: overlay.ovn.instance_nic

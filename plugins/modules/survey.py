@@ -100,6 +100,11 @@ checks:
     result:
       description: The return values of the check. C(failed) and C(msg) describe an error, and C(skipped) marks a check that did not run.
       type: dict
+optional_roles:
+  description: The names of the optional roles, such as V(bgp) or V(metrics), that the C(site) playbook has applied to the host.
+  returned: success
+  type: list
+  elements: str
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module

@@ -66,7 +66,7 @@ def _limit_errors(run: Invocation) -> Iterator[str]:
     if run.limit and not run.supports_limit and set(run.groups["all"]) - set(run.hosts):
         yield f"This playbook selects its own hosts. Run it without --limit {run.limit}."
     if run.limit and run.supports_limit:
-        chassis_only = set(run.tags) <= set(run.supported_tags) - {"central"}
+        chassis_only = set(run.tags) <= set(run.supported_tags) & {"chassis", "uplinks", "networks", "nics"}
         if not set(run.hosts) & {*run.groups[run.chassis_group], *(() if chassis_only else run.groups[run.central_group])}:
             wanted = "chassis host, but the selected tags run only on chassis hosts" if chassis_only else "central or chassis host"
             yield f"--limit {run.limit} matches no {wanted}. Add such a host to --limit."

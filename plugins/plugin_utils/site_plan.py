@@ -16,7 +16,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics, uplinks
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told
 
-from .survey import HostVars
+from .optional_roles import OPTIONAL_ROLES, enabled_hosts, role_runs
+from .survey import HostVars, host_state
 
 # The tags of the site playbook that select each stage, in the order in which the stages run.
 STAGE_TAGS = {
@@ -27,7 +28,7 @@ STAGE_TAGS = {
     # The networks play detaches deleted NICs.
     "instance_nic": {"nics", "networks"},
 }
-ALL_TAGS = set().union(*STAGE_TAGS.values())
+ALL_TAGS = {f"ovn_{name}" for name in OPTIONAL_ROLES}.union(*STAGE_TAGS.values())
 CLUSTER_WORK = ("faults", "moves", "restarts", "rejoins", "failing", "listeners")
 MOST_REASONS = 20
 EVACUATED = "Skipping evacuated host {0}. To end its evacuation, run overlay.ovn.return_to_service with -e ovn_hosts={0}."
@@ -95,7 +96,7 @@ class Networks:
         return any(orphan["status"] == "deleted" for orphan in self.result.get("orphans", ()))
 
 
-def survey_scope(state: Mapping[str, Any]) -> dict[str, Any]:
+def survey_scope(hostvars: HostVars, state: Mapping[str, Any]) -> dict[str, Any]:
     """Return the C(hosts) of each stage, the C(stages) worth surveying on each host, and what else site_plan needs of the site."""
     site = Site(**state)
     hosts = site.stage_hosts()
@@ -106,7 +107,11 @@ def survey_scope(state: Mapping[str, Any]) -> dict[str, Any]:
     for stage, of_stage in hosts.items():
         for host in of_stage if worthwhile.get(stage, site.northbound_read and not central_pending) else ():
             stages[host].append(stage)
-    return {"hosts": hosts, "stages": stages, "northbound_read": site.northbound_read,
+    optional = enabled_hosts(hostvars, site.hosts, site.selected_tags)
+    for role, of_role in optional.items():
+        for host in of_role if OPTIONAL_ROLES[role].surveyed and not central_pending else ():
+            stages[host].append(role)
+    return {"hosts": hosts, "stages": stages, "optional": optional, "northbound_read": site.northbound_read,
             "networks_selected": bool({"all", "networks"} & set(site.tags)) and bool(hosts["instance_nic"]),
             "evacuated": [host for host in site.hosts if host in site.evacuated]}
 
@@ -127,7 +132,7 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
     """Return the C(hosts) with work in each stage, the plays that are C(idle), and C(lines) that explain the plan."""
     networks = Networks(**validation)
     variables = {host: hostvars[host] for host in scope["stages"]}
-    states = {host: its.get("__survey_state") or {"converged": [], "reason": ""} for host, its in variables.items()}
+    states = {host: its.get("__survey_state") or host_state({}, ()) for host, its in variables.items()}
     work = {stage: [host for host in hosts if stage not in states[host]["converged"]] for stage, hosts in scope["hosts"].items()}
     # Restarting or rebuilding the databases invalidates what the survey saw on the chassis.
     invalid = ("chassis", "uplink", "instance_nic") if work["central"] else ("instance_nic",) if networks.prunes else ()
@@ -143,6 +148,7 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
     network_work = networks.differ or networks.required or gateways != networks.assumed_gateways
     stray_uplinks = any((its.get("__chassis_registered") or {}).get("uplinks") for host, its in variables.items()
                         if host not in networks.gateway_hosts)
+    optional = role_runs(scope["optional"], states, scope["evacuated"], survey_is_valid=not work["central"])
     runs = {
         **{stage: bool(work[stage]) for stage in ("pki", "central", "chassis", "uplink")},
         "membership": bool(work["central"]) or not scope["northbound_read"],
@@ -151,12 +157,18 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
         "instance_nic": nic_work or network_work and not scope["networks_selected"],
         "removal": host_work or networks.removals or networks.prunes or stray_uplinks,
         "expectations": networks.expectations,
+        "optional": bool(optional),
+        "early_optional": any(run["early"] for run in optional),
+        "late_optional": not all(run["early"] for run in optional),
     }
     return {
+        "all": list(variables),
         "hosts": work,
+        "optional": optional,
         "idle": {play: not needed for play, needed in runs.items()},
         "networks_unchanged": scope["networks_selected"] and not runs["network"],
-        "lines": [*map(EVACUATED.format, scope["evacuated"]), *_lines(work, states)],
+        "lines": [*map(EVACUATED.format, scope["evacuated"]),
+                  *_lines({**work, **{run["name"]: run["apply"] + run["remove"] for run in optional}}, states)],
     }
 
 

@@ -46,7 +46,7 @@ def central_results(hostvars: HostVars, hosts: Iterable[str], kind: str) -> list
 
 def host_state(survey: Mapping[str, Any], stages: Sequence[str]) -> dict[str, Any]:
     """Return the C(converged) stages of one host, the C(reason) why the next stage is not, and their C(results) by type of check."""
-    state: dict[str, Any] = {"converged": [], "reason": "", "results": {}}
+    state: dict[str, Any] = {"converged": [], "reason": "", "results": {}, "optional_roles": survey.get("optional_roles", [])}
     if "checks" not in survey:
         return state
     for stage in stages:

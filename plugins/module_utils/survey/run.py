@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
@@ -13,6 +14,9 @@ from ..errors import OvnError
 from ..normalize import normalize
 from ..run import perform
 from .registry import LOADERS
+
+# Written by roles/common/tasks/optional_role.yml.
+OPTIONAL_ROLES_FILE = Path("/etc/overlay-ovn/optional-roles")
 
 ARGUMENTS = {
     "checks": {
@@ -39,7 +43,14 @@ def run_survey(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         own_warnings = result.pop("warnings", [])
         warnings += own_warnings if converged else []
         reports.append({"type": check["type"], "stage": check["stage"], "item": check["item"], "converged": converged, "result": result})
-    return {"changed": False, "checks": reports, "warnings": warnings}
+    return {"changed": False, "checks": reports, "optional_roles": _optional_roles(), "warnings": warnings}
+
+
+def _optional_roles() -> list[str]:
+    try:
+        return OPTIONAL_ROLES_FILE.read_text(encoding="utf-8").split()
+    except (FileNotFoundError, PermissionError):
+        return []
 
 
 def _run_check(name: str, args: dict[str, Any], timeout: int) -> dict[str, Any]:

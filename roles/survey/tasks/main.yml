@@ -46,7 +46,7 @@
 
 - name: Select which settings to compare with the inventory on each host
   ansible.builtin.set_fact:
-    __survey_scope: "{{ __survey_site | combine(__survey_control) | overlay.ovn._survey_scope }}"
+    __survey_scope: "{{ hostvars | overlay.ovn._survey_scope(__survey_site | combine(__survey_control)) }}"
   run_once: true
 
 - name: Reset the facts left by an earlier import of the site playbook
@@ -60,7 +60,6 @@
       {{ query('ansible.builtin.vars', *__survey_stages | map('regex_replace', '(.+)', '__\1_checks'))
          | overlay.ovn._staged_checks(__survey_stages) }}
   register: __survey_host
-  when: __survey_stages | length > 0
 
 # Later tasks read what the roles register. For a role that this host skips, they get the same results from the survey.
 - name: Record how the host differs from the inventory  # noqa: var-naming[no-role-prefix]

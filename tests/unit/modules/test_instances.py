@@ -118,7 +118,7 @@ def test_instances_that_are_not_known_are_refused(cloud, arguments, told):
 
 def test_a_tag_that_selects_nothing_says_so(cloud):
     run = cloud.play("site.yml", "--tags", "nic")
-    assert run.status != 0 and "tag nic. This playbook supports the tags central, chassis, uplinks, networks, nics." in " ".join(
+    assert run.status != 0 and "tag nic. This playbook supports the tags central, chassis, uplinks, networks, nics" in " ".join(
         run.text.split())
 
 

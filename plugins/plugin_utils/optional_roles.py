@@ -1,0 +1,98 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The roles that the site playbook runs only on hosts for which the inventory enables them.
+
+Each role has the task files validate.yml, main.yml and absent.yml, and the tag ovn_ROLE. A host records the roles that were applied to
+it, so that a role is removed once the inventory no longer enables it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from ansible.module_utils.parsing.convert_bool import BOOLEANS_FALSE
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
+
+from .survey import HostVars
+
+
+@dataclass(frozen=True)
+class Host:
+    """An inventory host. Its variables include neither role defaults nor play variables."""
+
+    variables: Mapping[str, Any]
+
+    def get(self, name: str, default: Any = None) -> Any:
+        return told(self.variables, name, default)
+
+    def is_on(self, name: str) -> bool:
+        """Return whether a variable is set and not false. An invalid value counts as on, so that the role's validation rejects it."""
+        value = self.get(name)
+        return bool(value) and not (isinstance(value, str) and value.strip().lower() in BOOLEANS_FALSE)
+
+    def is_in(self, group: str) -> bool:
+        """Return whether the host is in a group such as ovn_chassis, which the variable ovn_chassis_group can rename."""
+        return self.get(f"{group}_group", group) in ("all", *self.variables["group_names"])
+
+
+@dataclass(frozen=True)
+class OptionalRole:
+    """When and where an optional role runs."""
+
+    enabled: Callable[[Host], bool]
+    # Other tags of the site playbook that also select the role.
+    tags: Collection[str] = ()
+    # The role runs directly after the chassis role, instead of after networks and NICs.
+    early: bool = False
+    # The role defines __ROLE_checks, and hosts that pass these checks skip it.
+    surveyed: bool = False
+    # The role also runs on evacuated hosts that are reachable.
+    while_evacuated: bool = False
+    # The role serves the databases, so a central host keeps it when only the host's chassis is removed.
+    central: bool = False
+
+
+OPTIONAL_ROLES: dict[str, OptionalRole] = {
+}
+
+
+def enabled_hosts(hostvars: HostVars, hosts: Iterable[str], tags: Collection[str]) -> dict[str, list[str]]:
+    """Return, for each role that the tags select, the hosts for which the inventory enables it."""
+    inventory = {name: Host(hostvars[name]) for name in hosts}
+    return {name: [host for host, its in inventory.items() if role.enabled(its)]
+            for name, role in OPTIONAL_ROLES.items() if {f"ovn_{name}", *role.tags} & set(tags)}
+
+
+def role_runs(
+    enabled: Mapping[str, list[str]], states: Mapping[str, Mapping[str, Any]], evacuated: Collection[str], survey_is_valid: bool,
+) -> list[dict[str, Any]]:
+    """Return each role that has work, with the hosts on which to C(apply), to C(record) and to C(remove) it."""
+    runs = []
+    for name, hosts in enabled.items():
+        role = OPTIONAL_ROLES[name]
+        available = [host for host in states if role.while_evacuated or host not in evacuated]
+        wanted = [host for host in available if host in hosts]
+        recorded = [host for host in available if name in states[host]["optional_roles"]]
+        work = {
+            "apply": [host for host in wanted if not (survey_is_valid and name in states[host]["converged"])],
+            "record": [host for host in wanted if host not in recorded],
+            "remove": [host for host in recorded if host not in wanted],
+        }
+        if any(work.values()):
+            runs.append({"name": name, "early": role.early, **work})
+    return runs
+
+
+def role_removals(hostvars: HostVars, hosts: Iterable[str], keep_central: bool) -> list[dict[str, Any]]:
+    """Return the runs that remove the recorded roles from hosts that stop being chassis, in reverse order of application."""
+    removals: dict[str, list[str]] = {name: [] for name in reversed(OPTIONAL_ROLES)}
+    for name in hosts:
+        host = Host(hostvars[name])
+        for role in host.get("__common_recorded", {}).get("optional_roles", ()):
+            if role in removals and not (keep_central and OPTIONAL_ROLES[role].central and host.is_in("ovn_central")):
+                removals[role].append(name)
+    return [{"name": role, "apply": [], "record": [], "remove": names} for role, names in removals.items() if names]
