@@ -1,0 +1,158 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Control the collection's own instance of FRR's bgpd.
+
+The instance has its own FRR path space and systemd unit. It listens on no TCP port and does not connect to zebra, so it affects neither
+the host's routing table nor another FRR configuration.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+import time
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Any
+
+from ..errors import OvnError, Refused
+from ..host.links.files import replace_text
+from .config import Config, parse, redact
+
+PATH_SPACE = "overlay-ovn"
+SERVICE = "overlay-ovn-bgp.service"
+DIRECTORY = Path("/etc/frr", PATH_SPACE)
+CONFIG_FILE = DIRECTORY / "bgpd.conf"
+SETTINGS_FILE = DIRECTORY / "speaker.json"
+UNIT_FILE = Path("/etc/systemd/system", SERVICE)
+# Without zebra, recent FRR releases need this option to announce IPv6 prefixes to an IPv4 peer. Older releases do not have it.
+MIXED_FAMILIES = "--v6-with-v4-nexthop"
+UNIT = """\
+# Managed by overlay.ovn. Manual changes are overwritten.
+[Unit]
+Description=BGP announcements for OVN networks
+After=network.target
+
+[Service]
+ExecStartPre=/usr/bin/install -d -o frr -g frr /run/frr/{space}
+ExecStart={program} --pathspace {space} --config_file {config} --no_zebra --bgp_port 0 --vty_port 0 --log stdout --limit-fds 1024{options}
+Restart=always
+RestartSec=1
+
+[Install]
+WantedBy=multi-user.target
+"""
+
+
+def find_bgpd() -> str | None:
+    """Return the path of bgpd, or None if FRR is not installed."""
+    return shutil.which("bgpd", path="/usr/lib/frr:/usr/libexec/frr:/usr/lib64/frr")
+
+
+def write_file(path: Path, text: str) -> None:
+    """Write a file of the instance atomically. Only root and FRR can read the files that contain passwords."""
+    if path.parent == DIRECTORY:
+        DIRECTORY.mkdir(mode=0o750, exist_ok=True)
+        path.touch(mode=0o640)
+        for each, mode in ((DIRECTORY, 0o750), (path, 0o640)):
+            shutil.chown(each, "root", "frr")
+            each.chmod(mode)
+    replace_text(str(path), text)
+
+
+class Daemon:
+    """Runs vtysh and systemctl for the instance. Each command may take `timeout` seconds."""
+
+    def __init__(self, timeout: int) -> None:
+        self.timeout = timeout
+
+    def files(self, program: str, config: Config) -> dict[Path, str]:
+        """Return the content of the files that start the instance with a configuration."""
+        options = f" {MIXED_FAMILIES}" if MIXED_FAMILIES in self._run(program, "--help") else ""
+        return {
+            DIRECTORY / "vtysh.conf": "no service integrated-vtysh-config\n",
+            CONFIG_FILE: "! Managed by overlay.ovn. Manual changes are overwritten.\nfrr defaults traditional\n" + config.text(),
+            UNIT_FILE: UNIT.format(program=program, space=PATH_SPACE, config=CONFIG_FILE, options=options),
+        }
+
+    def state(self) -> tuple[bool, bool]:
+        """Return whether the service is running, and whether it starts at boot."""
+        lines = self._run("systemctl", "show", "--property=ActiveState,UnitFileState", SERVICE).split()
+        return "ActiveState=active" in lines, "UnitFileState=enabled" in lines
+
+    def running_config(self) -> Config:
+        """Return the configuration of the running daemon, waiting for a daemon that has just started."""
+        deadline = time.monotonic() + self.timeout
+        while True:
+            try:
+                return parse(self._show("running-config"))
+            except OvnError as exc:
+                if time.monotonic() > deadline:
+                    raise OvnError(f"The BGP daemon does not respond. For its log, run journalctl -u {SERVICE}. {exc}") from None
+            time.sleep(0.1)
+
+    def session(self, address: str) -> dict[str, Any]:
+        """Return the state of the session with a peer."""
+        peer = json.loads(self._show(f"bgp view {address} neighbors json")).get(address, {})
+        return {
+            "address": address,
+            "asn": peer.get("remoteAs"),
+            "state": peer.get("bgpState", "Unknown"),
+            "prefixes_sent": sum(family.get("sentPrefixCounter", 0) for family in peer.get("addressFamilyInfo", {}).values()),
+            "last_error": peer.get("lastNotificationReason", ""),
+        }
+
+    def validate(self, lines: Iterable[str]) -> None:
+        """Raise Refused unless FRR's parser accepts all commands."""
+        try:
+            self._read_commands(lines, "--dryrun")
+        except OvnError as exc:
+            raise Refused(f"FRR rejected the BGP configuration. {exc}") from None
+
+    def load(self, lines: Iterable[str]) -> None:
+        """Apply commands to the running daemon."""
+        self._read_commands(lines, "--daemon", "bgpd")
+
+    def enable(self) -> None:
+        """Start the service at boot."""
+        self._run("systemctl", "enable", SERVICE)
+
+    def restart(self) -> None:
+        """Start or restart the service. Peers that support graceful restart keep the routes in the meantime."""
+        self._run("systemctl", "daemon-reload")
+        self._run("systemctl", "restart", SERVICE)
+
+    def delete(self) -> None:
+        """Stop the service and delete all its files."""
+        if UNIT_FILE.exists():
+            self._run("systemctl", "disable", "--now", SERVICE)
+            UNIT_FILE.unlink()
+            self._run("systemctl", "daemon-reload")
+        for directory in (Path("/run/frr", PATH_SPACE), Path("/var/lib/frr", PATH_SPACE), DIRECTORY):
+            if directory.exists():
+                shutil.rmtree(directory)
+
+    def _show(self, subject: str) -> str:
+        return self._run("vtysh", "--pathspace", PATH_SPACE, "--daemon", "bgpd", "--command", f"show {subject}")
+
+    def _read_commands(self, lines: Iterable[str], *options: str) -> None:
+        """Pass commands to vtysh in a private file, because other users can read a command line."""
+        with tempfile.TemporaryDirectory(dir="/run") as directory:
+            Path(directory, "vtysh.conf").touch()
+            path = Path(directory, "commands")
+            path.write_text("".join(f"{line}\n" for line in lines), encoding="utf-8")
+            self._run("vtysh", "--config_dir", directory, "--vty_socket", f"/run/frr/{PATH_SPACE}", *options, "--inputfile", str(path))
+
+    def _run(self, *command: str) -> str:
+        try:
+            done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace", check=False,
+                                  timeout=self.timeout, env={**os.environ, "VTYSH_HISTFILE": os.devnull})
+        except (OSError, subprocess.TimeoutExpired) as exc:
+            raise OvnError(f"Cannot run {command[0]}: {exc}") from None
+        if done.returncode:
+            raise OvnError(f"{command[0]} exited with status {done.returncode}: {redact(done.stderr + done.stdout).strip()[:2000]}")
+        return done.stdout

@@ -1,0 +1,137 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The bgp_speaker module: bring the BGP daemon of a host and its files to the desired state."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict
+from typing import Any
+
+from ..errors import REST, HalfDone, Refused, having_done
+from ..host.links.files import read_text
+from ..reconcile.summary import Item, summary
+from .config import Config, build, changes, commands, parse, redact
+from .daemon import CONFIG_FILE, DIRECTORY, SERVICE, SETTINGS_FILE, UNIT_FILE, Daemon, find_bgpd, write_file
+from .settings import Parser, Speaker
+
+ARGUMENTS = {
+    "asn": {"type": "int"},
+    "router_id": {"type": "str"},
+    "source_addresses": {"type": "list", "elements": "str"},
+    "peers": {"type": "list", "elements": "dict", "options": {
+        "address": {"type": "str", "required": True},
+        "asn": {"type": "int", "required": True},
+        "password": {"type": "str", "no_log": True},
+        "holdtime": {"type": "int"},
+        "uplinks": {"type": "list", "elements": "str", "required": True},
+    }},
+    "bridges": {"type": "list", "elements": "dict", "options": {
+        "uplink": {"type": "str", "required": True},
+        "next_hops": {"type": "list", "elements": "str", "required": True},
+        "prefixes": {"type": "list", "elements": "str"},
+    }},
+    "routes": {"type": "dict"},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "timeout": {"type": "int", "default": 60},
+}
+RULES = {
+    "required_if": [("state", "present", ["routes"])],
+    "required_together": [("asn", "router_id", "peers")],
+    "required_by": {"source_addresses": "peers", "bridges": "peers"},
+}
+
+
+def run_bgp_speaker(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
+    """Return the result of the module."""
+    daemon = Daemon(params["timeout"])
+    if params["state"] == "absent":
+        return _remove(daemon, check_mode)
+    routes = Parser().routes(params["routes"])
+    routes_only = params["peers"] is None
+    if routes_only and not SETTINGS_FILE.exists():
+        return _result(Config(), Config())
+    speaker = _speaker(_stored_settings() if routes_only else params)
+    return _apply(daemon, speaker, build(speaker, routes), routes_only, check_mode)
+
+
+def _speaker(options: Mapping[str, Any]) -> Speaker:
+    return Parser().speaker(options, ((f"peers[{index}]", peer) for index, peer in enumerate(options["peers"])))
+
+
+def _stored_settings() -> dict[str, Any]:
+    try:
+        return json.loads(read_text(str(SETTINGS_FILE)))
+    except ValueError:
+        raise Refused(f"{SETTINGS_FILE} is corrupt. To write it again, run the site playbook on this host.") from None
+
+
+def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool, check_mode: bool) -> dict[str, Any]:
+    program = find_bgpd()
+    if program is None:
+        if check_mode:
+            return _result(Config(), desired)
+        raise Refused("FRR's bgpd is not installed. Install the package frr, or use the role overlay.ovn.bgp.")
+    files = {**daemon.files(program, desired), SETTINGS_FILE: json.dumps(asdict(speaker), indent=2) + "\n"}
+    outdated = [path for path in ([CONFIG_FILE] if routes_only else files) if read_text(str(path)) != files[path]]
+    running, enabled = daemon.state()
+    current = daemon.running_config() if running else parse(read_text(str(CONFIG_FILE)))
+    edits = list(commands(current, desired))
+    restart = not routes_only and (not running or UNIT_FILE in outdated)
+    enable = not routes_only and not enabled
+    changed = bool(edits or outdated or restart or enable)
+    if changed:
+        daemon.validate([files[CONFIG_FILE], *edits])
+    if changed and not check_mode:
+        with having_done("The BGP configuration may be partly applied."):
+            if running and edits:
+                daemon.load(edits)
+            for path in outdated:
+                write_file(path, files[path])
+            if enable:
+                daemon.enable()
+            if restart:
+                daemon.restart()
+            if running or restart:
+                _verify(daemon, desired)
+        running = running or restart
+    result = _result(current, desired, [("change", "service", f"service {SERVICE}")] if changed else [])
+    peers = (current if check_mode else desired).views if running else ()
+    return {**result, "running": running, "sessions": [daemon.session(address) for address in peers]}
+
+
+def _verify(daemon: Daemon, desired: Config) -> None:
+    """Raise HalfDone unless the daemon runs the desired configuration. At startup, bgpd skips the commands that it cannot apply."""
+    running = daemon.running_config()
+    if any(commands(running, desired)):
+        lines = sorted(set(running.text().splitlines()) ^ set(desired.text().splitlines()))
+        shown = "; ".join(redact(line.strip()) for line in lines[:5])
+        raise HalfDone(f"FRR did not apply these BGP settings: {shown}. For its log, run journalctl -u {SERVICE}.", REST)
+
+
+def _remove(daemon: Daemon, check_mode: bool) -> dict[str, Any]:
+    if not (UNIT_FILE.exists() or DIRECTORY.exists()):
+        return _result(Config(), Config())
+    running = daemon.state()[0]
+    current = daemon.running_config() if running else parse(read_text(str(CONFIG_FILE)))
+    if not check_mode:
+        if running:
+            # If the daemon only stopped, its peers would keep the routes and wait for a graceful restart.
+            daemon.load(commands(Config(views=current.views), Config()))
+        daemon.delete()
+    return _result(current, Config(), [("destroy", "service", f"service {SERVICE}")])
+
+
+def _result(current: Config, desired: Config, other_changes: Sequence[Item] = ()) -> dict[str, Any]:
+    """Return a module result. `other_changes` are reported if no peer or prefix differs."""
+    items = list(changes(current, desired)) or other_changes
+    diff = {"before_header": str(CONFIG_FILE), "after_header": str(CONFIG_FILE)}
+    return {
+        "changed": bool(items),
+        "plan": summary(items),
+        "diff": [{**diff, "before": redact(current.text()), "after": redact(desired.text())}] if items else [],
+        "running": False,
+        "sessions": [],
+    }

@@ -1,0 +1,27 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Validate the BGP settings
+  ansible.builtin.import_tasks: validate.yml
+  when: __common_optional_role is not defined
+
+- name: Read the prefixes to announce by BGP
+  ansible.builtin.import_tasks: read.yml
+
+- name: Install the FRR routing suite
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: packages
+  vars:
+    common_packages: "{{ ovn_bgp_packages }}"
+    common_start: false
+
+- name: Configure the BGP peers and announce the prefixes
+  overlay.ovn.bgp_speaker:
+    asn: "{{ __bgp_settings.asn }}"
+    router_id: "{{ __bgp_settings.router_id }}"
+    source_addresses: "{{ __bgp_settings.source_addresses }}"
+    peers: "{{ __bgp_settings.peers }}"
+    bridges: "{{ __bgp_settings.bridges }}"
+    routes: "{{ {} if __common_system_id in __bgp_evacuated else __bgp_routes }}"
+  register: __bgp_applied
