@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Make FRR available to apt
+  ansible.builtin.import_playbook: ../lab/packages.yml
+
 - name: Start the instances
   ansible.builtin.import_playbook: ../lab/prepare.yml
 

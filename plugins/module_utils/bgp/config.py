@@ -20,7 +20,8 @@ REJECT_ALL = "reject-all"
 # FRR releases differ in which of these they print, so they are not compared with the running configuration.
 VIEW_DEFAULTS = ("no bgp ebgp-requires-policy", "no bgp network import-check", "bgp graceful-restart",
                  "bgp graceful-restart preserve-fw-state")
-COMPARED = ("neighbor ", "bgp router-id ", "bgp shutdown", "aggregate-address ")
+REVERTED = ("bgp shutdown", "aggregate-address ")
+COMPARED = ("neighbor ", "bgp router-id ", *REVERTED)
 
 
 @dataclass
@@ -44,6 +45,8 @@ class Config:
 
     route_maps: dict[str, list[str]] = field(default_factory=dict)
     views: dict[str, View] = field(default_factory=dict)
+    # FRR 10.3 cannot delete a view, so the view of a removed peer stays empty until the daemon restarts.
+    empty_views: dict[str, View] = field(default_factory=dict)
 
     def text(self) -> str:
         """Return the content of a configuration file."""
@@ -90,7 +93,8 @@ def parse(text: str) -> Config:
         if header.startswith("route-map "):
             config.route_maps.setdefault(header.split()[1], []).extend([header, *body])
         elif found := re.match(r"router bgp (\d+) view (\S+)", header):
-            config.views[found[2]] = _parse_view(int(found[1]), body)
+            view = _parse_view(int(found[1]), body)
+            (config.views if view.prefixes or _session_removal(view) else config.empty_views)[found[2]] = view
     return config
 
 
@@ -107,21 +111,30 @@ def _parse_view(asn: int, lines: Iterable[str]) -> View:
 
 
 def commands(current: Config, desired: Config) -> Iterator[str]:
-    """Yield the commands that turn one configuration into another. A view is recreated only if its session settings differ."""
+    """Yield the commands that turn one configuration into another with the same local ASN. A peer whose settings differ is recreated."""
     for name, lines in sorted(desired.route_maps.items()):
         if current.route_maps.get(name) != lines:
             if name in current.route_maps:
                 yield f"no route-map {name}"
             yield from (*lines, "exit")
     for name, view in current.views.items():
-        if not view.has_session_of(desired.views.get(name)):
-            yield f"no router bgp {view.asn} view {name}"
+        if name not in desired.views:
+            yield from _view_commands(name, View(view.asn), _session_removal(view), view.prefixes)
     for name, view in desired.views.items():
-        if not view.has_session_of(current.views.get(name)):
+        old = current.views.get(name) or current.empty_views.get(name)
+        if old is None:
             yield from _view_commands(name, view, [*(("", line) for line in VIEW_DEFAULTS), *view.settings], {})
-        elif view.prefixes != current.views[name].prefixes:
-            yield from _view_commands(name, view, [], current.views[name].prefixes)
+        elif not view.has_session_of(old):
+            yield from _view_commands(name, view, [*_session_removal(old), *view.settings], old.prefixes)
+        elif view.prefixes != old.prefixes:
+            yield from _view_commands(name, view, [], old.prefixes)
     yield from (f"no route-map {name}" for name in current.route_maps if name not in desired.route_maps)
+
+
+def _session_removal(view: View) -> list[tuple[str, str]]:
+    """Return the commands that delete the neighbors of a view and revert manually added settings."""
+    neighbors = [("", f"no neighbor {line.split()[1]}") for _family_name, line in view.settings if " remote-as " in line]
+    return neighbors + [(family, f"no {line}") for family, line in view.settings if line.startswith(REVERTED)]
 
 
 def _view_commands(name: str, view: View, settings: list[tuple[str, str]], announced: Mapping[str, str]) -> Iterator[str]:

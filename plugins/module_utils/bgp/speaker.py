@@ -78,8 +78,10 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
     outdated = [path for path in ([CONFIG_FILE] if routes_only else files) if read_text(str(path)) != files[path]]
     running, enabled = daemon.state()
     current = daemon.running_config() if running else parse(read_text(str(CONFIG_FILE)))
-    edits = list(commands(current, desired))
-    restart = not routes_only and (not running or UNIT_FILE in outdated)
+    # A running daemon cannot change its ASN.
+    new_asn = running and any(view.asn != speaker.asn for view in (*current.views.values(), *current.empty_views.values()))
+    edits = list(commands(current, Config(current.route_maps) if new_asn else desired))
+    restart = new_asn or not routes_only and (not running or UNIT_FILE in outdated)
     enable = not routes_only and not enabled
     changed = bool(edits or outdated or restart or enable)
     if changed:
