@@ -7,6 +7,7 @@ action_groups:
   ovn:
     - metadata:
         extend_group: [northbound, southbound, open_vswitch, central, pki]
+    - bgp_speaker
     - interconnect_daemon
     - interconnect_database
     - interconnect_database_info
@@ -21,6 +22,7 @@ action_groups:
     - acl
     - address_set
     - bfd
+    - bgp_info
     - chassis_membership
     - chassis_membership_info
     - chassis_removal
@@ -106,6 +108,7 @@ plugin_routing:
     acl: {action_plugin: overlay.ovn.northbound}
     address_set: {action_plugin: overlay.ovn.northbound}
     bfd: {action_plugin: overlay.ovn.northbound}
+    bgp_info: {action_plugin: overlay.ovn.northbound}
     chassis_membership: {action_plugin: overlay.ovn.northbound}
     chassis_membership_info: {action_plugin: overlay.ovn.northbound}
     chassis_removal: {action_plugin: overlay.ovn.northbound}

@@ -51,3 +51,10 @@
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: rebuild
+
+    - name: Update the prefixes that the gateway hosts announce by BGP
+      ansible.builtin.include_role:
+        name: overlay.ovn.bgp
+        tasks_from: refresh
+      when: __common_bgp_hosts | length > 0 and not ansible_check_mode
+      run_once: true

@@ -74,6 +74,13 @@
         name: overlay.ovn.network
         tasks_from: evacuate
 
+    - name: Update the prefixes that the gateway hosts announce by BGP
+      ansible.builtin.include_role:
+        name: overlay.ovn.bgp
+        tasks_from: refresh
+      when: __common_bgp_hosts | length > 0
+      run_once: true
+
 - name: Detach NICs and stop ovn-controller if requested
   hosts: ovn_chosen
   gather_facts: false

@@ -56,7 +56,17 @@
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
 
-    - name: Create and attach instance NICs
-      ansible.builtin.import_role:
-        name: overlay.ovn.instance_nic
-        rolespec_validate: false
+    - name: Apply the NICs and update BGP
+      block:
+        - name: Create and attach instance NICs
+          ansible.builtin.import_role:
+            name: overlay.ovn.instance_nic
+            rolespec_validate: false
+      # The database has changed even if a NIC could not be attached.
+      always:
+        - name: Update the prefixes that the gateway hosts announce by BGP
+          ansible.builtin.include_role:
+            name: overlay.ovn.bgp
+            tasks_from: refresh
+          when: __common_bgp_hosts | length > 0
+          run_once: true

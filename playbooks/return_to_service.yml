@@ -60,5 +60,17 @@
     __common_origin: "{{ ovn_origin | default('inventory', true) }}"
   hosts: ovn_chosen
   gather_facts: false
-  roles:
-    - role: overlay.ovn.instance_nic
+  tasks:
+    - name: Apply the NICs and update BGP
+      block:
+        - name: Create and attach instance NICs
+          ansible.builtin.import_role:
+            name: overlay.ovn.instance_nic
+      # The host is a gateway again even if a NIC could not be attached.
+      always:
+        - name: Update the prefixes that the gateway hosts announce by BGP
+          ansible.builtin.include_role:
+            name: overlay.ovn.bgp
+            tasks_from: refresh
+          when: __common_bgp_hosts | length > 0
+          run_once: true

@@ -25,3 +25,10 @@
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: undo
+
+    - name: Update the prefixes that the gateway hosts announce by BGP
+      ansible.builtin.include_role:
+        name: overlay.ovn.bgp
+        tasks_from: refresh
+      when: __common_bgp_hosts | length > 0 and not __network_undo_shown
+      run_once: true

@@ -211,6 +211,11 @@ options:
         one transaction.
     type: bool
     default: false
+  return_bgp_routes:
+    description:
+      - Whether to return the prefixes that BGP should announce after this task, in RV(bgp_routes). The task then reads all networks.
+    type: bool
+    default: false
   graph:
     description:
       - The format in which to return a diagram of the networks after the change. The diagram highlights added, changed and deleted objects.
@@ -386,6 +391,11 @@ orphans:
       description: The chassis that the NIC is assigned to.
       returned: for NICs with C(requested_chassis)
       type: str
+bgp_routes:
+  description: The next hop of each BGP prefix by uplink, as M(overlay.ovn.bgp_info) returns it. Check mode returns the same value.
+  returned: when O(return_bgp_routes=true)
+  type: dict
+  sample: {"UPLINK": {"10.10.1.0/24": "198.18.1.100"}}
 backup_file:
   description: The path of the backup file with which you can roll back this change.
   returned: when O(backup=true) and the task wrote a change

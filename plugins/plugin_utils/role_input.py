@@ -23,6 +23,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, I
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
 from ansible_collections.overlay.ovn.plugins.module_utils.normalize import Normalizer, Spec
 
+from .bgp_keys import without_bgp
+
 ROOT = Path(__file__).parents[2]
 PREFIX = "ovn_"
 # The role whose argument specification describes the items of each list. The other lists take the options of their modules.
@@ -68,6 +70,8 @@ def resource_list(value: Any, variable: str) -> tuple[list[Any], list[Fault]]:
     """Return the canonical form of a resource list such as ovn_networks, and its validation errors."""
     if value is None or value in ("", []):
         return [], []
+    if variable == "ovn_uplinks" and isinstance(value, list):
+        value = [without_bgp(uplink) for uplink in value]
     normalizer = Normalizer()
     option = {"type": "list", "elements": "dict", "options": _item_options(variable)}
     try:

@@ -13,6 +13,7 @@ GONE = "[blanked]"
 _BEGIN, _END = (rf"-----{word} [A-Z0-9 ]*PRIVATE KEY[A-Z ]*-----" for word in ("BEGIN", "END"))
 KEY = re.compile(rf"{_BEGIN}.*?(?:{_END}|\Z)", re.DOTALL)
 REST_OF_KEY = re.compile(rf"\A.*{_END}", re.DOTALL)
+BGP_PASSWORD = re.compile(r"\bneighbor \S+ password .*")
 URL = re.compile(r"(?<=://)[^\s\"']+(?=@)")
 
 # Substrings that identify the name of a secret. Names that contain "key" are only candidates.
@@ -40,7 +41,7 @@ NUMBER = re.compile(r"(?:flow|0x[0-9a-f]{1,16}|\d[\d.]{0,14})(?!\w)")
 def blank(text: str) -> tuple[str, list[str]]:
     """Return the redacted text and the names of the secrets that were removed."""
     found: list[str] = []
-    for pattern, name in ((KEY, "private key"), (REST_OF_KEY, "private key"), (URL, "credentials in a URL")):
+    for pattern, name in ((KEY, "private key"), (REST_OF_KEY, "private key"), (URL, "credentials in a URL"), (BGP_PASSWORD, "BGP password")):
         text, count = pattern.subn(GONE, text)
         found += [name] * count
     return "\n".join(_line(line, found) for line in text.split("\n")), found

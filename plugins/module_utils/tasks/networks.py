@@ -12,6 +12,7 @@ from ..apply import TaskOptions
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
 from ..model.purge import PURGE, read_purge_limits
+from ..network.document.announcements import announcements
 from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compiled, DocumentChange, Entry
 from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
@@ -44,6 +45,7 @@ ARGUMENTS = merge(
         }},
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
+        "return_bgp_routes": {"type": "bool", "default": False},
         "graph": {"type": "str", "choices": list(FORMATS)},
     },
     backup.ARGUMENTS,
@@ -67,13 +69,15 @@ def run_networks(params: dict, check_mode: bool) -> dict:
         if is_wanted(params):
             kept.update(way_back(params, compiled.back()))
 
-    run = partial(run_change, change=_change(params), adopt=params["adopt"])
+    run = partial(run_change, change=_change(params), adopt=params["adopt"], whole=bool(params.get("return_bgp_routes")))
     options = TaskOptions.of(params, check_mode)
     foreseen = {}
     if params["expectations"] or params["graph"]:
         foreseen = rehearsed(options, lambda copies: run(copies)[0], params["expectations"] or [], params["unmet"], params["graph"])
     result, compiled = run(options, landed=landed)
     warnings = [*result.get("warnings", ()), *foreseen.get("warnings", ())]
+    if params.get("return_bgp_routes"):
+        result["bgp_routes"] = announcements(compiled.document)
     if params["prune"] is not None:
         result["orphans"] = [orphan.result() for orphan in compiled.orphans]
     return {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),

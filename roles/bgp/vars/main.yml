@@ -13,6 +13,6 @@ __bgp_host:
   parents: "{{ ovn_uplink_parents | default({}) }}"
   gateway_parents: "{{ __common_gateway_hosts | map('extract', hostvars) | map(attribute='ovn_uplink_parents', default={}) | list }}"
 
-# In check mode, the network role predicts the routes, because its changes are not in the database.
-__bgp_routes: "{{ __network_made.bgp_routes | default(__bgp_database.routes) | default({}) }}"
+# In check mode, the network and instance_nic roles predict the routes, because their changes are not in the database.
+__bgp_routes: "{{ __network_made.bgp_routes | default(__instance_nic_made.bgp_routes) | default(__bgp_database.routes) | default({}) }}"
 __bgp_evacuated: "{{ __bgp_database.evacuated | default([]) }}"

@@ -40,6 +40,12 @@ for log in "$ovn"/ovn-northd.log "$ovn"/ovn-controller.log "$ovn"/ovn-ic.log "$o
     [ ! -e "$log" ] || file "$(basename "$log")" "the end of $log" tail -n 3000 "$log"
 done
 
+if [ -d /etc/frr/overlay-ovn ]; then
+    file bgp.txt "BGP sessions, configuration and journal entries, without passwords" sh -c '
+        { VTYSH_HISTFILE=/dev/null vtysh -N overlay-ovn -c "show bgp view all summary" -c "show running-config"
+          journalctl --no-pager --output=short-iso --lines=1000 --unit=overlay-ovn-bgp; } 2>&1 | sed "s/ password .*/ password hidden/"'
+fi
+
 [ "$1" = central ] || exit 0
 run=/var/run/ovn
 northbound=${OVN_NB_DB:-unix:$run/ovnnb_db.sock} southbound=${OVN_SB_DB:-unix:$run/ovnsb_db.sock}

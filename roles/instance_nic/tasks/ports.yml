@@ -3,6 +3,7 @@
 ---
 - name: Create, update or delete the logical switch ports of the NICs
   overlay.ovn.networks:
+    return_bgp_routes: "{{ ansible_check_mode and lookup('ansible.builtin.vars', '__common_bgp_hosts') | length > 0 }}"
     network_nics: "{{ __common_nic_entries | overlay.ovn._with_extra_origin('network_nics', ovn_extra | default(none)) }}"
     origin: "{{ __common_origin | default(omit) }}"
     state: "{{ ovn_state | default(omit) }}"

@@ -35,6 +35,8 @@
     adopt: "{{ __common_base_names | length > 0 }}"
     expectations: "{{ ovn_expectations if __network_rehearsed else omit }}"
     graph: "{{ __common_graph_formats[ovn_plan_graph | splitext | last] | default('html') if __network_drawn else omit }}"
+    return_bgp_routes: >-
+      {{ ansible_check_mode and not __network_judging and lookup('ansible.builtin.vars', '__common_bgp_hosts') | length > 0 }}
     backup: "{{ __common_backup and not __network_judging }}"
     backup_dir: "{{ __common_undo_dir }}"
     backup_keep: "{{ __common_undo_keep }}"

@@ -279,6 +279,46 @@ argument_specs:
               - Networks use the untagged VLAN. To use a tagged VLAN, create a C(localnet) port with that tag.
             type: list
             elements: str
+          bgp_peers:
+            description:
+              - The routers to which the gateway hosts announce the networks of this uplink by BGP. Requires C(ovn_bgp_asn), see the
+                P(overlay.ovn.bgp#role) role.
+              - LXD's keys C(bgp.peers.NAME.address) and so on are also accepted. BGP options are not stored in the northbound database.
+            type: list
+            elements: dict
+            options:
+              name:
+                description:
+                  - An optional label for the BGP peer in the inventory.
+                type: str
+              address:
+                description:
+                  - The IPv4 or IPv6 address of the BGP peer. One session carries the prefixes of both IP versions.
+                type: str
+                required: true
+              asn:
+                description:
+                  - The autonomous system number (ASN) of the BGP peer, from 1 to 4294967294.
+                type: int
+                required: true
+              password:
+                description:
+                  - The TCP MD5 password of the BGP session, with at most 80 printable ASCII characters and no spaces.
+                type: str
+              holdtime:
+                description:
+                  - The hold time of the BGP session in seconds, from 9 to 65535. The default is 180.
+                type: int
+          bgp_ipv4_nexthop:
+            description:
+              - The next hop that BGP announces for all IPv4 prefixes of this uplink. The default is the uplink address of each network's
+                router or, for a managed bridge, an address of the gateway host.
+            type: str
+          bgp_ipv6_nexthop:
+            description:
+              - The next hop that BGP announces for all IPv6 prefixes of this uplink. The default is the uplink address of each network's
+                router or, for a managed bridge, an address of the gateway host.
+            type: str
       ovn_uplink_parents:
         description:
           - Selects the interface that connects this host to each uplink. Set it for hosts whose interface differs from the one in

@@ -32,13 +32,15 @@ NARROW_ATTEMPTS = 3
 @uncollected
 def run_change(
     options: TaskOptions, change: DocumentChange, *, adopt: bool = False, landed: Callable[[Compiled], None] = lambda compiled: None,
+    whole: bool = False,
 ) -> tuple[dict, Compiled]:
     """Apply a change in one transaction, and return the task's result and the compiled state. C(landed) is called if a change was written.
+    With C(whole), the compiled state contains all resources instead of only the affected ones.
 
     Raises InvalidInput when it is at fault, as far as that can be told where no database can be reached, and Unreachable then.
     """
     try:
-        result, last = _apply(options, change, adopt)
+        result, last = _apply(options, change, adopt, whole)
     except Unreachable:
         judge_alone(change)
         raise
@@ -60,12 +62,12 @@ def _doubts(last: Compiled) -> list[str]:
     return [*map(damage, document.observed.unread), *chain.from_iterable(gateways)]
 
 
-def _apply(options: TaskOptions, change: DocumentChange, adopt: bool) -> tuple[dict, Compiled]:
+def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: bool) -> tuple[dict, Compiled]:
     seen: dict[str, Compiled] = {}
     attempts = count(1)
 
     def program(database: Database):
-        seen["last"] = compiled(database, change, adopt, whole=next(attempts) > NARROW_ATTEMPTS)
+        seen["last"] = compiled(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
         if change.prune and (occupied := occupied_networks(database, seen["last"])):
             seen["last"] = compiled(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
         return seen["last"].want

@@ -5,6 +5,7 @@
 __common_central_hosts: "{{ groups[ovn_central_group] | default([]) }}"
 __common_chassis_hosts: "{{ groups[ovn_chassis_group] | default([]) }}"
 __common_gateway_hosts: "{{ groups[ovn_gateways_group] | default([], true) or __common_chassis_hosts }}"
+__common_bgp_hosts: "{{ hostvars | overlay.ovn._bgp_hosts(__common_gateway_hosts) }}"
 __common_interconnect_gateways: >-
   {{ groups[ovn_interconnect_gateways_group | default('ovn_interconnect_gateways')] | default([], true) or __common_gateway_hosts }}
 
