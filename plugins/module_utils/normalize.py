@@ -119,6 +119,10 @@ class Normalizer:
             except (TypeError, ValueError, OverflowError):
                 self._error(path, f"must be {expected}, got {_describe(value)}.")
                 return value
+        if kind == "dict" and name == "uplinks" and _has_bgp_peers(value):
+            # Rejected here, before Ansible logs the module's arguments and the passwords in them.
+            self._error(path_to(path, "bgp_peers"), "modules do not accept BGP peers. Set them in ovn_uplinks for the role overlay.ovn.bgp.")
+            return value
         if kind == "dict" and "options" in option:
             return self.options(option["options"], value, path, resource)
         if isinstance(value, (dict, list)):
@@ -250,6 +254,11 @@ def _group_tunnel_keys(items: list[tuple[str, Any]]) -> list[tuple[str, Any]]:
 def _is_resource(spec: Spec) -> bool:
     """Return whether a specification describes an LXD-style resource. Only these have LXD's user dictionary."""
     return "user" in spec and spec["user"].get("type") == "dict"
+
+
+def _has_bgp_peers(uplink: Mapping[str, Any]) -> bool:
+    config = uplink.get("config")
+    return any(fold(key).startswith("bgp_peer") for key in (*uplink, *(config if isinstance(config, dict) else ())))
 
 
 def _is_unset(name: str, option: Spec, value: Any, resource: bool) -> bool:

@@ -17,6 +17,7 @@ from ansible.module_utils.parsing.convert_bool import BOOLEANS_FALSE
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
 
+from .bgp_keys import is_speaker
 from .survey import HostVars
 
 
@@ -57,6 +58,7 @@ class OptionalRole:
 
 
 OPTIONAL_ROLES: dict[str, OptionalRole] = {
+    "bgp": OptionalRole(lambda host: is_speaker(host.variables), tags=("uplinks", "networks", "nics"), while_evacuated=True),
 }
 
 
