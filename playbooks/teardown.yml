@@ -57,6 +57,12 @@
       vars:
         common_keep_central: "{{ not ovn_teardown_central | default(false) | bool }}"
 
+    - name: Disconnect from other sites even though the central services are kept
+      ansible.builtin.include_role:
+        name: overlay.ovn.interconnect
+        tasks_from: absent
+      when: "'interconnect' in __common_recorded.optional_roles and not ovn_teardown_central | default(false) | bool"
+
 - name: Delete instance NICs, networks and uplinks
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false

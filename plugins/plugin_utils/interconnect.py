@@ -51,9 +51,6 @@ class DatabaseHosts:
 
     def faults(self) -> Iterator[Fault]:
         """Yield the conditions under which the hosts cannot form one cluster without losing data."""
-        if self.unreachable and not any(each.members for each in self.clusters):
-            yield Fault(GROUP, f"cannot reach {first_few(self.unreachable)}. Run the playbook again when the database hosts are reachable, "
-                               "or skip interconnection with --skip-tags ovn_interconnect.")
         yield from (Fault(GROUP, f"{each.name}: {text}") for each in self.clusters for text in _cluster_problems(each))
 
 
@@ -106,6 +103,9 @@ def plan_databases(hosts: DatabaseHosts, request: Request) -> dict[str, Any]:
     names = sorted(name for name, pem in registered.items() if own.intersection(certificates(pem)))
     if not request.site:
         return {"calls": _removal_calls(hosts, names, request)}
+    # Not part of validate_inventory(): a site that is cut off from the others must still be able to change its own networks.
+    if hosts.unreachable and not any(each.members for each in hosts.clusters):
+        raise InvalidInput([Fault(GROUP, f"cannot reach {first_few(hosts.unreachable)}. Run the playbook again when the database hosts are reachable.")])
     _require([*hosts.faults(), *_trust_faults(request, registered, names, own)])
     changes = {**request.other_sites, request.site: "".join(certificates(*request.ca_certs))}
     members = {address: hosts.states[host]["ca_cert"] if host in hosts.states else hosts.merged("members").get(address, "")

@@ -58,6 +58,8 @@ class OptionalRole:
 
 
 OPTIONAL_ROLES: dict[str, OptionalRole] = {
+    "interconnect": OptionalRole(lambda host: host.is_in("ovn_central") and bool(host.get("ovn_interconnect_site")), tags=("networks",),
+                                 while_evacuated=True, central=True),
     "bgp": OptionalRole(lambda host: is_speaker(host.variables), tags=("uplinks", "networks", "nics"), while_evacuated=True),
 }
 

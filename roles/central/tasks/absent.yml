@@ -11,6 +11,11 @@
     path: /etc/systemd/system/ovn-central.service
   register: __central_unit
 
+- name: Stop the interconnection daemon ovn-ic
+  overlay.ovn.interconnect_daemon:
+    state: absent
+  when: ovn_interconnect_site | default('', true) | string | length > 0
+
 - name: Stop the central services
   ansible.builtin.systemd_service:
     name: "{{ item.name }}.service"

@@ -3,7 +3,9 @@
 ---
 - name: Remove the site from the interconnection
   ansible.builtin.include_tasks: leave.yml
-  when: __interconnect_leaving
+  when: inventory_hostname in __common_central_hosts
+  vars:
+    __interconnect_leaving: true
 
 - name: Stop ovn-ic on a host that is no longer a central host
   overlay.ovn.interconnect_daemon:

@@ -5,7 +5,7 @@ __interconnect_site: "{{ ovn_interconnect_site | default('', true) | string }}"
 __interconnect_hosts: "{{ groups[ovn_interconnect_group | default('ovn_interconnect')] | default([]) }}"
 __interconnect_reachable: "{{ __interconnect_databases.results | selectattr('databases', 'defined') }}"
 __interconnect_folder: /etc/overlay-ovn/interconnect
-__interconnect_leaving: "{{ not __interconnect_site or ovn_state | default('present') == 'absent' }}"
+__interconnect_leaving: false
 __interconnect_credentials: "{{ __common_admin_credentials if __common_tls else {} }}"
 __interconnect_external: ["{{ ovn_interconnect_northbound_connection }}", "{{ ovn_interconnect_southbound_connection }}"]
 __interconnect_endpoints: "{{ __interconnect_plan.endpoints | default([]) if __interconnect_hosts else __interconnect_external }}"

@@ -12,6 +12,9 @@
     __chassis_bonds: {}
     __chassis_patches: {}
     __chassis_managers: {}
+    __interconnect_servers: {}
+    __interconnect_daemon: {}
+    __interconnect_applied: {}
     __uplink_left: {}
     __instance_nic_made: {}
     __instance_nic_rebound: {}
