@@ -40,6 +40,16 @@
         name: overlay.ovn.pki
         tasks_from: rotate
 
+# Before the database servers restart, because Incus would try to reconnect with its previous certificate.
+- name: Load the new certificates into LXD and Incus
+  hosts: *certified
+  gather_facts: false
+  tasks:
+    - name: Update the connection from LXD or Incus to OVN
+      ansible.builtin.include_role:
+        name: overlay.ovn.lxd
+      when: inventory_hostname in groups[ovn_lxd_group | default('ovn_lxd')] | default([])
+
 # A server never forgets an authority that it has trusted.
 - name: Restart central services after a CA rotation
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

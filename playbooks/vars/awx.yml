@@ -254,6 +254,20 @@ ovn_awx_job_templates:
         type: text
         min: 1
         required: true
+  - playbook: import_lxd
+    description: Convert the networks of LXD or Incus to inventory variables
+    survey:
+      - variable: ovn_lxd_import_dir
+        question_name: Output directory for the imported variables
+        question_description: *file
+        type: text
+        min: 1
+        required: true
+      - variable: ovn_hosts
+        question_name: LXD or Incus hosts to read
+        question_description: One standalone host, or all members of one cluster. Leave empty to read the group ovn_lxd.
+        type: textarea
+        required: false
   - playbook: support
     description: Collect a redacted support bundle
     survey:

@@ -15,6 +15,8 @@
     __interconnect_servers: {}
     __interconnect_daemon: {}
     __interconnect_applied: {}
+    __lxd_connected: {}
+    __lxd_disconnected: {}
     __uplink_left: {}
     __instance_nic_made: {}
     __instance_nic_rebound: {}

@@ -1,0 +1,41 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+DOCUMENTATION:
+  name: _lxd_import
+  short_description: Convert the configuration of LXD or Incus to inventory variables (internal)
+  version_added: 0.1.0
+  description:
+    - This filter is internal to the roles of this collection and may change without notice.
+  author:
+    - overlay.ovn contributors (@overlay-ovn)
+  positional: hosts, chassis, managed_bridges
+  options:
+    _input:
+      description: The variables of all hosts, C(hostvars).
+      type: dict
+      required: true
+    hosts:
+      description: The hosts that have a result of M(overlay.ovn.lxd_info) in the variable C(__lxd_info).
+      type: list
+      elements: str
+      required: true
+    chassis:
+      description: All chassis hosts of the inventory.
+      type: list
+      elements: str
+      required: true
+    managed_bridges:
+      description: Whether to import bridge uplinks as bridges that the collection creates.
+      type: bool
+      default: false
+
+EXAMPLES: |
+  - name: Convert the configuration of LXD or Incus
+    ansible.builtin.set_fact:
+      imported: "{{ hostvars | overlay.ovn._lxd_import(groups.ovn_lxd, groups.ovn_chassis) }}"
+
+RETURN:
+  _value:
+    description: The contents of the output C(files) by name, the C(unmapped) keys and the lines of the C(report), or only an C(error).
+    type: dict

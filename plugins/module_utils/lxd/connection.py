@@ -1,0 +1,202 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The lxd_connection module: connect an LXD or Incus daemon to the OVN northbound database."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+from ..errors import Fault, InvalidInput, Refused, first_few, having_done
+from ..ovsdb.endpoint import parse_endpoints
+from .client import Client, Json, existing_sockets, feature_project, find_socket, identity
+
+ARGUMENTS = {
+    "socket": {"type": "path"},
+    "nb_connection": {"type": "list", "elements": "str"},
+    "integration_bridge": {"type": "str", "default": "br-int"},
+    "certificate_dir": {"type": "path"},
+    "restart": {"type": "bool", "default": True},
+    "force": {"type": "bool", "default": False},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "timeout": {"type": "int", "default": 360},
+}
+RULES = {"required_if": [("state", "present", ["nb_connection"])]}
+CONNECTION, BRIDGE = "network.ovn.northbound_connection", "network.ovn.integration_bridge"
+# These keys take precedence over the files.
+INLINE_TLS = ("network.ovn.ca_cert", "network.ovn.client_cert", "network.ovn.client_key")
+OVN_DIR = Path("/etc/ovn")
+LINKS = {"cert_host": "cert.pem", "key_host": "key.pem", "ovn-central.crt": "authority.pem"}
+# Stores the original values of the keys, the links that were created, and a digest of the settings that Incus has loaded.
+RECORD = Path("/etc/overlay-ovn/lxd.json")
+FORCE = "set force (ovn_lxd_force in playbooks) to true"
+
+
+@dataclass(frozen=True)
+class Settings:
+    """Server configuration keys and the targets of the links in /etc/ovn. An empty string means unset."""
+
+    config: dict[str, str]
+    links: dict[str, str]
+
+    def as_diff(self) -> dict[str, str]:
+        return {key: value for key, value in (self.config | {str(OVN_DIR / name): to for name, to in self.links.items()}).items() if value}
+
+    def digest(self) -> str:
+        """Return a digest of everything that Incus reads only once per start."""
+        files = [OVN_DIR / (self.links.get(name) or name) for name in LINKS]
+        contents = b"".join(file.read_bytes() for file in files if file.exists())
+        return hashlib.sha256(self.config[CONNECTION].encode() + contents).hexdigest()
+
+
+def run_lxd_connection(params: Json, check_mode: bool) -> Json:
+    """Run the module and return its result."""
+    record = json.loads(RECORD.read_text(encoding="utf-8")) if RECORD.exists() else {}
+    return (_connect if params["state"] == "present" else _disconnect)(params, record, check_mode)
+
+
+def _connect(params: Json, record: Json, check_mode: bool) -> Json:
+    wanted = _wanted(params, record)
+    client = Client(find_socket(params["socket"]), params["timeout"])
+    server = client.get()
+    current = _current(server["config"], wanted.links)
+    faults = _tls_faults(server["config"], current, wanted, record)
+    if not params["force"]:
+        faults += _other_database_faults(client, current, wanted, record)
+    if faults:
+        raise InvalidInput(faults)
+    digest = wanted.digest()
+    stale = identity(server)["product"] == "incus" and (record.get("loaded") != digest or current.config[CONNECTION] != wanted.config[CONNECTION])
+    result = {**_result(current, wanted, stale, params["restart"]), "server": identity(server)}
+    if check_mode or record and not (stale or result["changed"]):
+        return result
+    record = {"original": current.config, **record, "socket": client.path, "links": record.get("links", {}) | wanted.links, "loaded": None}
+    _save(record)
+    with having_done("The daemon's OVN settings may be incomplete."):
+        _write_links(current, wanted)
+        _write_config(client, current, wanted)
+        if result["restarted"]:
+            _restart_incus(params["timeout"])
+    _save({**record, "loaded": digest, "connection": wanted.config[CONNECTION]})
+    return result
+
+
+def _disconnect(params: Json, record: Json, check_mode: bool) -> Json:
+    if not record:
+        return {"changed": False, "restarted": False}
+    client = Client(params["socket"] or record["socket"], params["timeout"])
+    server = client.get() if existing_sockets(client.path) else None
+    if server and not params["force"] and (networks := _ovn_networks(client)):
+        raise InvalidInput([Fault("state", (
+            f"LXD or Incus still has the OVN networks {first_few(networks)}, and could no longer start instances on them. "
+            f"Delete the networks in LXD or Incus first, or {FORCE}."
+        ))])
+    links = _own_links(record)
+    current = _current(server["config"] if server else {}, links)
+    # The keys apply to a whole cluster, whose other members may still need them.
+    wanted = Settings(record["original"] if server and not identity(server)["clustered"] else current.config, links)
+    result = {**_result(current, wanted, bool(server and identity(server)["product"] == "incus"), params["restart"]), "changed": True}
+    if not check_mode:
+        with having_done("The daemon's OVN settings may be partly removed."):
+            _write_config(client, current, wanted)
+            _write_links(current, wanted)
+            if result["restarted"]:
+                _restart_incus(params["timeout"])
+        RECORD.unlink()
+    return result
+
+
+def _wanted(params: Json, record: Json) -> Settings:
+    endpoints = ",".join(map(str, parse_endpoints(params["nb_connection"], "nb_connection")))
+    # The daemons do not store a key that has its default value.
+    config = {CONNECTION: endpoints, BRIDGE: "" if params["integration_bridge"] == "br-int" else params["integration_bridge"]}
+    if not params["certificate_dir"]:
+        return Settings(config, _own_links(record))
+    # Relative links also resolve if the daemon sees /etc/ovn under another path.
+    return Settings(config, {name: os.path.relpath(Path(params["certificate_dir"], file), OVN_DIR) for name, file in LINKS.items()})
+
+
+def _current(config: Json, links: dict[str, str]) -> Settings:
+    return Settings({key: config.get(key, "") for key in (CONNECTION, BRIDGE)}, {name: _target(name) for name in links})
+
+
+def _target(name: str) -> str:
+    return os.readlink(OVN_DIR / name) if (OVN_DIR / name).is_symlink() else ""
+
+
+def _own_links(record: Json) -> dict[str, str]:
+    """Return the links that this module created and nobody has replaced, each marked for deletion."""
+    return {name: "" for name, target in record.get("links", {}).items() if target and _target(name) == target}
+
+
+def _tls_faults(config: Json, current: Settings, wanted: Settings, record: Json) -> list[Fault]:
+    """Reject certificates that the daemon already has from another source."""
+    if not any(wanted.links.values()):
+        return []
+    files = [str(OVN_DIR / name) for name, target in wanted.links.items()
+             if os.path.lexists(OVN_DIR / name) and current.links[name] != target and name not in _own_links(record)]
+    keys = [key for key in INLINE_TLS if config.get(key)]
+    return [Fault("certificate_dir", message) for found, message in (
+        (files, f"the daemon already has TLS files that the collection did not create: {', '.join(files)}. Move them to another directory."),
+        (keys, f"the server configuration ({', '.join(keys)}) would override the certificate files. Unset these keys in LXD or Incus."),
+    ) if found]
+
+
+def _other_database_faults(client: Client, current: Settings, wanted: Settings, record: Json) -> list[Fault]:
+    """Reject a switch to unrelated database servers, which would not have the daemon's networks."""
+    old, new = current.config[CONNECTION], wanted.config[CONNECTION]
+    old_servers, new_servers = ({endpoint.partition(":")[2] for endpoint in text.split(",")} for text in (old, new))
+    if old_servers & new_servers or old == record.get("connection") or not (networks := _ovn_networks(client)):
+        return []
+    return [Fault("nb_connection", (
+        f"LXD or Incus stores the OVN networks {first_few(networks)} in the database at {old or 'the local socket'}, not at {new}. "
+        f"Use the daemon's current endpoints. If both lead to the same database, {FORCE}."
+    ))]
+
+
+def _ovn_networks(client: Client) -> list[str]:
+    projects = sorted({feature_project(project, "networks") for project in client.items("projects")})
+    return [f"{project}/{each['name']}" for project in projects for each in client.items("networks", project=project) if each["type"] == "ovn"]
+
+
+def _result(current: Settings, wanted: Settings, stale: bool, restart: bool) -> Json:
+    result: Json = {"changed": current != wanted or stale, "restarted": stale and restart}
+    if result["changed"]:
+        result["diff"] = {"before": current.as_diff(), "after": wanted.as_diff() | ({"incus.service": "restarted"} if stale and restart else {})}
+    if stale and not restart:
+        result["warnings"] = ["Incus keeps its previous OVN endpoints and certificate until you run: systemctl restart incus.service"]
+    return result
+
+
+def _save(record: Json) -> None:
+    RECORD.parent.mkdir(parents=True, exist_ok=True)
+    temporary = RECORD.with_suffix(".new")
+    temporary.write_text(json.dumps(record), encoding="utf-8")
+    temporary.replace(RECORD)
+
+
+def _write_links(current: Settings, wanted: Settings) -> None:
+    for name, target in wanted.links.items():
+        if current.links[name] != target:
+            (OVN_DIR / name).unlink(missing_ok=True)
+            if target:
+                OVN_DIR.mkdir(exist_ok=True)
+                (OVN_DIR / name).symlink_to(target)
+
+
+def _write_config(client: Client, current: Settings, wanted: Settings) -> None:
+    if current.config != wanted.config:
+        client.request("PATCH", "/1.0", {"config": wanted.config})
+
+
+def _restart_incus(timeout: int) -> None:
+    """Restart only the daemon. Its instances and networks keep running."""
+    try:
+        subprocess.run(["systemctl", "restart", "incus.service"], check=True, capture_output=True, timeout=timeout)
+    except (OSError, subprocess.SubprocessError) as exc:
+        raise Refused(f"Cannot restart Incus ({exc}). Look for the cause with: journalctl -u incus.service") from exc

@@ -1,0 +1,52 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+argument_specs:
+  main:
+    short_description: Provide OVN to LXD and Incus
+    description:
+      - Links the host's client certificate into C(/etc/ovn) and sets the C(network.ovn.*) keys of a running LXD or Incus daemon.
+      - Run the role after the P(overlay.ovn.chassis#role) role. The role does not install LXD or Incus.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_lxd_group:
+        description:
+          - Name of the inventory group whose hosts run LXD or Incus. These hosts get a certificate for the northbound database.
+        type: str
+        default: ovn_lxd
+      ovn_lxd_socket: &socket
+        description:
+          - Path of the Unix socket of LXD or Incus. Set it if a host runs both, or if the socket is not in a standard location.
+        type: str
+        default: ""
+      ovn_lxd_restart:
+        description:
+          - Whether to restart the Incus daemon after its database endpoints or certificate changed. Instances keep running.
+          - With V(false), the role prints a warning, and you must restart Incus yourself. LXD needs no restart.
+        type: bool
+        default: true
+      ovn_lxd_force:
+        description:
+          - Whether to disconnect an LXD or Incus daemon that has OVN networks, or to switch it to entirely different database servers.
+        type: bool
+        default: false
+  import:
+    short_description: Convert the networks of LXD or Incus to inventory variables
+    description:
+      - Reads one standalone daemon, or all members of one cluster, and writes files on the Ansible controller. No host is changed.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_lxd_socket: *socket
+      ovn_lxd_import_dir:
+        description:
+          - Directory on the Ansible controller for the imported variables. A relative path starts at the working directory.
+        type: str
+        default: lxd-import
+      ovn_lxd_import_managed_bridges:
+        description:
+          - Whether to import bridge uplinks such as C(lxdbr0) as bridges that the collection creates, with their NAT, DHCP and DNS keys.
+          - Use V(true) only to rebuild the networks on hosts that do not have the daemon's bridge.
+        type: bool
+        default: false

@@ -1,0 +1,55 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The configuration can contain BGP passwords and zone transfer keys. no_log also hides errors, so a later task reports them.
+- name: Read the network configuration of LXD or Incus
+  overlay.ovn.lxd_info:
+    socket: "{{ ovn_lxd_socket or omit }}"
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
+    resources: "{{ inventory_hostname == ansible_play_hosts[0] }}"
+  register: __lxd_info
+  failed_when: false
+  ignore_unreachable: true
+  no_log: true
+
+- name: Convert the network configuration to inventory variables
+  ansible.builtin.set_fact:
+    __lxd_imported: >-
+      {{ hostvars | overlay.ovn._lxd_import(ansible_play_hosts, __common_chassis_hosts, ovn_lxd_import_managed_bridges | bool) }}
+  run_once: true
+  no_log: true
+
+- name: Fail if the configuration of LXD or Incus could not be read
+  ansible.builtin.fail:
+    msg: "{{ __lxd_imported.error }}"
+  when: __lxd_imported.error is defined
+  run_once: true
+
+- name: Create the import directory on the Ansible controller  # noqa: risky-file-permissions
+  ansible.builtin.file:
+    path: "{{ __lxd_import_dir }}"
+    state: directory
+  run_once: true
+  delegate_to: localhost
+  become: false
+  vars:
+    ansible_become: false  # An inventory variable would override the keyword.
+
+- name: Write the imported variables, the unmapped keys and the release scripts
+  ansible.builtin.copy:
+    content: "{{ __lxd_imported.files[item] }}"
+    dest: "{{ __lxd_import_dir }}/{{ item }}"
+    mode: "0600"
+    backup: true
+  loop: "{{ __lxd_imported.files | list }}"
+  diff: false
+  run_once: true
+  delegate_to: localhost
+  become: false
+  vars:
+    ansible_become: false
+
+- name: Show the imported resources and the keys that could not be mapped
+  ansible.builtin.debug:
+    msg: "{{ __lxd_imported.report + ['Output directory: ' ~ __lxd_import_dir] }}"
+  run_once: true

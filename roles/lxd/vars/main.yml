@@ -1,0 +1,15 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Incus reads the southbound endpoints from Open vSwitch, so only the northbound endpoints are set.
+__lxd_arguments: >-
+  {{ {
+    'socket': ovn_lxd_socket or none,
+    'nb_connection': __common_northbound,
+    'integration_bridge': ovn_integration_bridge | default(none),
+    'certificate_dir': __common_central_files if __common_tls else none,
+    'restart': ovn_lxd_restart,
+    'force': ovn_lxd_force,
+  } | overlay.ovn._without_nulls }}
+
+__lxd_import_dir: "{{ ['.' | realpath, ovn_lxd_import_dir | expanduser] | path_join }}"
