@@ -73,6 +73,44 @@ options:
       - O(state=absent) removes only the NIC. The namespace remains until the host reboots or you run C(ip netns delete).
     type: bool
     default: false
+  guest_config:
+    description:
+      - The static IP configuration of the interface inside the network namespace. Requires O(type=veth) and implies O(persistent=true).
+        M(overlay.ovn.network_nic) returns a suitable value.
+      - If this option is omitted, the configuration that an earlier task applied is removed. A namespace that was created for this option
+        is deleted with its last interface, unless a process still runs in it.
+    type: dict
+    suboptions:
+      addresses:
+        description:
+          - The IP addresses of the interface, in CIDR notation.
+        type: list
+        elements: str
+      routes:
+        description:
+          - The routes through the interface.
+        type: list
+        elements: dict
+        suboptions:
+          to:
+            description:
+              - The destination prefix of the route, such as V(0.0.0.0/0).
+            type: str
+            required: true
+          via:
+            description:
+              - The next hop of the route. If omitted, the destination is on the link.
+            type: str
+      nameservers:
+        description:
+          - The DNS servers to write to C(/etc/netns/NAME/resolv.conf).
+        type: list
+        elements: str
+      search:
+        description:
+          - The DNS search domains of the namespace.
+        type: list
+        elements: str
   guest_name:
     description:
       - The name of the interface inside the container's network namespace.

@@ -111,6 +111,15 @@ options:
       - ''
       - system
       - netdev
+  managed_bridge:
+    description:
+      - Creates O(parent) as a bridge with IP addresses, forwarding, NAT, DHCP and DNS. The value accepts the suboptions of
+        O(overlay.ovn.network#module:uplinks), except that the name, parent and type come from this task.
+      - The host needs systemd, nftables and dnsmasq. The task fails if a subnet overlaps a route of the host, and warns if a firewall
+        would drop the bridge's traffic.
+      - The bridge is deleted with the uplink, or when the uplink gets a parent that is not managed. IP forwarding is restored when the
+        last managed bridge is deleted.
+    type: dict
   migrate_address:
     description:
       - Must be V(false), because the module cannot move the host's IP addresses from the parent interface to a bridge. A physical interface
@@ -155,6 +164,15 @@ EXAMPLES = r"""
     name: UPLINK
     parent: br0
     type: native_bridge
+
+- name: Create a bridge that reaches the outside through the host's NAT
+  overlay.ovn.uplink:
+    name: UPLINK
+    parent: ovnbr0
+    managed_bridge:
+      ipv4_address: 10.173.0.1/24
+      ipv4_nat: true
+      ipv4_ovn_ranges: [10.173.0.100-10.173.0.199]
 
 - name: Remove the uplink from the host
   overlay.ovn.uplink:

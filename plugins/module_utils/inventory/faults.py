@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 
 from ..errors import Fault
+from ..host.links.names import NETNS_NAME
 from .nics import ABSENT, ETH0
 
 # How many things of one kind are named.
@@ -95,6 +96,15 @@ def _linkless(instances: list[dict], state: str | None) -> Iterable[Fault]:
     if spaceless:
         yield Fault("ovn_instances", (
             f"{_nics(spaceless)}: netns is missing. Set it to the container's network namespace, or set type: tap for a virtual machine."
+        ))
+    unconfigurable = [
+        (each, nic) for each, nic, kind in coming
+        if nic.get("configure_netns") and (kind != "veth" or "nested" in nic or "netns" in nic and not NETNS_NAME.fullmatch(nic["netns"]))
+    ]
+    if unconfigurable:
+        yield Fault("ovn_instances", (
+            f"{_nics(unconfigurable)}: configure_netns requires a NIC of type veth that is not nested, and a name such as c1 in netns. "
+            "Correct the NIC, or remove configure_netns."
         ))
     nameless = [(each, nic) for each, nic, kind in coming if kind == "link" and "host_name" not in nic]
     if nameless:

@@ -197,6 +197,7 @@ def _wanted(each: dict, made: dict) -> dict:
         "iface_id": each["lsp"],
         "type": "nested" if "nested" in nic else nic.get("type", "veth"),
         "guest_name": each["named"]["name"],
+        **({"persistent": True, "guest_config": made.get("guest_config")} if nic.get("configure_netns") else {}),
         "hwaddr": made["hwaddr"],
         "mtu": made["mtu"],
     }

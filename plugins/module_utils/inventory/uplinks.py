@@ -12,6 +12,8 @@ from .nics import ABSENT
 
 # Uplink options common to all hosts. The LXD type only concerns the gateway address; each host detects the type of its parent.
 SHARED = ("name", "parent", "vlan", "gvrp", "mtu")
+# The prefixes of the options that configure a managed bridge.
+BRIDGE_PREFIXES = ("bridge_", "dns_", "ipv4_", "ipv6_", "raw_")
 # Only a change in these tables can leave a router without the MAC address of its upstream gateway.
 ROUTING_TABLES = frozenset({
     "Logical_Router", "Logical_Router_Port", "Logical_Router_Static_Route", "Static_MAC_Binding", "HA_Chassis_Group", "HA_Chassis",
@@ -52,6 +54,8 @@ def unwired_gateways(
 def _wish(uplink: dict, here: str | Mapping) -> dict:
     bridge = {"parent": uplink["name"]} if uplink.get("type") == "bridge" else {}
     shared = {name: uplink[name] for name in SHARED if name in uplink}
+    if uplink.get("managed"):
+        shared["managed_bridge"] = {name: value for name, value in uplink.items() if name.startswith(BRIDGE_PREFIXES)}
     return {**bridge, **shared, **(here if isinstance(here, Mapping) else {"parent": here})}
 
 

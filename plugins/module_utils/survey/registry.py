@@ -32,7 +32,7 @@ def _cluster() -> dict[str, Task]:
 
 
 def _chassis() -> dict[str, Task]:
-    from ..tasks.host import bonds, bridges, chassis, managers, nics, patches, uplink
+    from ..tasks.host import bonds, bridges, chassis, managed_bridge, managers, nics, patches, uplink
 
     return {
         "ovs_ssl": Task(managers.SSL_ARGUMENTS, managers.run_ssl),
@@ -42,6 +42,7 @@ def _chassis() -> dict[str, Task]:
         "ovs_patch": Task(patches.ARGUMENTS, patches.run_patch),
         "ovs_manager": Task(managers.MANAGER_ARGUMENTS, managers.run_manager),
         "uplink": Task(uplink.ARGUMENTS, uplink.run_uplink, uplink.RULES),
+        "managed_bridges": Task(managed_bridge.CHECK_ARGUMENTS, managed_bridge.run_check),
         "nics": Task(nics.NICS_ARGUMENTS, nics.run_nics),
     }
 
@@ -51,4 +52,5 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     **dict.fromkeys(("pki_info", "pki_certificate"), _certificates),
     "cluster_info": _cluster,
     **dict.fromkeys(("ovs_ssl", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"), _chassis),
+    "managed_bridges": _chassis,
 }

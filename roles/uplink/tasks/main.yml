@@ -6,6 +6,12 @@
     msg: Open vSwitch is not installed on {{ inventory_hostname }} yet, so this run skips its uplinks.
   when: __common_host_missing
 
+- name: Prepare the gateway host for managed bridges
+  ansible.builtin.include_tasks: prepare_bridges.yml
+  when:
+    - ovn_state | default('present') == 'present'
+    - __uplink_managed | length > 0
+
 - name: Attach or detach the uplinks of the gateway host
   ansible.builtin.include_tasks: wire.yml
   when:

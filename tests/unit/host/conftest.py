@@ -17,7 +17,8 @@ import pytest
 from pyroute2 import netns
 
 from ansible_collections.overlay.ovn.plugins.module_utils import firewalld
-from ansible_collections.overlay.ovn.plugins.module_utils.host.links import boot
+from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge import systemd
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links import boot, config_files
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink import network_managers
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import (
@@ -168,6 +169,8 @@ def host(tmp_path, schema_root, namespaces, monkeypatch):
     units = tmp_path / "units"
     units.mkdir()
     monkeypatch.setattr(boot, "UNITS", str(units))
+    monkeypatch.setattr(config_files, "ETC", tmp_path / "etc")
+    monkeypatch.setattr(systemd, "SYSTEMCTL", "true")
     monkeypatch.setattr(network_managers, "RUN", tmp_path / "run")
     monkeypatch.setattr(firewalld, "RUN_DIRECTORY", tmp_path / "run" / "firewalld")
     with ExitStack() as stack:

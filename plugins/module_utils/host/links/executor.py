@@ -65,6 +65,8 @@ class Executor:
     def perform(self, action) -> None:
         if type(action) in OTHERS:
             OTHERS[type(action)](action)
+        elif hasattr(action, "perform"):
+            action.perform(self._links(getattr(action, "netns", None)))
         else:
             netns = action.netns if isinstance(action, SetLink) else None
             VERBS[type(action)](self._links(netns), action)

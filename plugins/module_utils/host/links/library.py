@@ -14,7 +14,7 @@ from ...errors import MissingLibrary
 
 # From linux/netlink.h and linux/rtnetlink.h.
 NLM_F_REQUEST, NLM_F_ACK = 1, 4
-RTM_DELLINK, RTM_GETNSID = 17, 90
+RTM_DELLINK, RTM_DELADDR, RTM_DELROUTE, RTM_GETNSID = 17, 21, 25, 90
 
 
 def pyroute2() -> Any:
@@ -44,9 +44,14 @@ def netns_id(socket: Any, descriptor: int) -> int | None:
 
 
 def delete_link(socket: Any, index: int) -> None:
-    """Delete an interface.
+    """Delete an interface."""
+    socket.link(delete_command(socket, RTM_DELLINK), index=index)
 
-    pyroute2 0.6 sets NLM_F_EXCL on this request, which newer kernels interpret as NLM_F_BULK and reject.
+
+def delete_command(socket: Any, message_type: int) -> str | tuple[int, int]:
+    """Return the pyroute2 command for a deletion.
+
+    pyroute2 0.6 sets NLM_F_EXCL on such requests, which newer kernels interpret as NLM_F_BULK and reject.
     """
     explicit_flags = type(socket).__module__.startswith("pr2modules.")
-    socket.link((RTM_DELLINK, NLM_F_REQUEST | NLM_F_ACK) if explicit_flags else "del", index=index)
+    return (message_type, NLM_F_REQUEST | NLM_F_ACK) if explicit_flags else "del"

@@ -11,6 +11,7 @@ import os
 import time
 from dataclasses import dataclass
 from functools import partial
+from typing import Any
 
 from ...errors import OvnError
 from .actions import (
@@ -120,6 +121,11 @@ class Links:
 
     def __exit__(self, *unused) -> None:
         self._socket.close()
+
+    @property
+    def socket(self) -> Any:
+        """The pyroute2 socket of this namespace."""
+        return self._socket
 
     def get(self, name: str) -> Link | None:
         """The link of that name."""

@@ -23,6 +23,8 @@ LONGEST_OWNER, LONGEST_WORD = 60, 150
 # How the highest Ethernet addresses begin that are one machine's, and nobody's to sell. Those of libvirt's TAPs and LXC's pairs begin with
 # fe too.
 HIGHEST = "fe:ff"
+# The name of a network namespace. Digits alone would be a process ID.
+NETNS_NAME = re.compile(r"(?!\d+$)[A-Za-z0-9_][A-Za-z0-9_.-]*")
 # What links of NICs are called by default.
 NIC_LINK = re.compile(r"ovn[0-9a-f]{12}")
 

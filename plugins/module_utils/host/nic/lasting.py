@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
+from ..links.actions import Netns
 from ..links.boot import has_unit
 from ..links.links import Link, Links, named_netns
 from .spec import unit_name
@@ -24,6 +25,11 @@ def joined_links(links: Links, known: Iterable[Link], wanted: Collection[str]) -
     used = set(_identities(Path("/proc").glob("[0-9]*/ns/net")))
     spaces = {links.space_of(named_netns(path.name)) for path in NAMED.iterdir() if used.intersection(_identities([path]))}
     return frozenset(link.name for link in lasting if link.peer_space in spaces - {None})
+
+
+def has_processes(netns: Netns) -> bool:
+    """Return whether a process runs in a namespace."""
+    return Path(netns.path).stat().st_ino in _identities(Path("/proc").glob("[0-9]*/ns/net"))
 
 
 def _identities(paths: Iterable[Path]) -> Iterator[int]:

@@ -7,21 +7,19 @@ from __future__ import annotations
 
 import grp
 import pwd
-import re
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from ...errors import Fault, InvalidInput
 from ...model.values import unicast_mac
 from ..links.boot import Unit
-from ..links.names import link_faults, nic_alias, nic_link, short
+from ..links.names import NETNS_NAME, link_faults, nic_alias, nic_link, short
+from .guest_spec import GUEST_CONFIG, GuestConfig, read_guest_config
 
 VETH, TAP, NESTED, REPRESENTOR, LINK = "veth", "tap", "nested", "representor", "link"
 MTUS = range(68, 65536)
 # The kernel has no larger TAP: a frame with its header has 65535 bytes.
 TAP_MTUS = range(68, 65522)
-# What digits alone mean is a process.
-NETNS_NAME = re.compile(r"(?!\d+$)[A-Za-z0-9_][A-Za-z0-9_.-]*")
 # The one after it means nobody.
 LAST_OWNER = 2**32 - 2
 
@@ -31,6 +29,7 @@ OPTIONS = {
     "name": {"type": "str"},
     "netns": {"type": "str"},
     "persistent": {"type": "bool", "default": False},
+    "guest_config": GUEST_CONFIG,
     "guest_name": {"type": "str", "default": "eth0"},
     "hwaddr": {"type": "str"},
     "mtu": {"type": "int"},
@@ -62,6 +61,7 @@ class Nic:
     vf: int | None = None
     present: bool = True
     owner: str = ""
+    guest_config: GuestConfig | None = None
 
     @property
     def alias(self) -> str:
@@ -109,6 +109,8 @@ def _read(path: str, entry: dict, faults: list[Fault]) -> Nic:
     name = entry["name"] or nic_link(entry["iface_id"])
     values = {key: entry[key] for key in ("iface_id", "netns", "persistent", "guest_name", "mtu", "multi_queue", "parent", "vf")}
     nic = Nic(path, type=kind, name=name, present=present, **values)
+    if present and entry.get("guest_config") is not None:
+        nic = _with_guest_config(nic, entry["guest_config"], faults)
     found = link_faults(nic.fault("name", "").path, entry["name"])
     found += link_faults(nic.fault("guest_name", "").path, nic.guest_name)
     found += [] if nic.iface_id.strip() else [nic.fault("iface_id", "must not be empty.")]
@@ -118,6 +120,17 @@ def _read(path: str, entry: dict, faults: list[Fault]) -> Nic:
     found += _needs(nic, entry) if present else []
     faults += found
     return _with_numbers(nic, entry, faults)
+
+
+def _with_guest_config(nic: Nic, options: dict, faults: list[Fault]) -> Nic:
+    """Return the NIC with its parsed IP configuration, which makes it persistent."""
+    if nic.type != VETH:
+        faults.append(nic.fault("guest_config", f"a NIC of type {nic.type} has no network namespace. Remove this option, or use type veth."))
+    try:
+        return replace(nic, persistent=True, guest_config=read_guest_config(options))
+    except ValueError as exc:
+        faults.append(nic.fault("guest_config", str(exc)))
+        return nic
 
 
 def _needs(nic: Nic, entry: dict) -> list[Fault]:

@@ -26,10 +26,10 @@ def native_wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: Curr
     inner, outer = (links.get(name) for name in names)
     bridge = sure(parent.link)
     others = _other_ports(links, uplink, bridge)
-    follows = uplink.mtu and inner and not others and inner.mtu == bridge.mtu
+    follows = not parent.managed and uplink.mtu and inner and not others and inner.mtu == bridge.mtu
     bridge = replace(bridge, mtu=OWN_MTU) if follows else bridge
     steps = pair_steps(uplink, bridge, inner, outer, links.port_vlans(inner) if inner else {})
-    if inner is None or inner.master != bridge.index:
+    if not parent.managed and (inner is None or inner.master != bridge.index):
         steps = keep_address_steps(bridge, others) + steps
     at_boot = uplink.at_boot(tuple(action for step in _new_pair(uplink, bridge, inner) for action in step.actions), parent.name)
     return WiringPlan(uplink.own_bridge, names[1], None, frozenset(names), steps, anew=not _is_whole(inner, outer), at_boot=at_boot)

@@ -29,6 +29,8 @@ class UplinkParent:
     name: str
     link: Link | None
     below: Link | None = None
+    # A managed bridge has a fixed MTU and MAC address, which do not follow its ports.
+    managed: bool = False
 
 
 def find_parent(session: Session, links: Links, uplink: Uplink) -> UplinkParent:

@@ -36,6 +36,8 @@ class WiringPlan:
     steps: list[Step] = field(default_factory=list)
     anew: bool = False
     at_boot: Unit | None = None
+    # The rows of a managed Open vSwitch bridge.
+    rows: tuple[Row, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -100,7 +102,7 @@ def present_want(database: Session, uplink: Uplink, wire: WiringPlan, restored: 
     wiring = read_wiring(database, uplink)
     if wiring.mapped not in {None, wire.bridge, *wiring.own_mappings(uplink)} and not uplink.force:
         raise InvalidInput([taken("name", uplink.name, sure(wiring.mapped))])
-    rows: list[Row] = []
+    rows: list[Row] = list(wire.rows)
     guards: list[Guard] = []
     if wire.port:
         rows += _own_bridge(database, uplink, wire, wiring)
@@ -133,7 +135,7 @@ def _forgotten(restored: tuple[Record, ...], wiring: CurrentWiring) -> dict[str,
 
 def _is_own(database: Session, wire: WiringPlan, wiring: CurrentWiring) -> bool:
     """Whether a bridge shows by itself whose it is: it was made for the uplink, or is now."""
-    return bool(wire.port) and (wire.bridge in wiring.bridges or wire.bridge not in bridges(database))
+    return bool(wire.port or wire.rows) and (wire.bridge in wiring.bridges or wire.bridge not in bridges(database))
 
 
 def _own_bridge(database: Session, uplink: Uplink, wire: WiringPlan, wiring: CurrentWiring) -> list[Row]:

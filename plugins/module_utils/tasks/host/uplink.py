@@ -9,6 +9,7 @@ from functools import partial
 
 from ...arguments import OPEN_VSWITCH, STATE, merge
 from ...errors import InvalidInput, sure
+from ...host.bridge.plan import plan_removal
 from ...host.links.boot import unit_steps
 from ...host.links.links import Links
 from ...host.ovs.apply import Notes, apply_host, host_database, require_interface
@@ -24,6 +25,7 @@ from ...host.uplink.spec import TYPES, Uplink, input_faults, read_uplink
 from ...model.open_vswitch import DATAPATHS
 from ...model.rows import Want
 from ...ovsdb.session import Session
+from .managed_bridge import plan_managed
 
 ARGUMENTS = merge(
     {
@@ -35,6 +37,7 @@ ARGUMENTS = merge(
         "mtu": {"type": "int"},
         "bridge": {"type": "str"},
         "datapath_type": {"type": "str", "choices": list(DATAPATHS)},
+        "managed_bridge": {"type": "dict"},
         "migrate_address": {"type": "bool", "default": False},
         "force": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 15},
@@ -58,18 +61,24 @@ def run_uplink(params: dict, check_mode: bool) -> dict:
 
 def _present(session: Session, links: Links, uplink: Uplink, params: dict, check_mode: bool) -> dict:
     wiring = read_wiring(session, uplink)
-    parent = find_parent(session, links, uplink)
-    wire = _wire(links, uplink, parent, wiring)
+    if params["managed_bridge"] is not None:
+        parent, wire, bridge = plan_managed(session, links, wiring, params, check_mode)
+    else:
+        bridge = plan_removal(links, uplink.name, uplink.parent)
+        parent = find_parent(session, links, uplink)
+        wire = _wire(links, uplink, parent, wiring)
     result = apply_host(
         session, params, check_mode, partial(present_want, uplink=uplink, wire=wire),
-        before=wire.steps,
-        after=leaving_steps(links, uplink, wiring, wire.links, uplink.parent) + unit_steps(wire.at_boot or uplink.at_boot()),
+        before=bridge.before + wire.steps,
+        after=leaving_steps(links, uplink, wiring, wire.links, uplink.parent) + unit_steps(wire.at_boot or uplink.at_boot()) + bridge.after,
         notes=_notes(uplink, wiring, wire),
         reopened=[wire.port] if wire.anew and wire.port in wiring.own_ports(uplink) else [],
     )
     if wire.port and not (check_mode and result["changed"]):
         require_interface(session, wire.port)
-    warnings = mapping_warnings(session) + (native_warnings(links, uplink, sure(parent.link)) if parent.kind == NATIVE else [])
+    warnings = mapping_warnings(session) + bridge.warnings
+    if parent.kind == NATIVE and not parent.managed:
+        warnings += native_warnings(links, uplink, sure(parent.link))
     if parent.kind == PHYSICAL and parent.link and parent.link.alias != uplink.alias:
         warnings += manager_warnings(parent.link, uplink.mtu)
     return {**result, "warnings": warnings, "bridge": wire.bridge, "type": parent.kind, "parent": parent.name}
@@ -100,11 +109,12 @@ def _absent(session: Session, links: Links, uplink: Uplink, params: dict, check_
         require_unused(session, uplink, 0 if check_mode else params["wait_timeout"])
     wiring = read_wiring(session, uplink)
     restored = leaving_records(uplink, wiring, None)
+    bridge = plan_removal(links, uplink.name, None)
     result = apply_host(
         session, params, check_mode, partial(absent_want, uplink=uplink),
         # First: a host whose mapping is gone is not looked at again.
-        before=unit_steps(uplink.at_boot()),
+        before=unit_steps(uplink.at_boot()) + bridge.before,
         after=leaving_steps(links, uplink, wiring),
         notes=Notes(last=partial(absent_want, uplink=uplink, restored=restored)) if restored else Notes(),
     )
-    return {**result, "bridge": wiring.mapped or uplink.own_bridge}
+    return {**result, "warnings": bridge.warnings, "bridge": wiring.mapped or uplink.own_bridge}

@@ -1,0 +1,199 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The life of the quick start on one host. The tests run in order, and each one starts where the previous one ended."""
+
+from __future__ import annotations
+
+import json
+import re
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from lab import LAB, PROJECT, STATE, Instance, Run, comes_true, host, restart, run_playbook_command
+
+INVENTORY = Path(__file__).parents[1] / "inventory"
+QUICK_START = yaml.safe_load((INVENTORY / "quick_start.yml").read_text(encoding="utf-8"))["all"]["vars"]
+(UPLINK,), (NETWORK,), (INSTANCE,) = (QUICK_START[name] for name in ("ovn_uplinks", "ovn_networks", "ovn_instances"))
+SECOND = {
+    "name": "SECOND", "parent": "ovnbr1", "type": "bridge", "managed": True, "bridge.driver": "openvswitch", "bridge.mtu": 1450,
+    "ipv4.address": "10.174.0.1/24", "ipv4.nat": True, "ipv4.ovn.ranges": "10.174.0.100-10.174.0.199", "ipv4.routes": "10.174.1.0/24",
+    "ipv6.address": "fd42:174::1/64", "ipv6.nat": True,
+}
+DHCP = {
+    "ipv4_dhcp_ranges": ["10.173.0.10-10.173.0.10"], "dns_mode": "dynamic", "dns_domain": "lan", "dns_search": ["lan", "example.com"],
+    "ipv6_address": "fd42:173::1/64", "ipv6_dhcp_stateful": True, "ipv6_dhcp_ranges": ["fd42:173::10-fd42:173::10"],
+    "raw_dnsmasq": "host-record=raw.lan,10.1.2.3",
+}
+TWO_BRIDGES = {
+    "ovn_uplinks": [{**UPLINK, **DHCP}, SECOND],
+    "ovn_networks": [NETWORK, {"name": "net2", "network": "SECOND", "ipv4_address": "10.174.2.1/24", "ipv4_nat": True}],
+    "ovn_network_forwards": [{"network": "net2", "listen_address": "10.174.1.1", "target_address": "10.174.2.2"}],
+    "ovn_instances": [INSTANCE, {"name": "c2", "host": "host1", "nics": [{"network": "net2", "netns": "c2", "configure_netns": True}]}],
+}
+C1, C2 = Instance("c1", "host1", "net1", "c1"), Instance("c2", "host1", "net2", "c2")
+ORIGINAL = STATE / "original-settings"
+
+
+def sh(command: str, name: str = "host1") -> str:
+    return host(name).check_output(command)
+
+
+def run(name: str, *options: str, fails: bool = False, **variables: Any) -> Run:
+    playbook = str(PROJECT / "playbooks" / f"{name}.yml")
+    done = run_playbook_command(["ansible-playbook", "-v", "-i", str(INVENTORY), *options, "-e", json.dumps(variables), playbook])
+    (STATE / f"{name}.log").write_text(done.text, encoding="utf-8")
+    assert bool(done.rc) == fails, done.text[-4000:]
+    return done
+
+
+def settings() -> str:
+    return sh("cd /proc/sys/net && grep . ipv[46]/conf/all/forwarding ipv[46]/conf/eth0/forwarding ipv4/conf/all/accept_redirects "
+              "ipv6/conf/eth0/accept_ra /etc/resolv.conf && ip -4 route && ip netns")
+
+
+def source_address(instance: Instance, url: str = "-4 http://www.example.com") -> str | None:
+    """Fetch a page, and return the client address that the web server logged."""
+    if instance.run(f"curl -sf --max-time 4 {url}").rc:
+        return None
+    return sh("tail -n 1 /var/log/lab-web.log", "outside").split()[0].removeprefix("::ffff:")
+
+
+def assert_both_bridges_work() -> None:
+    assert comes_true(lambda: source_address(C1), 60) == "198.18.0.11"
+    assert comes_true(lambda: source_address(C2)) == "198.18.0.11"
+    assert comes_true(lambda: source_address(C2, "-6 http://www.example.com")) in sh("ip -6 address show dev eth0")
+    assert "proto ra" in sh("ip -6 route show default")
+
+
+def test_overlapping_subnet_is_rejected_before_any_change() -> None:
+    ORIGINAL.write_text(settings(), encoding="utf-8")
+    done = run("site", fails=True, ovn_uplinks=[{**UPLINK, "ipv4_address": "198.18.0.129/25", "ipv4_ovn_ranges": ["198.18.0.200-198.18.0.209"]}])
+    assert "ipv4_address (ovnbr0)" in done.text and "198.18.0.0/24" in done.text
+    assert done.changed["host1"] == 0
+
+
+def test_check_mode_on_a_bare_host() -> None:
+    assert "dnsmasq-base" in run("site", "--check", "--diff").text
+    assert not host("host1").exists("ovs-vsctl")
+    assert sh("ls /sys/class/net").split() == ["eth0", "lo"]
+
+
+def test_one_run_gives_an_address_dns_and_outbound_access() -> None:
+    assert "[WARNING]" not in run("site").text
+    assert C1.address("inet") == "10.173.1.2"
+    assert comes_true(lambda: source_address(C1)) == "198.18.0.11"
+    assert "10.173.1.2" in C1.output("getent ahostsv4 c1.ovn")
+    assert "198.18.1.1" in sh("dig +short @127.0.0.53 www.example.com")
+
+
+def test_second_run_changes_nothing() -> None:
+    assert run("site").changed["host1"] == 0
+
+
+def test_dns_is_not_served_to_the_physical_network() -> None:
+    sh("ip route replace 10.173.0.1 via 198.18.0.11", "outside")
+    answered = [server for server in ("198.18.0.11", "10.173.0.1") if not host("outside").run(f"dig +tries=1 +time=2 @{server} www.example.com").rc]
+    sh("ip route delete 10.173.0.1", "outside")
+    assert not answered
+
+
+def test_second_bridge_with_open_vswitch_and_ipv6() -> None:
+    before = settings()
+    assert "10.174.0.1/24" in run("site", "--check", "--diff", **TWO_BRIDGES).text
+    assert settings() == before
+    run("site", **TWO_BRIDGES)
+    assert_both_bridges_work()
+    assert sh("cat /sys/class/net/ovnbr1/mtu") == "1450"
+    assert comes_true(lambda: host("host1").run("ping -c 1 -W 2 10.174.1.1").rc == 0)
+    assert run("site", **TWO_BRIDGES).changed["host1"] == 0
+
+
+def test_dhcp_for_a_machine_on_the_bridge() -> None:
+    client = Instance("direct", "host1", "", "direct")
+    sh("ip netns add direct && ip link add direct up master ovnbr0 type veth peer name eth0 netns direct")
+    try:
+        for version in (4, 6):
+            client.output(f"timeout 60 dhcpcd -{version} --oneshot --config /etc/lab/dhcpcd.conf --script /bin/true --hostname=direct eth0")
+        assert (client.address("inet"), client.address("inet6")) == ("10.173.0.10", "fd42:173::10")
+        assert source_address(client, "http://198.18.1.1") == "198.18.0.11"
+        assert C1.output("dig +short direct.lan raw.lan _gateway.lan").split() == ["10.173.0.10", "10.1.2.3", "10.173.0.1"]
+    finally:
+        sh("ip link delete direct && ip netns delete direct")
+
+
+@pytest.mark.parametrize("command", ["enable --now nftables", "reload nftables", "stop nftables", "restart openvswitch-switch"])
+def test_service_restarts_keep_outbound_access(command: str) -> None:
+    sh(f"systemctl {command}")
+    assert_both_bridges_work()
+
+
+def test_reboot() -> None:
+    restart("host1")
+    assert_both_bridges_work()
+    assert run("site", **TWO_BRIDGES).changed["host1"] == 0
+
+
+def test_manual_changes_are_reported_and_repaired() -> None:
+    sh("ip link delete ovnbr0 && ip address flush ovnbr1 scope global && nft flush ruleset && sysctl -w net.ipv4.ip_forward=0 && "
+       "systemctl stop 'overlay-ovn-dnsmasq-*' && ip -n c1 address flush eth0 && rm /etc/netns/c2/resolv.conf")
+    report = run("drift", fails=True, **TWO_BRIDGES).text
+    assert all(name in report for name in ("uplink ovnbr0", "uplink SECOND", "eth0 in c1"))
+    run("site", **TWO_BRIDGES)
+    assert_both_bridges_work()
+
+
+def test_pruning_one_bridge_keeps_the_other() -> None:
+    run("site", ovn_prune=True, ovn_prune_max_deletes="100%", ovn_prune_allow_empty=True)
+    assert "ovnbr1" not in sh("ip link; nft list ruleset; ovs-vsctl show")
+    assert sh("ls /run/netns") == "c1"
+    assert sh("sysctl -n net.ipv6.conf.all.forwarding net.ipv6.conf.eth0.accept_ra").split() == ["0", "1"]
+    assert comes_true(lambda: source_address(C1)) == "198.18.0.11"
+
+
+def firewall_remedies() -> list[str]:
+    arguments = {"name": "ovnbr0", "parent": "ovnbr0", "datapath_type": "netdev", "managed_bridge": UPLINK}
+    done = run_playbook_command(["ansible", "host1", "-i", str(INVENTORY), "--check", "-m", "overlay.ovn.uplink", "-a", json.dumps(arguments)])
+    assert done.rc == 0, done.text
+    return re.findall(r"^\[WARNING\].* run: (.*)$", done.text, re.MULTILINE)
+
+
+@pytest.mark.parametrize("enable", [
+    pytest.param("iptables -N DOCKER-USER && iptables -A FORWARD -j DOCKER-USER && iptables -A FORWARD -i docker0 -j ACCEPT && "
+                 "iptables -P FORWARD DROP", id="rules-like-docker"),
+    pytest.param("sed -i /^IPT_SYSCTL/d /etc/default/ufw && ufw logging off && ufw --force enable", id="ufw"),
+    pytest.param("nft 'table inet host { chain in { type filter hook input priority 0; policy drop; iif lo accept; "
+                 "ct state vmap { established : accept }; }; chain through { type filter hook forward priority 0; reject; }; }'", id="nftables"),
+])
+def test_firewall_remedy_restores_outbound_access(enable: str) -> None:
+    sh(f"command -v ufw || apt-get -qy install --no-install-recommends ufw; {enable}")
+    try:
+        assert not source_address(C1)
+        sh(" && ".join(firewall_remedies()))
+        assert comes_true(lambda: source_address(C1)) == "198.18.0.11"
+        assert not firewall_remedies()
+    finally:
+        sh("ufw disable; systemctl restart nftables")
+
+
+def test_teardown_restores_the_host() -> None:
+    run("teardown")
+    assert settings() == ORIGINAL.read_text(encoding="utf-8")
+    assert not re.search("ovnbr|overlay.ovn|dnsmasq", sh("ip link; nft list ruleset; ps -e; systemctl list-units 'overlay-ovn-[bd]*'"))
+    assert not sh("find /etc/systemd /etc/sysctl.d /var/lib/misc -regex '.*overlay-ovn-\\(bridge\\|dnsmasq\\|forwarding\\).*'")
+    assert not any(host("host1").file(path).exists for path in ("/etc/netns/c1", "/etc/overlay-ovn/bridges", "/etc/overlay-ovn/netns"))
+
+
+def test_failover_changes_the_source_address(tmp_path: Path) -> None:
+    second_host = tmp_path / "hosts.yml"
+    second_host.write_text("ovn_chassis: {hosts: {host2: {}}}", encoding="utf-8")
+    sh("systemctl start lab-underlay")
+    for name in ("host1", "host2"):
+        sh("ip route replace default via 198.18.0.1 && rm /etc/resolv.conf && echo nameserver 198.18.0.1 > /etc/resolv.conf", name)
+    run("site", "-i", str(second_host), ovn_networks=[{**NETWORK, "chassis_order": ["host2", "host1"]}])
+    assert comes_true(lambda: source_address(C1) == "198.18.0.12", 60)
+    subprocess.run(["podman", "kill", f"{LAB}-host2"], check=True, capture_output=True)
+    assert comes_true(lambda: source_address(C1) == "198.18.0.11", 60)

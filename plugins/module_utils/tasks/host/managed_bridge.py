@@ -1,0 +1,87 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The option managed_bridge of the uplink module, and the survey check that validates managed bridges before a host is changed."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from ...errors import Fault, InvalidInput, Refused, sure
+from ...host.bridge.conflicts import host_conflicts, mutual_conflicts, name_in_use
+from ...host.bridge.firewalls import firewall_warnings
+from ...host.bridge.nftables import ruleset
+from ...host.bridge.plan import BridgePlan, expected_link, ovs_rows, plan_bridge
+from ...host.bridge.spec import Bridge
+from ...host.links.links import Links
+from ...host.links.programs import find_program
+from ...host.ovs.bridges import bridges
+from ...host.uplink.native import native_wire
+from ...host.uplink.parent import UplinkParent
+from ...host.uplink.rows import CurrentWiring, WiringPlan
+from ...host.uplink.spec import AUTO, NATIVE, OVS, read_uplink
+from ...network.base.reading import Reading
+from ...network.state import uplink as definition
+from ...normalize import normalize
+from ...ovsdb.session import Session
+from ..options.uplink import OPTIONS
+
+CHECK_ARGUMENTS = {"uplinks": {"type": "list", "elements": "dict", "required": True}}
+
+
+def read_bridge(params: Mapping[str, Any]) -> Bridge:
+    """Return the bridge that the parameters of the uplink module describe. Raises InvalidInput."""
+    shared = {key: params[key] for key in ("name", "parent", "mtu", "vlan", "gvrp") if params.get(key)}
+    reading = Reading(normalize(OPTIONS, {**params["managed_bridge"], **shared, "type": "bridge", "managed": True}))
+    uplink = definition.read_uplink(reading)
+    for option in ("type", "bridge"):
+        if params.get(option) not in (None, AUTO):
+            reading.fault(option, f"{params[option]} cannot be set for a managed bridge. Use the options bridge_driver and parent instead.")
+    if reading.faults:
+        raise InvalidInput(reading.faults)
+    return Bridge(uplink, sure(uplink.bridge))
+
+
+def plan_managed(
+    session: Session, links: Links, wiring: CurrentWiring, params: dict[str, Any], check_mode: bool,
+) -> tuple[UplinkParent, WiringPlan, BridgePlan]:
+    """Return the uplink's parent, the plan that connects it to OVN, and the plan that creates it."""
+    bridge, uplink = read_bridge(params), read_uplink(params)
+    errors, warnings = host_conflicts(bridge)
+    if not errors and bridge.name in bridges(session) and bridge.name not in wiring.bridges:
+        errors.append(name_in_use(bridge.name))
+    if errors:
+        raise InvalidInput(errors)
+    if not check_mode:
+        _require_programs(bridge)
+    plan = plan_bridge(links, bridge, userspace=uplink.datapath_type == "netdev")
+    plan.warnings += warnings + firewall_warnings(bridge)
+    if bridge.settings.is_ovs:
+        return UplinkParent(OVS, bridge.name, None), WiringPlan(bridge.name, rows=ovs_rows(bridge, uplink.datapath_type)), plan
+    parent = UplinkParent(NATIVE, bridge.name, expected_link(links, bridge), managed=True)
+    return parent, native_wire(links, replace(uplink, mtu=bridge.settings.mtu), parent, wiring), plan
+
+
+def _require_programs(bridge: Bridge) -> None:
+    for program, package, needed in (("nft", "nftables", ruleset(bridge)), ("dnsmasq", "dnsmasq (Debian: dnsmasq-base)", bridge.needs_dnsmasq)):
+        if needed and not find_program(program):
+            raise Refused(f"the managed bridge {bridge.name} needs the program {program}. Install the package {package}.")
+
+
+def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+    """Raise InvalidInput if the host cannot have these bridges. Each item of `uplinks` has parameters of the uplink module."""
+    valid: list[Bridge] = []
+    faults: list[Fault] = []
+    for uplink in params["uplinks"]:
+        try:
+            valid.append(read_bridge(uplink))
+            errors = host_conflicts(valid[-1])[0]
+        except InvalidInput as exc:
+            errors = exc.faults
+        faults += [replace(error, about=uplink["name"]) for error in errors]
+    faults += mutual_conflicts(valid)
+    if faults:
+        raise InvalidInput(faults)
+    return {"changed": False}

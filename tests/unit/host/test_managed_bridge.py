@@ -1,0 +1,161 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Managed bridges with a real kernel and real nftables. The scenario molecule/standalone covers dnsmasq and systemd."""
+
+from __future__ import annotations
+
+import socket
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.managed_bridge import run_check
+
+from .conftest import Host, Namespaces, ip, reaches
+from .test_boot import start
+
+pytestmark = pytest.mark.once
+
+
+def uplink(number: int = 0, **options: Any) -> dict[str, Any]:
+    bridge = {"ipv4_address": f"10.9.{number}.1/24", "ipv4_ovn_ranges": [f"10.9.{number}.100-10.9.{number}.199"], "ipv4_nat": True,
+              "dns_nameservers": ["198.18.0.1"], **options}
+    return {"name": f"UP{number}", "parent": f"br{number}", "datapath_type": "netdev", "managed_bridge": bridge}
+
+
+def sh(command: str) -> str:
+    return subprocess.run(["sh", "-ec", command], check=True, capture_output=True, text=True).stdout
+
+
+def forwarding() -> bool:
+    return Path("/proc/sys/net/ipv4/ip_forward").read_text(encoding="ascii") == "1\n"
+
+
+@pytest.fixture(name="server")
+def _server(host: Host, namespaces: Namespaces) -> Host:
+    """A host that does not forward, with a neighbour that has no route to the bridges."""
+    outside = namespaces.add()
+    sh(f"""echo 0 > /proc/sys/net/ipv4/ip_forward
+        ip link add eth0 up type veth peer name eth0 netns {outside}
+        ip address add 198.18.0.11/24 dev eth0
+        ip -n {outside} address add 198.18.0.1/24 dev eth0
+        ip -n {outside} link set eth0 up
+        ip route add 0.0.0.0/1 via 198.18.0.1""")
+    return host
+
+
+def test_nat_and_deletion(server: Host, namespaces: Namespaces) -> None:
+    server.four_steps("uplink", **uplink(bridge_mtu=1400))
+    client = namespaces.add()
+    sh(f"""ip link add client up master br0 type veth peer name eth0 netns {client}
+        ip -n {client} address add 10.9.0.2/24 dev eth0
+        ip -n {client} link set eth0 up
+        ip -n {client} route add default via 10.9.0.1""")
+    assert reaches(client, "198.18.0.1")
+    server.four_steps("uplink", **uplink(ipv4_nat_address="198.18.0.11"))
+    assert reaches(client, "198.18.0.1")
+    connect = f"ip netns exec {client} timeout 1 bash -c ': > /dev/tcp/198.18.0.1/9' || true; nft list table ip seen"
+    sh("nft 'table ip seen { chain out { type filter hook postrouting priority 0; tcp dport 9 counter; }; }'")
+    server.four_steps("uplink", **uplink(ipv4_routing=False))
+    sh("echo 1 > /proc/sys/net/ipv4/ip_forward")
+    assert "packets 0" in sh(connect)
+    with pytest.raises(InvalidInput, match="client"):
+        server.run("uplink", name="UP0", state="absent")
+    ip("link", "delete", "client")
+    server.four_steps("uplink", name="UP0", state="absent")
+    assert "br0" not in sh("ip link; nft list ruleset")
+    assert not [path for folder in ("etc", "units") for path in (server.folder / folder).rglob("*") if not path.is_dir()]
+
+
+def test_last_bridge_restores_forwarding(server: Host) -> None:
+    server.run("uplink", **uplink(0))
+    server.four_steps("uplink", **uplink(1, bridge_driver="openvswitch"))
+    server.run("uplink", name="UP0", state="absent")
+    assert forwarding()
+    server.four_steps("uplink", name="UP1", state="absent")
+    assert not forwarding() and not server.names("Bridge")
+
+
+@pytest.mark.parametrize(("before", "after"), [
+    ("echo 1 > /proc/sys/net/ipv4/ip_forward", ""), ("", "ip link add docker0 type bridge; ip address add 10.8.0.1/24 dev docker0"),
+])
+def test_forwarding_that_others_need_stays_enabled(server: Host, before: str, after: str) -> None:
+    sh(before)
+    server.run("uplink", **uplink())
+    sh(after)
+    server.run("uplink", name="UP0", state="absent")
+    assert forwarding()
+
+
+def test_boot_and_repair(server: Host) -> None:
+    options = uplink(ipv4_routes=["10.7.0.0/24"])
+    server.run("uplink", **options)
+    sh("ip link delete br0; nft flush ruleset; echo 0 > /proc/sys/net/ipv4/ip_forward")
+    start(server)
+    assert not server.run("uplink", **options)["changed"]
+    for damage in ("ip link set br0 down", "ip link set br0 mtu 1300", "ip address flush br0", "nft flush $(nft list tables)", "ip link delete br0"):
+        sh(damage)
+        server.four_steps("uplink", **options)
+
+
+def test_renumbering_keeps_unmanaged_addresses(server: Host) -> None:
+    server.run("uplink", **uplink(ipv4_routes=["10.7.0.0/24"]))
+    ip("address", "add", "10.6.0.1/24", "dev", "br0")
+    server.four_steps("uplink", **uplink(**uplink(5)["managed_bridge"]))
+    assert {line.split()[0] for line in ip("route", "show", "dev", "br0").splitlines()} == {"10.6.0.0/24", "10.9.5.0/24"}
+    server.card("eth1")
+    server.four_steps("uplink", name="UP0", parent="eth1")
+    assert "br0" not in ip("link") and not forwarding()
+
+
+def test_invalid_bridges_are_rejected(server: Host) -> None:
+    server.run("uplink", **uplink())
+    sh("ip route add 10.9.2.128/25 via 198.18.0.1 table 7; ip route add 10.9.8.0/21 via 198.18.0.1; ip link add br3 type bridge")
+    for path, options in [
+        ("ipv4_address", uplink(2)),
+        ("ipv4_address", uplink(9)),
+        ("ipv4_routes[0]", uplink(ipv4_routes=["198.18.0.0/28"])),
+        ("parent", uplink(3)),
+        ("parent", {**uplink(), "parent": "renamed"}),
+        ("parent", {**uplink(), "managed_bridge": None}),
+        ("parent", {**uplink(1), "parent": 'a"b'}),
+        ("vlan", {**uplink(), "vlan": 5}),
+        ("bridge_driver", uplink(bridge_driver="openvswitch")),
+        ("bridge_mtu", uplink(bridge_mtu=100)),
+        ("ipv4_dhcp_ranges", uplink(ipv4_dhcp=True)),
+        ("ipv4_dhcp_expiry", uplink(ipv4_dhcp_expiry="5s")),
+        ("ipv6_nat", uplink(ipv6_nat=True)),
+        ("dns_domain", uplink(dns_domain="a\nport=0")),
+    ]:
+        with pytest.raises(InvalidInput) as error:
+            server.run("uplink", **options)
+        assert [fault.path for fault in error.value.faults] == [path]
+    with pytest.raises(InvalidInput) as error:
+        run_check({"uplinks": [uplink(4), uplink(5, ipv4_routes=["10.9.4.0/28"])]}, True)
+    assert [fault.where for fault in error.value.faults] == ["ipv4_routes[0] (UP5)"]
+    ip("route", "add", "10.9.0.0/23", "via", "198.18.0.1")
+    result = server.run("uplink", **uplink())
+    assert not result["changed"] and "10.9.0.0/23" in result["warnings"][0]
+
+
+@pytest.mark.usefixtures("server")
+def test_dns_server_on_all_addresses_is_a_conflict() -> None:
+    with socket.socket(type=socket.SOCK_DGRAM) as listener, pytest.raises(InvalidInput) as error:
+        listener.bind(("", 53))
+        run_check({"uplinks": [uplink(0), uplink(1, dns_nameservers=[])]}, True)
+    assert [fault.where for fault in error.value.faults] == ["dns_nameservers (UP1)"]
+
+
+@pytest.mark.parametrize("firewall", [
+    "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -A FORWARD -i docker0 ! -o docker0 -j ACCEPT; iptables -P FORWARD DROP",
+    "nft 'table inet host { chain through { type filter hook forward priority 0; ct state vmap { established : accept }; reject; }; }'",
+])
+def test_firewall_warning_ends_with_its_remedy(server: Host, firewall: str) -> None:
+    sh(firewall)
+    (warning,) = server.run("uplink", check=True, **uplink())["warnings"]
+    sh(warning.rpartition("run: ")[2])
+    assert not server.run("uplink", check=True, **uplink())["warnings"]
