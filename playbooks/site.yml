@@ -70,6 +70,18 @@
         label: "{{ __common_optional_role.name }}"
       when: inventory_hostname in __common_optional_role.apply
 
+- name: Validate managed uplink bridges
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.uplink | default(false) else ovn_chassis_group | default('ovn_chassis') }}"
+  tags: [uplinks]
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Validate the managed bridges of each gateway host whose uplinks differ from the inventory
+      ansible.builtin.import_role:
+        name: overlay.ovn.uplink
+        tasks_from: validate_bridges
+      when: inventory_hostname in hostvars.localhost.__survey_plan.hosts.uplink
+
 - name: Verify that every chassis will stay connected to the database
   hosts: >-
     {{ '!all' if hostvars.localhost.__survey_plan.idle.central | default(false)

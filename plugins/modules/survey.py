@@ -41,11 +41,13 @@ options:
             Also set C(enabled) if the unit must start at boot.
           - V(file) compares the file at C(path) with the optional arguments C(content), C(mode) and C(owner).
           - V(port) checks that the address C(host) accepts TCP connections on C(port).
+          - V(managed_bridges) checks that managed bridges conflict neither with each other nor with the host's interfaces and routes.
+            Each item of the argument C(uplinks) has the options of M(overlay.ovn.uplink).
           - You can also use the name of a module in this collection. The check then runs that module in check mode.
         type: str
         required: true
         choices: [packages, services, file, port, pki_info, pki_certificate, cluster_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
-                  ovs_patch, ovs_manager, uplink, nics]
+                  ovs_patch, ovs_manager, uplink, nics, managed_bridges]
       args:
         description:
           - The arguments of the check, such as the package names for a V(packages) check. If O(checks[].type) is a module name, pass the
