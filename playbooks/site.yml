@@ -33,6 +33,7 @@
     __common_origin: "{{ ovn_origin | default('inventory', true) }}"
   hosts: &certified >-
     {{ [ovn_chassis_group | default('ovn_chassis'), ovn_central_group | default('ovn_central')]
+       + groups[ovn_lxd_group | default('ovn_lxd')] | default([])
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   tags: *stages
   gather_facts: true
