@@ -36,6 +36,7 @@ ovn_networks:
     ipv6_nat: true
     ipv4_nat_address: 198.19.0.1
     ipv6_nat_address: fd42:19::1
+    ipv6_dhcp_stateful: true
 
 ovn_network_forwards:
   - {network: net2, listen_address: 198.19.0.2, target_address: 10.10.2.10}
