@@ -253,6 +253,24 @@
         loop_var: __common_optional_role
         label: "{{ __common_optional_role.name }}"
 
+# A run with --limit changes the networks of all hosts, so the other gateways would announce outdated prefixes.
+- name: Update BGP prefixes on gateways outside the host limit
+  hosts: >-
+    {{ hostvars.localhost.__survey_plan.all
+       if hostvars.localhost.__survey_plan is defined and hostvars | overlay.ovn._bgp_hosts(
+            groups[ovn_chassis_group | default('ovn_chassis')] | default([]) | difference(hostvars.localhost.__survey_plan.all))
+       else '!all' }}
+  tags: [networks, nics]
+  gather_facts: false
+  tasks:
+    - name: Update the prefixes that the other gateway hosts announce by BGP
+      ansible.builtin.include_role:
+        name: overlay.ovn.bgp
+        tasks_from: refresh
+      vars:
+        __bgp_already_updated: "{{ ansible_play_hosts }}"
+      run_once: true
+
 - name: Remove obsolete gateways and uplinks
   hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.removal | default(false) else ovn_chassis_group | default('ovn_chassis') }}"
   tags: [uplinks, networks]
