@@ -111,16 +111,14 @@ def plan_databases(hosts: DatabaseHosts, request: Request) -> dict[str, Any]:
     members = {address: hosts.states[host]["ca_cert"] if host in hosts.states else hosts.merged("members").get(address, "")
                for host, address in hosts.addresses.items()}
     steps, joining = _cluster_steps(hosts)
-    versions = {tuple(each["installed_schema_version"] for each in state["databases"]) for state in hosts.states.values()}
-    convert = request.convert and len(versions) == 1 and not hosts.unreachable
     calls = []
     # The members must trust a new host before it joins.
     for host, state in sorted(hosts.states.items(), key=lambda item: item[0] in joining):
         trusted = changes if state["address"] else {**registered, **changes}
         arguments = {"address": hosts.addresses[host], "members": members}
         differs = any(state[key] != value for key, value in arguments.items()) or any(state["sites"].get(key) != pem for key, pem in trusted.items())
-        if differs or steps[host] or state["outdated"] or request.renew or convert:
-            calls.append({"host": host, "args": {**arguments, "sites": trusted, "cluster": steps[host], "renew": request.renew, "convert": convert}})
+        if differs or steps[host] or state["outdated"] or request.renew or request.convert:
+            calls.append({"host": host, "args": {**arguments, "sites": trusted, "cluster": steps[host], "renew": request.renew, "convert": request.convert}})
     return {"calls": calls, "endpoints": hosts.endpoints, "ca_certs": list(members.values())}
 
 

@@ -22,7 +22,7 @@ from ..cluster.exchange import locked, tool
 from ..cluster.files import CLUSTERED, read_file
 from ..cluster.info import read_database
 from ..cluster.places import IC_CLUSTER_PORTS, IC_DATABASES, IC_PORTS, Places, places
-from ..cluster.schema import installed_version, served_version
+from ..cluster.schema import installed_version, served_version, version_findings
 from ..cluster.status import ask_status
 from ..errors import REST, Fault, InvalidInput, NotReached, Refused, Unreachable
 from ..firewalld import firewalld_warnings
@@ -172,7 +172,10 @@ def _await_ready(place: Places) -> None:
 
 
 def _convert(host: Host, place: Places) -> None:
-    """Convert a running database to the installed schema, unless that would be a downgrade."""
+    """Convert a running database to the installed schema, unless that would be a downgrade.
+
+    This does not wait for the other sites: an older ovn-ic works with a newer schema, but ovn-ic 26.03 does not work with that of 25.03.
+    """
     served, installed = ([int(part) for part in version.split(".") if part] for version in (served_version(place), installed_version(place)))
     if served and served < installed and host.announce(f"Convert {place.database} to the schema {installed_version(place)}."):
         host.run("ovsdb-client", "--no-leader-only", "convert", f"unix:{place.socket}", str(place.schema))
@@ -201,7 +204,9 @@ def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) ->
     both, settings, host = _places(params["timeout"]), _settings(), Host(True, params["timeout"])
     deadline = time.monotonic() + params["timeout"]
     databases = [read_database(place, {"wait_for": "leader", "rows": True, "logs": False}, deadline) for place in both]
-    findings = [f"{each['name']}: {text}" for each in databases for text in each.pop("findings")]
+    # The sites upgrade at different times, so it is normal for the members to have different packages.
+    findings = [f"{each['name']}: {text}" for place, each in zip(both, databases) for text in each.pop("findings")
+                if text not in version_findings(place, each["schema_version"], each["installed_schema_version"])]
     shared: dict[str, Any] = {"transit_switches": {}, "gateways": {}}
     if settings["address"]:
         with own_files(host.timeout), suppress(TimeoutError):

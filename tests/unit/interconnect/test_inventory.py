@@ -28,7 +28,7 @@ SETTINGS = {
 def state(number: int, **sites: str) -> dict[str, Any]:
     """Return the state of a standalone database host that trusts these sites, or of a new host."""
     address = f"198.18.0.{number}" if sites else ""
-    database = {"model": "standalone" if sites else "absent", "has_rows": bool(sites), "status": None, "server_id": "", "installed_schema_version": "1"}
+    database = {"model": "standalone" if sites else "absent", "has_rows": bool(sites), "status": None, "server_id": ""}
     return {
         "item": f"host{number}", "databases": [{"name": name, **database} for name in IC_DATABASES], "address": address, "sites": sites,
         "members": {address: "ca"} if sites else {}, "ca_cert": "ca", "outdated": False, "gateways": {"west1": "west"},
@@ -65,6 +65,14 @@ def test_a_site_updates_only_its_own_ca() -> None:
     host = state(1, east=EAST, west=WEST)
     assert not calls(Request("east", [EAST]), host)
     assert calls(Request("east", [NEW], retired=[EAST]), host)["host1"]["sites"] == {"east": NEW}
+
+
+def test_an_upgrade_converts_the_schemas_of_an_unchanged_host() -> None:
+    assert calls(Request("east", [EAST], convert=True), state(1, east=EAST))["host1"]["convert"]
+
+
+def test_an_unreachable_database_host_does_not_block_local_changes() -> None:
+    assert not list(DatabaseHosts([{"item": "host1", "unreachable": True}], HOSTVARS).faults())
 
 
 def test_the_host_with_data_bootstraps_the_cluster_and_new_hosts_trust_all_sites() -> None:
