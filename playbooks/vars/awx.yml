@@ -101,6 +101,33 @@ ovn_awx_job_templates:
         required: false
   - playbook: drift
     description: Report differences between the inventory and the running site, and fail if there are any
+  - playbook: acl_log
+    description: Show the ACL log entries of all chassis in time order
+    survey:
+      - variable: ovn_acl_log_acls
+        question_name: ACLs whose log entries to show
+        question_description: ACL names, separated by commas. Leave empty for all ACLs.
+        type: text
+        min: 1
+        required: false
+      - variable: ovn_acl_log_instances
+        question_name: Instances whose packets to show
+        question_description: Instance names, separated by commas. Leave empty for all instances.
+        type: text
+        min: 1
+        required: false
+      - variable: ovn_acl_log_since
+        question_name: Time of the oldest log entry
+        question_description: An age such as 10m, 2h or 1d, or a UTC time such as 2026-03-01T14:30.
+        type: text
+        min: 1
+        required: false
+      - variable: ovn_acl_log_until
+        question_name: Time of the newest log entry
+        question_description: An age or a UTC time. Leave empty to include the latest entries.
+        type: text
+        min: 1
+        required: false
   - playbook: explain
     description: Trace a connection and report whether it is allowed or where it is dropped
     survey:

@@ -89,3 +89,51 @@ argument_specs:
           - Path on the Ansible controller to which the support bundle, an archive of logs and OVN state, is written. Defaults to
             C(ovn-support-DATE.tar.gz) in the working directory.
         type: str
+  acl_log:
+    short_description: Show the ACL log entries of all chassis
+    description:
+      - Collects ACL log entries, sorts them by time and adds ACL and instance names. Run this entry point on the central and chassis hosts.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_acl_log_acls:
+        description:
+          - Show only the log entries of these ACLs. Give a list, or a string separated by commas.
+        type: raw
+        default: ""
+      ovn_acl_log_instances:
+        description:
+          - Show only log entries for packets from or to these instances. Give a list, or a string separated by commas.
+        type: raw
+        default: ""
+      ovn_acl_log_since:
+        description:
+          - Time of the oldest log entry to show. Give an age such as V(10m), V(2h) or V(1d), or a UTC time such as V(2026-03-01T14:30).
+        type: raw
+        default: ""
+      ovn_acl_log_until:
+        description:
+          - Time of the newest log entry to show, as an age or a UTC time.
+        type: raw
+        default: ""
+      ovn_acl_log_limit:
+        description:
+          - Maximum number of log entries to show, up to V(100000). If more entries match, the newest ones are shown.
+        type: int
+        default: 100
+      ovn_acl_log_format:
+        description:
+          - Output format of the ACL log.
+        type: str
+        choices: [table, json]
+        default: table
+      ovn_acl_log_file:
+        description:
+          - Path on the Ansible controller to which the ACL log is written instead of being printed.
+        type: str
+        default: ""
+      ovn_acl_log_path:
+        description:
+          - Path of the log file of ovn-controller on the chassis.
+        type: str
+        default: /var/log/ovn/ovn-controller.log

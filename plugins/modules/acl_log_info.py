@@ -1,0 +1,109 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: acl_log_info
+short_description: Read the ACL log entries of a chassis
+version_added: 0.1.0
+description:
+  - Returns the newest ACL log entries from the log file of ovn-controller and its rotated copies, which may be compressed with gzip.
+  - Memory use depends on O(limit), but not on the size of the log.
+  - To merge the entries of all chassis and add ACL and instance names, use the C(overlay.ovn.acl_log) playbook.
+author:
+  - overlay.ovn contributors (@overlay-ovn)
+extends_documentation_fragment:
+  - overlay.ovn.attributes.info
+attributes:
+  action_group:
+    description: Use C(group/overlay.ovn.ovn) in C(module_defaults) to set defaults for all modules of this collection.
+    support: full
+    membership:
+      - overlay.ovn.ovn
+options:
+  path:
+    description:
+      - The path of the log file of ovn-controller.
+    type: path
+    default: /var/log/ovn/ovn-controller.log
+  since:
+    description:
+      - The time of the oldest log entry to return. Give an age such as V(30s), V(10m), V(2h) or V(1d), or an ISO 8601 time such as
+        V(2026-03-01T14:30). A time without an offset is in UTC.
+    type: str
+  until:
+    description:
+      - The time of the newest log entry to return, as an age or an ISO 8601 time.
+    type: str
+  names:
+    description:
+      - Return only entries of OVN ACL rows whose name matches one of these shell-style patterns.
+    type: list
+    elements: str
+  endpoints:
+    description:
+      - Return only entries whose source or destination is in this list. Each item is a MAC address, or a MAC address and an IP address
+        separated by a space.
+    type: list
+    elements: str
+  limit:
+    description:
+      - The maximum number of log entries to return, from V(1) to V(100000). If more entries match, the newest ones are returned.
+    type: int
+    default: 100
+  timeout:
+    description:
+      - The maximum time for reading the log files, in seconds.
+    type: int
+    default: 600
+seealso:
+  - module: overlay.ovn.network_acl
+"""
+
+EXAMPLES = r"""
+- name: Read the ACL log entries of the last ten minutes
+  overlay.ovn.acl_log_info:
+    since: 10m
+  register: acl_log
+"""
+
+RETURN = r"""
+entries:
+  description: The matching log entries, oldest first. Fields that do not apply to a packet's protocol are null.
+  returned: success
+  type: list
+  elements: dict
+  sample:
+    - time: "2026-03-01T14:30:07.120Z"
+      name: overlay_acl_web-ingress-0
+      verdict: allow
+      protocol: tcp
+      source: 10.10.1.2
+      destination: 10.10.1.3
+      source_mac: "00:16:3e:00:00:02"
+      destination_mac: "00:16:3e:00:00:03"
+      source_port: 40112
+      destination_port: 443
+      icmp_type: null
+      icmp_code: null
+truncated:
+  description: Whether older matching entries were omitted because of O(limit).
+  returned: success
+  type: bool
+"""
+
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.acl_log import ARGUMENTS, run_acl_log_info
+
+TASK = Task(ARGUMENTS, run_acl_log_info)
+
+
+def main() -> None:
+    run_module(TASK)
+
+
+if __name__ == "__main__":
+    main()

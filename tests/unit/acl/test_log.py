@@ -1,0 +1,124 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""ACL logging: the entries that real packets cause, rate limits, and reading log files."""
+
+from __future__ import annotations
+
+import gzip
+import os
+import time
+import tracemalloc
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.acl_log import run_acl_log_info
+from ansible_collections.overlay.ovn.plugins.plugin_utils.acl_log import acl_log_query, acl_log_report
+
+from ...support.frames import SYN, Segment
+from ..document.conftest import Site
+from .conftest import UPLINK, network, nic
+
+WEB = {"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": port, "state": "logged"} for port in ("80", "443")]}
+FILTERS = {"acls": [], "instances": [], "since": "", "until": "", "limit": 1000}
+
+
+def line(second: int) -> str:
+    return (f'2020-01-01T00:00:{second:02}.000Z|00007|acl_log(ovn_pinctrl0)|INFO|name="a\\"b", verdict=drop, severity=info, direction=to-lport: '
+            f"udp6,vlan_tci=0x0000,dl_src=02:00:00:00:00:01,dl_dst=02:00:00:00:00:02,ipv6_src=fd42::1,ipv6_dst=fd42::2,tp_src=9,tp_dst={second}\n")
+
+
+def read(path: Path, **options) -> dict:
+    return run_acl_log_info({"path": str(path), "limit": 100, "timeout": 600, **options}, False)
+
+
+def test_packets_are_logged_with_names_and_a_rate_limit(northbound, fabric, short_path):
+    site = Site(northbound)
+    # net3 reuses the subnet of net2, so only the peering tells which instance has 10.10.2.11.
+    networks = [network(security_acls_default_ingress_logged=True), network("net2", 2), network("net3", 2)]
+    nics = [nic("c1", 11, requested_chassis="hv0", security_acls=["web"], security_acls_default_egress_action="allow"),
+            nic("www", 12, requested_chassis="hv1", security_acls=["web"]),
+            nic("peer", 11, "net2", requested_chassis="hv1"), nic("twin", 11, "net3", ipv4_address="10.10.2.11", requested_chassis="hv0")]
+    site.apply({"uplinks": [UPLINK], "networks": networks, "network_acls": [{**WEB, "log_rate_limit": 5}], "network_nics": nics,
+                "network_peers": [{"network": "net1", "target_network": "net2"}]})
+    fabric.attach(nics)
+    site.apply({"network_acls": [{**WEB, "name": "front", "renamed_from": "web", "log_rate_limit": 5}]})
+    info = site.info()
+    macs = {each.get("instance", each["name"]): each["hwaddr"] for each in info["nics"] + info["networks"]}
+
+    def entries(**filters) -> list[tuple]:
+        options = acl_log_query(info, {**FILTERS, **filters})["options"]
+        results = {host: read(short_path / host / "controller.log", **options) for host in ("hv0", "hv1")}
+        return [tuple(each[key] for key in ("host", "acl", "direction", "rule", "verdict", "source_instance", "destination_instance"))
+                for each in acl_log_report(info, results, 1000)["json"]["entries"]]
+
+    allowed, rejected = ("hv1", "front", "ingress", 0, "allow", "c1", "www"), ("hv0", None, "ingress", None, "reject", "peer", "c1")
+    syn = Segment(macs["c1"], macs["www"], "10.10.1.11", "10.10.1.12", 0, 80)
+    fabric.connect("c1", syn)
+    assert fabric.wait(entries)
+    fabric.connect("peer", Segment(macs["peer"], macs["net2"], "10.10.2.11", "10.10.1.11", 0, 22))
+    fabric.wait(lambda: len(entries()) == 2)
+    assert entries() == entries(since="1h") == [allowed, rejected]
+    assert (entries(acls=["front"]), entries(instances=["peer"]), entries(instances=["twin"]), entries(until="1h")) == ([allowed], [rejected], [], [])
+
+    started = time.monotonic()
+    burst = [fabric.connect("c1", syn) for dummy in range(80)]
+    fabric.connect("c1", syn._replace(port=443))
+    assert fabric.wait(lambda: all(fabric.seen(each, SYN) for each in burst) and entries()[-1][3] == 1)
+    assert entries().count(allowed) <= 11 + 5 * (time.monotonic() - started)
+
+
+@pytest.mark.once
+def test_rate_limits_can_be_changed_and_removed(site, four_steps):
+    def document(rate: int | None, **acl) -> dict:
+        return {"networks": [network(security_acls=["web"], security_acls_default_egress_logged=True, security_acls_default_log_rate_limit=rate)],
+                "network_acls": [{**WEB, "egress": WEB["ingress"], "log_rate_limit": rate, **acl}]}
+
+    site.document(**document(None), network_nics=[nic("c1", 11)])
+    for rate, acl in ((10, {}), (20, {}), (20, {"base_name": "other"}), (None, {}), (5, {})):
+        four_steps(site.document, **document(rate, **acl))
+        assert [band["rate"] for band in site.rows("Meter_Band")] == ([rate, rate] if rate else [])
+        assert {rule["meter"] for rule in site.rows("ACL") if rule["log"]} == ({meter["name"] for meter in site.rows("Meter")} or {None})
+    with pytest.raises(InvalidInput) as error:
+        site.document(**document(0))
+    assert {fault.path for fault in error.value.faults} == {"networks[0].security_acls_default_log_rate_limit", "network_acls[0].log_rate_limit"}
+    site.document(purge=True, allow_empty=True)
+    assert not site.rows("Meter")
+
+
+def test_rotated_and_damaged_logs(tmp_path):
+    log = tmp_path / "ovn.log"
+    log.write_bytes(b"\xff\0 other message\n" + (line(4) + line(5) + line(6)[:-2]).encode())
+    for age, (suffix, data) in enumerate((("1", line(3).encode()), ("2.gz", gzip.compress((line(1) + line(2)).encode())), ("3.gz", b"corrupt"))):
+        (tmp_path / f"ovn.log.{suffix}").write_bytes(data)
+        os.utime(tmp_path / f"ovn.log.{suffix}", (0, time.time() - age - 1))
+    for options, ports, truncated in (
+        ({"limit": 5, "names": ['a"*']}, [1, 2, 3, 4, 5], False),
+        ({"limit": 4}, [2, 3, 4, 5], True),
+        ({"since": "2020-01-01T01:00:02+01:00", "until": "2020-01-01 00:00:04"}, [2, 3, 4], False),
+    ):
+        result = read(log, **options)
+        assert ([each["destination_port"] for each in result["entries"]], result["truncated"]) == (ports, truncated)
+    assert len(result["warnings"]) == 1
+    report = acl_log_report({"document": {}}, {"up": result, "down": {"unreachable": True, "msg": "timeout"}}, 1)
+    assert report["table"][1].split() == ["2020-01-01T00:00:04.000Z", "up", 'a"b', "drop", "udp", "[fd42::1]:9", "[fd42::2]:4"]
+    assert report["json"]["truncated"] and len(report["json"]["errors"]) == 1
+
+
+def test_memory_does_not_grow_with_the_log(tmp_path):
+    log = tmp_path / "ovn.log"
+    log.write_text(line(1) * 20_000 + "x" * 5_000_000)
+    tracemalloc.start()
+    try:
+        assert len(read(log)["entries"]) == 100
+        assert tracemalloc.get_traced_memory()[1] < 1_000_000
+    finally:
+        tracemalloc.stop()
+
+
+@pytest.mark.parametrize("filters", [{"since": "yesterday"}, {"until": "99999999999d"}, {"since": "1m", "until": "1h"}, {"limit": 0},
+                                     {"acls": ["nope"]}, {"instances": ["nope"]}])
+def test_invalid_filters_are_rejected(filters):
+    assert f"ovn_acl_log_{next(iter(filters))}:" in acl_log_query({"document": {}}, {**FILTERS, **filters})["error"]
