@@ -54,6 +54,11 @@
         name: overlay.ovn.uplink
         tasks_from: drift
 
+    - name: Compare external interfaces and tunnels with the inventory
+      ansible.builtin.import_role:
+        name: overlay.ovn.external_ports
+        tasks_from: drift
+
     - name: Compare instance interfaces with the inventory
       ansible.builtin.import_role:
         name: overlay.ovn.instance_nic

@@ -83,6 +83,12 @@ options:
       - If the parent is a Linux bridge, it must have VLAN filtering enabled. The uplink connects to it through a veth port that is an
         untagged access port for the VLAN.
     type: int
+  vlan_tagged:
+    description:
+      - Additional VLANs that the uplink carries with their tags, as VLAN IDs or ranges such as V(100-199). The parent must be a Linux bridge
+        with VLAN filtering.
+    type: list
+    elements: str
   gvrp:
     description:
       - Whether to register the uplink's VLAN through GVRP. Applies only to a VLAN interface that this module creates.

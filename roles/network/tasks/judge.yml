@@ -27,4 +27,7 @@
     __network_was_rehearsed: "{{ __network_made.expectations is defined }}"
     __network_validated: "{{ __network_made | dict2items | selectattr('key', 'in', ['plan', 'orphans', 'network_nics']) | items2dict }}"
     __network_made: {}
+    __network_has_external_ports: >-
+      {{ __common_input_networks | map(attribute='tunnels', default=[]) is any
+         or __common_input_networks | map(attribute='bridge_external_interfaces', default=[]) is any }}
   run_once: true

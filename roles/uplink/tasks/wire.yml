@@ -9,6 +9,7 @@
     type: "{{ item.type | default(omit) }}"
     parent: "{{ item.parent | default(omit) }}"
     vlan: "{{ item.vlan | default(omit, true) }}"
+    vlan_tagged: "{{ item.vlan_tagged | default(omit, true) }}"
     gvrp: "{{ item.gvrp | default(omit) }}"
     mtu: "{{ item.mtu | default(omit, true) }}"
     bridge: "{{ item.bridge | default(omit) }}"

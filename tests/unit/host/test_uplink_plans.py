@@ -199,3 +199,16 @@ def test_another_bridge_gives_the_pair_its_default_vlan_again():
     done = commands(pair_steps(replace(WISH, parent="br0"), FILTERING, inner, outer, {100: True}))
     assert done == [f"ip link set {INNER} master br0", f"bridge vlan delete dev {INNER} vid 1",
                     f"bridge vlan add dev {INNER} vid 100 pvid untagged"]
+
+
+def test_tagged_vlans_are_added_in_ranges_and_removed():
+    uplink = replace(WISH, vlan_tagged=["1", "98-102"])
+    assert commands(vlan_steps(uplink, INNER, FILTERING, {1: True, 7: False})) == [
+        f"bridge vlan delete dev {INNER} vid 7", *(f"bridge vlan add dev {INNER} vid {each}" for each in ("1", "98-99", "101-102", "100 pvid untagged"))]
+    assert not vlan_steps(uplink, INNER, FILTERING, {vlan: vlan == 100 for vlan in (1, *range(98, 103))})
+
+
+def test_tagged_vlans_require_a_filtering_bridge(session):
+    with pytest.raises(InvalidInput) as error:
+        find_parent(session, Kernel(CARD), replace(WISH, vlan_tagged=["7"]))
+    assert error.value.faults[0].path == "vlan_tagged"

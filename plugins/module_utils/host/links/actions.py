@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import ipaddress
 import os
 import shlex
 from dataclasses import dataclass, field
@@ -103,6 +104,49 @@ class AddPortVlan:
 
     def command(self) -> str:
         return _line("bridge", "vlan", "add", "dev", self.name, "vid", str(self.vlan), "pvid", "untagged")
+
+
+@dataclass(frozen=True)
+class AddTaggedVlans:
+    """Add a range of tagged VLANs to a port of a Linux bridge."""
+
+    name: str
+    first: int
+    last: int
+
+    def command(self) -> str:
+        return _line("bridge", "vlan", "add", "dev", self.name, "vid", f"{self.first}-{self.last}" if self.last > self.first else str(self.first))
+
+
+@dataclass(frozen=True)
+class AddTunnel:
+    """Create a vxlan, gretap or ip6gretap interface. For VXLAN, C(remote) can be a multicast group."""
+
+    name: str
+    kind: str
+    remote: str
+    local: str | None
+    device: str | None
+    ttl: int
+    vni: int | None = None
+    port: int | None = None
+
+    def command(self) -> str:
+        ends = ["group" if ipaddress.ip_address(self.remote).is_multicast else "remote", self.remote, *_given("local", self.local)]
+        options = [*_given("id", self.vni), *ends, *_given("dev", self.device), *_given("dstport", self.port), "ttl", str(self.ttl)]
+        return _line("ip", "link", "add", self.name, "type", self.kind, *options, *(["encaplimit", "none"] if self.kind == "ip6gretap" else []))
+
+
+@dataclass(frozen=True)
+class AddFloodDestination:
+    """Make a VXLAN interface send broadcast, multicast and unknown unicast frames to one more remote address."""
+
+    name: str
+    remote: str
+    hwaddr: str = "00:00:00:00:00:00"
+
+    def command(self) -> str:
+        return _line("bridge", "fdb", "append", self.hwaddr, "dev", self.name, "dst", self.remote)
 
 
 @dataclass(frozen=True)

@@ -10,11 +10,14 @@ import os
 from collections.abc import Callable, Iterable
 
 from .actions import (
+    AddFloodDestination,
     AddNetns,
     AddPair,
     AddPortVlan,
     AddSymlink,
+    AddTaggedVlans,
     AddTap,
+    AddTunnel,
     AddVlan,
     DeleteFile,
     DeleteLink,
@@ -37,6 +40,9 @@ VERBS: dict[type, Callable] = {
     SetGvrp: Links.set_gvrp,
     SetLink: Links.set,
     AddPortVlan: Links.add_port_vlan,
+    AddTaggedVlans: Links.add_tagged_vlans,
+    AddTunnel: Links.add_tunnel,
+    AddFloodDestination: Links.add_flood_destination,
     DeletePortVlan: Links.delete_port_vlan,
     DeleteLink: Links.delete,
 }

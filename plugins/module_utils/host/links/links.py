@@ -15,10 +15,13 @@ from typing import Any
 
 from ...errors import OvnError
 from .actions import (
+    AddFloodDestination,
     AddNetns,
     AddPair,
     AddPortVlan,
+    AddTaggedVlans,
     AddTap,
+    AddTunnel,
     AddVlan,
     DeleteLink,
     DeleteNetns,
@@ -34,6 +37,7 @@ CAP_NET_ADMIN = 12
 IFF_UP = 1
 IFF_TAP = 2
 VLAN_FLAG_GVRP = 2
+IP6_TNL_F_IGN_ENCAP_LIMIT = 1
 # Of a bridge port's VLAN: frames without a tag are of it, and leave without a tag.
 PVID_UNTAGGED = ("pvid", "untagged")
 PVID_UNTAGGED_FLAGS = 2 | 4
@@ -228,6 +232,38 @@ class Links:
     def add_port_vlan(self, action: AddPortVlan) -> None:
         info = {"vid": action.vlan, "flags": list(PVID_UNTAGGED)}
         self._do(action, partial(self._socket.vlan_filter, "add", index=self._index(action, action.name), vlan_info=info))
+
+    def add_tagged_vlans(self, action: AddTaggedVlans) -> None:
+        """Add tagged VLANs to a bridge port."""
+        index = self._index(action, action.name)
+        for vlan in range(action.first, action.last + 1):
+            self._do(action, partial(self._socket.vlan_filter, "add", index=index, vlan_info={"vid": vlan}))
+
+    def add_tunnel(self, action: AddTunnel) -> None:
+        """Create a tunnel interface."""
+        prefix, module = {"vxlan": ("vxlan", "vxlan"), "gretap": ("gre", "ip_gre"), "ip6gretap": ("ip6gre", "ip6_gre")}[action.kind]
+        values: dict[str, object] = {"ttl": action.ttl, "link": self._index(action, action.device) if action.device else None}
+        if action.kind == "vxlan":
+            version = "6" if ":" in action.remote else ""
+            values |= {f"group{version}": action.remote, f"local{version}": action.local, "id": action.vni, "port": action.port}
+        else:
+            values |= {"remote": action.remote, "local": action.local, "flags": IP6_TNL_F_IGN_ENCAP_LIMIT if prefix == "ip6gre" else None}
+        options = {f"{prefix}_{name}": value for name, value in values.items() if value is not None}
+        self._do(action, partial(self._socket.link, "add", ifname=action.name, kind=action.kind, **options), {
+            errno.EOPNOTSUPP: f"The kernel has no support for this tunnel type loaded. Run modprobe {module}.",
+            errno.EEXIST: "Another interface has the same VXLAN ID or GRE endpoints. Find it with ip -details link show."})
+
+    def add_flood_destination(self, action: AddFloodDestination) -> None:
+        """Add a remote address to a VXLAN interface."""
+        self._do(action, partial(self._socket.fdb, "append", ifindex=self._index(action, action.name), lladdr=action.hwaddr, dst=action.remote))
+
+    def route_interface(self, address: str) -> Link | None:
+        """Return the interface through which an address is routed, or None if there is no route."""
+        try:
+            routes = list(self._socket.route("get", dst=address))
+        except pyroute2().NetlinkError:
+            return None
+        return self.at(routes[0].get_attr("RTA_OIF"))
 
     def delete_port_vlan(self, action: DeletePortVlan) -> None:
         info = {"vid": action.vlan}

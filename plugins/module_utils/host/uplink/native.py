@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from itertools import groupby
 
 from ...errors import Fault, InvalidInput, sure
-from ..links.actions import AddPair, AddPortVlan, DeleteLink, DeletePortVlan, SetLink, SetSysctl, Step
+from ...model.vlans import vlan_range
+from ..links.actions import AddPair, AddPortVlan, AddTaggedVlans, DeleteLink, DeletePortVlan, SetLink, SetSysctl, Step
 from ..links.links import Link, Links
 from ..links.names import HIGHEST, uplink_hwaddr, uplink_pair
 from ..links.steps import QUIET, delete_step, quiet_steps, set_steps
@@ -98,14 +100,19 @@ def _is_whole(inner: Link | None, outer: Link | None) -> bool:
 
 
 def vlan_steps(uplink: Uplink, port: str, bridge: Link, vlans: dict[int, bool]) -> list[Step]:
-    """The port carries the uplink's VLAN and no other, without a tag: not the one that bridges give to new ports either."""
+    """Return the steps after which the port carries only the uplink's untagged VLAN and its tagged VLANs."""
     if not bridge.filters_vlans:
         return []
     wanted = uplink.vlan or bridge.default_pvid
-    actions: list = [DeletePortVlan(port, vlan) for vlan in sorted(vlans) if vlan != wanted]
+    tagged = {vlan for text in uplink.vlan_tagged or () for vlan in vlan_range(text)} - {wanted}
+    actions: list = [DeletePortVlan(port, vlan) for vlan in sorted(vlans.keys() - tagged - {wanted})]
+    missing = sorted(vlan for vlan in tagged if vlans.get(vlan) is not False)
+    for _offset, consecutive in groupby(enumerate(missing), key=lambda each: each[1] - each[0]):
+        run = [vlan for _index, vlan in consecutive]
+        actions.append(AddTaggedVlans(port, run[0], run[-1]))
     if not vlans.get(wanted):
         actions.append(AddPortVlan(port, wanted))
-    return [Step(f"VLANs of {port}", {"vlans": sorted(vlans)}, {"vlans": [wanted]}, tuple(actions))] if actions else []
+    return [Step(f"VLANs of {port}", {"vlans": sorted(vlans)}, {"vlans": [wanted, *sorted(tagged)]}, tuple(actions))] if actions else []
 
 
 def _given(bridge: Link) -> dict[int, bool]:

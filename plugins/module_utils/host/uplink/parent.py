@@ -43,6 +43,11 @@ def find_parent(session: Session, links: Links, uplink: Uplink) -> UplinkParent:
             "Correct the name, or set a different parent for this host."
         ))
     kind = uplink.type if uplink.type != AUTO else _kind(uplink, link, known)
+    if uplink.vlan_tagged and not (kind == NATIVE and link and link.filters_vlans):
+        raise _fault("vlan_tagged", (
+            f"this option requires a Linux bridge with VLAN filtering, but the parent {uplink.parent} is not used as one. "
+            "Omit the option, because other parents do not filter VLANs."
+        ))
     if kind != OVS:
         _require_bridge(session, uplink, known)
     find = {OVS: _ovs_bridge, NATIVE: _native_bridge, PHYSICAL: _vlan if uplink.vlan else _card}[kind]

@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from ...errors import Fault
+from ...model.vlans import vlan_range
 from ..links.boot import Unit
 from ..links.names import link_faults, uplink_alias, uplink_bridge
 from ..ovs.bridges import mapping_faults
@@ -31,6 +32,7 @@ class Uplink:
     datapath_type: str | None = None
     migrate_address: bool = False
     force: bool = False
+    vlan_tagged: list[str] | None = None
 
     @property
     def own_bridge(self) -> str:
@@ -56,6 +58,11 @@ def input_faults(uplink: Uplink) -> list[Fault]:
     faults = mapping_faults("name", uplink.name) + link_faults("bridge", uplink.bridge) + link_faults("parent", uplink.parent)
     if uplink.vlan is not None and uplink.vlan not in VLANS:
         faults.append(Fault("vlan", f"{uplink.vlan} is out of range. Valid values: 1 to 4094."))
+    for index, text in enumerate(uplink.vlan_tagged or ()):
+        try:
+            vlan_range(text)
+        except ValueError as exc:
+            faults.append(Fault(f"vlan_tagged[{index}]", str(exc)))
     if uplink.mtu is not None and uplink.mtu not in MTUS:
         faults.append(Fault("mtu", f"{uplink.mtu} is out of range. Valid values: 576 to 65535."))
     if uplink.migrate_address:

@@ -67,7 +67,7 @@ def read_managed_bridge(reading: Reading, addresses: Mapping[int, Interface | No
     if reading.get("type") != "bridge":
         reading.fault("managed", "only a bridge can be managed. Set type: bridge, or remove this option.")
         return None
-    for option in ("vlan", "gvrp"):
+    for option in ("vlan", "vlan_tagged", "gvrp"):
         if reading.get(option):
             reading.fault(option, "a managed bridge is not connected to a VLAN. Remove this option.")
     return ManagedBridge(

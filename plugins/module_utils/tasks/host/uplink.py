@@ -33,6 +33,7 @@ ARGUMENTS = merge(
         "type": {"type": "str", "choices": list(TYPES), "default": "auto"},
         "parent": {"type": "str"},
         "vlan": {"type": "int"},
+        "vlan_tagged": {"type": "list", "elements": "str"},
         "gvrp": {"type": "bool", "default": False},
         "mtu": {"type": "int"},
         "bridge": {"type": "str"},
