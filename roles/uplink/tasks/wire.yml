@@ -17,7 +17,9 @@
     datapath_type: "{{ ovn_bridge_datapath_type | default('', true) or omit }}"
     state: "{{ ovn_state | default('present') }}"
     # Networks that a check run only foresees gone are still there; those of a host that is decommissioned stay, on others.
-    force: "{{ ovn_state | default('present') == 'absent' and (ansible_check_mode or __uplink_decommissioned | default(false)) }}"
+    force: >-
+      {{ item.force | default(false) if ovn_state | default('present') == 'present'
+         else ansible_check_mode or __uplink_decommissioned | default(false) }}
   loop: "{{ __uplink_wishes }}"
   loop_control:
     label: "{{ item.name }}"
