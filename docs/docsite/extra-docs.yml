@@ -6,12 +6,14 @@ sections:
     toctree:
       - guide_requirements
       - guide_installation
+      - guide_quick_start
       - guide_tutorial
       - guide_concepts
   - title: Configuration
     toctree:
       - guide_networks
       - guide_uplinks
+      - guide_managed_bridge
       - guide_instances
       - guide_acls
       - guide_forwards

@@ -179,6 +179,16 @@ def test_firewall_remedy_restores_outbound_access(enable: str) -> None:
         sh("ufw disable; systemctl restart nftables")
 
 
+def test_status_reports_a_firewall_and_a_stopped_dnsmasq() -> None:
+    unit = sh("cd /etc/systemd/system && ls overlay-ovn-dnsmasq-*")
+    sh(f"iptables -P FORWARD DROP && systemctl stop {unit}")
+    try:
+        report = run("status").text
+    finally:
+        sh(f"iptables -P FORWARD ACCEPT && systemctl start {unit}")
+    assert "bridge-firewall" in report and "bridge-drift" in report
+
+
 def test_teardown_restores_the_host() -> None:
     run("teardown")
     assert settings() == ORIGINAL.read_text(encoding="utf-8")

@@ -27,7 +27,7 @@ pytestmark = pytest.mark.once
 
 ROOT = Path(__file__).parents[3]
 GUIDES = ROOT / "docs/docsite/rst"
-PAGES = ("tutorial", "networks", "uplinks", "instances", "acls", "forwards", "peering", "dns", "topology", "hosts")
+PAGES = ("tutorial", "networks", "uplinks", "managed_bridge", "instances", "acls", "forwards", "peering", "dns", "topology", "hosts")
 SYSTEM_IDS = {"host1": "host1", "host2": "host2"}
 
 
@@ -98,10 +98,12 @@ def _deployment(run_module: Callable[..., dict[str, Any]], northbound: Server, s
     northd.stop()
 
 
-def test_readme_inventory_connects_its_instances(deployment: Deployment) -> None:
+def test_readme_inventory_is_the_tested_quick_start(deployment: Deployment) -> None:
     (inventory,) = re.findall(r"```yaml\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
     deployment.apply(yaml.safe_load(inventory))
-    deployment.apply({"ovn_expectations": [{"from": "c1", "to": "c2"}]})
+    assert len(inventory.splitlines()) <= 15
+    assert (ROOT / "molecule/standalone/inventory/quick_start.yml").read_text().endswith(inventory)
+    assert examples("quick_start") == [yaml.safe_load(inventory)]
 
 
 @pytest.mark.parametrize("page", PAGES)

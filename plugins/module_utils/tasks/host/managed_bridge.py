@@ -33,7 +33,7 @@ CHECK_ARGUMENTS = {"uplinks": {"type": "list", "elements": "dict", "required": T
 
 def read_bridge(params: Mapping[str, Any]) -> Bridge:
     """Return the bridge that the parameters of the uplink module describe. Raises InvalidInput."""
-    shared = {key: params[key] for key in ("name", "parent", "mtu", "vlan", "gvrp") if params.get(key)}
+    shared = {key: params[key] for key in ("name", "parent", "mtu", "vlan", "vlan_tagged", "gvrp") if params.get(key)}
     reading = Reading(normalize(OPTIONS, {**params["managed_bridge"], **shared, "type": "bridge", "managed": True}))
     uplink = definition.read_uplink(reading)
     for option in ("type", "bridge"):
@@ -71,7 +71,10 @@ def _require_programs(bridge: Bridge) -> None:
 
 
 def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
-    """Raise InvalidInput if the host cannot have these bridges. Each item of `uplinks` has parameters of the uplink module."""
+    """Return the firewall warnings, or raise InvalidInput if the host cannot have these bridges.
+
+    Each item of `uplinks` has parameters of the uplink module.
+    """
     valid: list[Bridge] = []
     faults: list[Fault] = []
     for uplink in params["uplinks"]:
@@ -84,4 +87,4 @@ def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     faults += mutual_conflicts(valid)
     if faults:
         raise InvalidInput(faults)
-    return {"changed": False}
+    return {"changed": False, "firewalls": [warning for bridge in valid for warning in firewall_warnings(bridge)]}
