@@ -167,7 +167,7 @@ def _ovn_networks(client: Client) -> list[str]:
 def _result(current: Settings, wanted: Settings, stale: bool, restart: bool) -> Json:
     result: Json = {"changed": current != wanted or stale, "restarted": stale and restart}
     if result["changed"]:
-        result["diff"] = {"before": current.as_diff(), "after": wanted.as_diff() | ({"incus.service": "restarted"} if stale and restart else {})}
+        result["diff"] = [{"before": current.as_diff(), "after": wanted.as_diff() | ({"incus.service": "restarted"} if stale and restart else {})}]
     if stale and not restart:
         result["warnings"] = ["Incus keeps its previous OVN endpoints and certificate until you run: systemctl restart incus.service"]
     return result
