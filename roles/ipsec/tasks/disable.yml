@@ -1,0 +1,27 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Allow unencrypted Geneve packets before encryption is disabled
+  overlay.ovn.ipsec_host:
+    state: prepared
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
+    timeout: "{{ ovn_ipsec_timeout }}"
+  when: __ipsec_plan.switch and ansible_local.ovn_ipsec is defined
+
+- name: Check that no chassis failed to allow unencrypted Geneve packets
+  ansible.builtin.import_tasks: plan.yml
+
+- name: Disable tunnel encryption
+  ansible.builtin.include_tasks: database.yml
+  vars:
+    ipsec_enabled: false
+  when: __ipsec_plan.switch or __ipsec_plan.unrecorded
+
+- name: Remove IPsec from the host
+  ansible.builtin.import_tasks: remove.yml
+
+- name: Record that the host no longer uses the role ipsec
+  ansible.builtin.lineinfile:
+    path: /etc/overlay-ovn/optional-roles
+    line: ipsec
+    state: absent

@@ -1,0 +1,15 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Read whether the site encrypts its tunnels
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: membership
+  when: __common_optional_role is not defined and not __common_northbound_missing
+
+# The site playbook has validated the hosts already, but the databases may have been started since.
+- name: Validate the IPsec settings
+  ansible.builtin.include_tasks: "{{ 'plan.yml' if __common_optional_role is defined else 'validate.yml' }}"
+
+- name: Enable or disable tunnel encryption
+  ansible.builtin.include_tasks: "{{ 'enable.yml' if __ipsec_plan.wanted else 'disable.yml' }}"

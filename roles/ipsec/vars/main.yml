@@ -1,0 +1,17 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+__ipsec_run:
+  chassis: "{{ __common_chassis_hosts }}"
+  running: "{{ ansible_play_hosts }}"
+  membership: "{{ __common_membership | default({}) }}"
+  setting: "{{ ovn_ipsec | default(none) }}"
+  tls: "{{ __common_tls }}"
+  returning: "{{ ipsec_returning | default(false) }}"
+  tags: "{{ __common_run_tags }}"
+  networks: "{{ __common_input_networks }}"
+
+# The tunnel addresses of the other chassis in service. An evacuated host has no tunnels to test.
+__ipsec_peers: >-
+  {{ __ipsec_plan.addresses.values() | reject('eq', __ipsec_plan.addresses[inventory_hostname]) | list
+     if inventory_hostname in __ipsec_plan.addresses else [] }}
