@@ -93,6 +93,8 @@ action_groups:
     - bridge_mapping
     - chassis
     - chassis_info
+    - ipsec_host
+    - ipsec_info
     - nic
     - nics
     - ovs_bond

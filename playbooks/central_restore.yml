@@ -52,6 +52,15 @@
         name: overlay.ovn.central
         tasks_from: rebuild
 
+    - name: Keep the current tunnel encryption, which may differ from that in the backup
+      ansible.builtin.include_role:
+        name: overlay.ovn.ipsec
+        tasks_from: database
+      vars:
+        ipsec_enabled: >-
+          {{ __common_chassis_hosts | map('extract', hostvars, ['ansible_local', 'ovn_ipsec', 'verified']) | map('default', false) is any }}
+      when: not ansible_check_mode and (ipsec_enabled or not ovn_ipsec | default(true) | bool)
+
     - name: Update the prefixes that the gateway hosts announce by BGP
       ansible.builtin.include_role:
         name: overlay.ovn.bgp

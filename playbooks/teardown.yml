@@ -44,7 +44,7 @@
         tasks_from: judge
       run_once: true
 
-- name: Remove optional features such as BGP, IPsec and metrics
+- name: Remove optional features such as BGP and metrics
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}:{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   vars:
@@ -55,6 +55,7 @@
         name: overlay.ovn.common
         tasks_from: remove_optional_roles
       vars:
+        common_removed_later: [ipsec]
         common_keep_central: "{{ not ovn_teardown_central | default(false) | bool }}"
 
     - name: Disconnect from other sites even though the central services are kept
@@ -83,6 +84,15 @@
     - name: Detach the hosts from their uplinks
       ansible.builtin.import_role:
         name: overlay.ovn.uplink
+
+    - name: Remove IPsec now that the tunnels carry no instance traffic
+      ansible.builtin.include_role:
+        name: overlay.ovn.common
+        tasks_from: optional_role
+      loop: "{{ __common_removals | selectattr('name', 'eq', 'ipsec') }}"
+      loop_control:
+        loop_var: __common_optional_role
+        label: "{{ __common_optional_role.name }}"
 
 - name: Remove the chassis configuration
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"

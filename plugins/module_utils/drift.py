@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 
 # Network options derived from the hosts instead of the inventory. A run that does not reach all hosts leaves them unchanged.
-OF_HOSTS = ("chassis", "encap_ip", "encap_mtu")
+OF_HOSTS = ("chassis", "encap_ip", "encap_ipsec", "encap_mtu")
 # Immutable options that identify a resource. Each resource has one of them.
 KNOWN_BY = {"name", "listen_address", "target_network"}
 # The maximum length of a reported value, in characters.

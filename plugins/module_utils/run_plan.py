@@ -20,6 +20,7 @@ OF_HOST = (
 )
 # Results without rows, and what is said of the hosts on which they have changed something.
 OTHERS = {
+    "__ipsec_host": "IPsec: configuration changed on", "__ipsec_database": "IPsec: encryption switched on or off for",
     "__interconnect_servers": "Interconnection: database servers changed for", "__interconnect_daemon": "Interconnection: ovn-ic configured on",
     "__interconnect_applied": "Interconnection: site registration or peerings changed on",
     "__pki_looked": "Certificates: host certificates or trusted CAs updated on", "__central_options": "Databases: service options changed on",

@@ -88,6 +88,11 @@ gateways:
     active_chassis:
       description: The active gateway chassis, or null if there is none.
       type: str
+ipsec:
+  description: Whether the last run of the C(ipsec) role C(requested) tunnel encryption, and whether it is C(enabled) in the database.
+  returned: if the C(ipsec) role has configured the site
+  type: dict
+  sample: {enabled: true, requested: true}
 evacuated:
   description: The system IDs of the evacuated chassis.
   returned: success

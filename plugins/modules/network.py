@@ -356,6 +356,12 @@ options:
       - The Geneve overhead is 58 bytes over IPv4 and 78 bytes over IPv6.
       - If omitted, the previously set underlay MTU is kept, or V(1500) is used if none was set.
     type: int
+  encap_ipsec:
+    description:
+      - Whether the default MTU of the network leaves 40 more bytes for IPsec. The option does not enable encryption; the roles set it from
+        the variable C(ovn_ipsec).
+      - If omitted, the previous value is kept, or V(false) is used if none was set.
+    type: bool
   encap_ip:
     description:
       - The tunnel endpoint address of one of your hosts. It is used only to tell whether the tunnels run over IPv4 or IPv6, which

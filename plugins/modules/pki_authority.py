@@ -66,6 +66,11 @@ options:
         type: list
         elements: str
         default: []
+      unit:
+        description:
+          - The organizational unit (OU) of the certificate. ovs-monitor-ipsec cannot read a subject that has only a common name.
+        type: str
+        choices: [ipsec]
       pem:
         description:
           - The certificate signing request in PEM format.

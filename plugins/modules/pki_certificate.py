@@ -67,6 +67,12 @@ options:
     description:
       - The path of the private key for O(certificate_file) on the host.
     type: path
+  key_type:
+    description:
+      - The type of the next private key that the module generates, either ECDSA P-256 or 3072-bit RSA. IPsec requires V(rsa).
+    type: str
+    choices: [ec, rsa]
+    default: ec
   renew:
     description:
       - Whether to renew the certificate even if it is still valid.

@@ -57,7 +57,14 @@ class OptionalRole:
     central: bool = False
 
 
+def _uses_ipsec(host: Host) -> bool:
+    """Return whether IPsec is requested or in use. The role itself decides about disabling it, because that affects all chassis."""
+    stored = host.get("__common_membership", {}).get("ipsec", {})
+    return host.is_in("ovn_chassis") and (host.is_on("ovn_ipsec") or any(stored.values()) or "ovn_ipsec" in host.get("ansible_local", {}))
+
+
 OPTIONAL_ROLES: dict[str, OptionalRole] = {
+    "ipsec": OptionalRole(_uses_ipsec, tags=("chassis",), early=True, while_evacuated=True),
     "interconnect": OptionalRole(lambda host: host.is_in("ovn_central") and bool(host.get("ovn_interconnect_site")), tags=("networks",),
                                  while_evacuated=True, central=True),
     "bgp": OptionalRole(lambda host: is_speaker(host.variables), tags=("uplinks", "networks", "nics"), while_evacuated=True),

@@ -32,7 +32,7 @@ DECLARED_BY = {"ovn_uplinks": "uplink", "ovn_networks": "network", "ovn_instance
 # A playbook may pass the same ovn_networks to the instance_nic role and to the networks module, which also has these options.
 GATEWAY_OPTIONS = {name: {"type": "list", "elements": "str"} for name in ("chassis", "chassis_absent")}
 # Setting one of these variables to its documented default is not the same as leaving it unset.
-UNSET_HAS_MEANING = ("ovn_state", "ovn_tls")
+UNSET_HAS_MEANING = ("ovn_ipsec", "ovn_state", "ovn_tls")
 
 
 @cache

@@ -17,6 +17,7 @@ from .openssl import TIMEOUT, alternative, name_faults, openssl, own_files
 REQUEST = {
     "common_name": {"type": "str", "required": True},
     "names": {"type": "list", "elements": "str", "default": []},
+    "unit": {"type": "str", "choices": ["ipsec"]},
     "pem": {"type": "str", "required": True},
 }
 ARGUMENTS = {
@@ -113,7 +114,8 @@ def _sign(authority: Path, request: dict, days: int) -> str:
     names = ",".join(map(alternative, request["names"]))
     extensions = OF_CERTIFICATE + (f"subjectAltName = {names}\n" if names else "")
     signer = ["-cert", str(authority.absolute() / CERTIFICATE), "-keyfile", str(authority.absolute() / KEY)]
-    return _issue(request["pem"], f"/CN={request['common_name']}", extensions, days, signer)
+    unit = f"/OU={request['unit']}" if request.get("unit") else ""
+    return _issue(request["pem"], f"{unit}/CN={request['common_name']}", extensions, days, signer)
 
 
 def _issue(request: str, subject: str, extensions: str, days: int, signer: list[str]) -> str:

@@ -23,6 +23,7 @@ ARGUMENTS = {
     "certificate": {"type": "str"},
     "certificate_file": {"type": "path"},
     "private_key_file": {"type": "path"},
+    "key_type": {"type": "str", "choices": ["ec", "rsa"], "default": "ec"},
     "renew": {"type": "bool", "default": False},
     "renew_days": {"type": "int", "default": 60},
 }
@@ -32,6 +33,7 @@ NEXT = "next"
 # The file that lists retired CAs. A daemon started before this file was written still trusts them.
 RETIRED = "retired"
 SETTINGS = "[req]\ndistinguished_name = name\nprompt = no\n[name]\nCN = {name}\n"
+NEW_KEY = {"ec": ("ec", "-pkeyopt", "ec_paramgen_curve:P-256"), "rsa": ("rsa:3072",)}
 STAYS = "The existing certificate was not changed."
 
 
@@ -61,7 +63,8 @@ def _run(folder: Path, params: dict, check_mode: bool) -> dict:
         files |= {KEY: (folder / NEXT / KEY).read_text(), CERTIFICATE: params["certificate"]}
         _require_signed(files)
     elif reason:
-        result["request"] = {"common_name": params["common_name"], "names": params["names"], "pem": _request(folder, params["common_name"])}
+        pem = _request(folder, params["common_name"], params["key_type"])
+        result["request"] = {"common_name": params["common_name"], "names": params["names"], "pem": pem}
     if files != has and not (unusable and result["request"]):
         _put(folder, has, files)
     if not result["request"]:
@@ -101,7 +104,7 @@ def _given(files: dict[str, str], params: dict) -> dict[str, str]:
     return given
 
 
-def _request(folder: Path, name: str) -> str:
+def _request(folder: Path, name: str, key_type: str) -> str:
     """Generate the next private key, which never leaves the host, and return its certificate signing request."""
     create_directory(folder)
     coming = folder / NEXT
@@ -109,8 +112,7 @@ def _request(folder: Path, name: str) -> str:
     coming.mkdir(mode=0o700)
     settings = coming / "settings"
     settings.write_text(SETTINGS.format(name=name))
-    return openssl("req", "-new", "-config", str(settings), "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
-                   "-keyout", str(coming / KEY))
+    return openssl("req", "-new", "-config", str(settings), "-newkey", *NEW_KEY[key_type], "-nodes", "-keyout", str(coming / KEY))
 
 
 def _is_pair(files: dict[str, str]) -> bool:

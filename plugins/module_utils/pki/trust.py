@@ -86,5 +86,6 @@ def pki_requests(results: dict[str, list[dict]]) -> dict[str, list[dict]]:
     requests: dict[str, list[dict]] = {}
     for each in (each for of_host in results.values() for each in of_host if each["request"]):
         told = each["item"]
-        requests.setdefault(told["name"], []).append({"common_name": told["common_name"], "names": told["names"], "pem": each["request"]["pem"]})
+        subject = {key: told[key] for key in ("common_name", "names", "unit") if key in told}
+        requests.setdefault(told["name"], []).append({**subject, "pem": each["request"]["pem"]})
     return requests

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # common_keep_central: whether the central hosts continue to run the databases.
+# common_removed_later: the roles that the caller removes itself.
 - name: Read which optional features are configured on the host
   overlay.ovn.survey:
     checks: []
@@ -12,9 +13,9 @@
     __common_removals: "{{ hostvars | overlay.ovn._role_removals(ansible_play_hosts, common_keep_central) }}"
   run_once: true
 
-- name: Remove optional features such as BGP, IPsec and metrics
+- name: Remove optional features such as BGP and metrics
   ansible.builtin.include_tasks: optional_role.yml
-  loop: "{{ __common_removals }}"
+  loop: "{{ __common_removals | rejectattr('name', 'in', common_removed_later | default([])) }}"
   loop_control:
     loop_var: __common_optional_role
     label: "{{ __common_optional_role.name }}"

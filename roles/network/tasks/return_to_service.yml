@@ -10,6 +10,12 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
+- name: Configure tunnel encryption before the host becomes a gateway again
+  ansible.builtin.include_role:
+    name: overlay.ovn.ipsec
+    tasks_from: return_to_service
+  when: __network_gateways.ipsec.requested | default(false) or ansible_local.ovn_ipsec is defined
+
 - name: Add the evacuated chassis back to its HA chassis groups
   vars:
     __network_system_id: "{{ __common_system_id }}"

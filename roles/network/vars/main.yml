@@ -67,7 +67,12 @@ __network_staying: "{{ __network_document | overlay.ovn.instances_on(__network_c
 __network_dry: "{{ ansible_check_mode or not ovn_decommission_confirm | bool }}"
 
 # What the tunnels leave to the networks.
-__network_underlay: "{{ hostvars | overlay.ovn.tunnel_underlay(__common_chassis_hosts) }}"
+# A run that cannot disable IPsec, because of its tags, must not raise the MTU either.
+__network_underlay: >-
+  {%- set stored = __common_membership.ipsec | default({}) -%}
+  {%- set ipsec = ovn_ipsec | bool if ovn_ipsec | default(none) is not none else stored.requested | default(none) -%}
+  {%- set stays = stored.enabled | default(false) and __common_run_tags is subset(['central', 'uplinks', 'networks', 'nics']) -%}
+  {{ hostvars | overlay.ovn.tunnel_underlay(__common_chassis_hosts) | combine({} if ipsec is none else {'encap_ipsec': ipsec or stays}) }}
 
 # The uplinks that the inventory's networks are on; others are the business of hosts alone.
 __network_uplinks: >-

@@ -45,6 +45,12 @@ argument_specs:
               - Certificate and private key that a chassis presents to the southbound database.
             type: dict
             options: *files
+          ipsec:
+            description:
+              - Certificate and RSA private key for C(ovn_ipsec), issued by the chassis CA.
+              - The subject must have the form C(/OU=ipsec/CN=SYSTEM_ID), and the system ID must also be a subject alternative name.
+            type: dict
+            options: *files
       ovn_pki_names:
         description:
           - Additional DNS names and IP addresses (subject alternative names) for the certificate of a central host. Set them per host.

@@ -36,9 +36,12 @@
   vars:
     pki_round: install CA certificates and create signing requests
 
+- name: Load the CA certificates into the IPsec daemon
+  ansible.builtin.import_tasks: reload_ipsec.yml
+
 - name: Sign the certificate requests
   overlay.ovn.pki_authority:
-    name: "{{ item }}"
+    name: "{{ 'chassis' if item == 'ipsec' else item }}"
     folder: "{{ __common_authorities }}"
     requests: "{{ __pki_requests[item] }}"
   loop: "{{ __pki_requests | list }}"
@@ -54,3 +57,6 @@
   vars:
     pki_round: install signed certificates
     pki_signed: "{{ __pki_signed.results | default([]) | items2dict('item', 'signed') }}"
+
+- name: Load the signed certificate into the IPsec daemon
+  ansible.builtin.import_tasks: reload_ipsec.yml

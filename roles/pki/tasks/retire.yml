@@ -13,6 +13,9 @@
   vars:
     pki_round: stop trusting the previous CAs
 
+- name: Load the remaining CA certificates into the IPsec daemon
+  ansible.builtin.import_tasks: reload_ipsec.yml
+
 - name: Delete the CA files from hosts that no longer act as the CA
   ansible.builtin.file:
     path: "{{ __common_authorities }}/{{ item.1 }}"

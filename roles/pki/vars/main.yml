@@ -20,13 +20,23 @@ __pki_chassis:
   common_name: "{{ __common_system_id }}"
   names: []
   trusts: [central]
+# ovs-monitor-ipsec needs an RSA key, the chassis name as a subjectAltName, and a second field in the subject.
+__pki_ipsec:
+  name: ipsec
+  issuer: chassis
+  common_name: "{{ __common_system_id }}"
+  names: ["{{ __common_system_id }}"]
+  unit: ipsec
+  key_type: rsa
+  trusts: [chassis]
 # The northbound database knows no difference between those that it lets in. Name servers read the networks there.
 __pki_northbound: >-
   {{ __common_central_hosts + __common_client_hosts + [ovn_northbound_host | default('')]
      + groups[ovn_dns_group] | default([]) }}
 __pki_identities: >-
   {{ ([__pki_central] if inventory_hostname in __pki_northbound else [])
-     + ([__pki_chassis] if inventory_hostname in __common_chassis_hosts else []) }}
+     + ([__pki_chassis] + (query('ansible.builtin.vars', '__pki_ipsec') if __common_uses_ipsec else [])
+        if inventory_hostname in __common_chassis_hosts else []) }}
 
 # What all hosts of this run ask for.
 __pki_requests: "{{ hostvars | overlay.ovn.host_values(ansible_play_hosts, '__pki_looked', 'results') | overlay.ovn.pki_requests }}"
@@ -40,7 +50,8 @@ __pki_certificates: >-
   {%- for identity in __pki_identities -%}
   {%- set _ = certificates.update({identity.name: {
         'folder': __common_pki ~ '/' ~ identity.name, 'common_name': identity.common_name, 'names': identity.names,
-        'authority': trusted[identity.name], 'ca_certs': identity.trusts | map('extract', trusted) | list,
+        'authority': trusted[identity.issuer | default(identity.name)], 'key_type': identity.key_type | default(none),
+        'ca_certs': identity.trusts | map('extract', trusted) | list,
         'certificate_file': ovn_pki_files[identity.name].certificate | default(none),
         'private_key_file': ovn_pki_files[identity.name].private_key | default(none),
         'renew_days': none if __pki_plan.keeper else 0,

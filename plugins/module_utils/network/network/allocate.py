@@ -71,9 +71,10 @@ def _hwaddr(settings: Settings, former: Settings | None, observed: Observed) -> 
 
 def _underlay(settings: Settings, former: Settings | None) -> dict:
     known = former.options if former else {}
-    if any(settings.options.get(option) for option in UNDERLAY):
-        return {}
-    return {option: known[option] for option in UNDERLAY if known.get(option)}
+    kept = [] if any(settings.options.get(option) for option in UNDERLAY) else list(UNDERLAY)
+    if settings.options.get("encap_ipsec") is None:
+        kept.append("encap_ipsec")
+    return {option: known[option] for option in kept if known.get(option)}
 
 
 def present_addresses(settings: Settings, observed: Observed) -> dict[int, Interface]:

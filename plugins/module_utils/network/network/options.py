@@ -151,7 +151,7 @@ class _NetworkReader:
         encap = self._checked("encap_ip", forms.address)
         underlay = self._checked("encap_mtu", forms.within, UNDERLAY_RANGE, " bytes")
         given = self._checked("bridge_mtu", forms.within, MTU_RANGE, " bytes")
-        return given or overlay_mtu(underlay, encap)
+        return given or max(MTU_RANGE.start, overlay_mtu(underlay, encap, bool(self.get("encap_ipsec"))))
 
     def _fixed(self) -> dict[int, Address]:
         """Uplink addresses that the user chose for the router."""

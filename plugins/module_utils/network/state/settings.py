@@ -18,6 +18,8 @@ IPV6_MIN_MTU = 1280
 MTU_RANGE = range(68, 16385)
 # Geneve with OVN's option, UDP, IP and the inner Ethernet header, by the family of the tunnels' addresses.
 OVERHEAD = {4: 58, 6: 78}
+# ESP in transport mode with AES-GCM adds 34 to 37 bytes.
+IPSEC_OVERHEAD = 40
 
 
 @dataclass(frozen=True)
@@ -175,7 +177,7 @@ def served(settings: Settings) -> list[int]:
     return [version for version, on in ((4, four.dhcp and four.subnet), (6, settings.dhcpv6())) if on]
 
 
-def overlay_mtu(underlay: int | None, encap: Address | None) -> int:
+def overlay_mtu(underlay: int | None, encap: Address | None, ipsec: bool = False) -> int:
     """What the tunnels leave of the MTU of the hosts' interfaces, and no more than Ethernet's own."""
-    overhead = OVERHEAD[encap.version if encap else 4]
+    overhead = OVERHEAD[encap.version if encap else 4] + (IPSEC_OVERHEAD if ipsec else 0)
     return min(ETHERNET_MTU, (underlay or ETHERNET_MTU) - overhead)

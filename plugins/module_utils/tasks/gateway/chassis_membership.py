@@ -13,7 +13,9 @@ from ...connect import Connection, read_only
 from ...errors import Fault, InvalidInput
 from ...model.rows import Want
 from ...network.gateway.membership import Gateways, Joining, Leaving, place_faults, unknown
+from ...ovsdb import operations as op
 from ...ovsdb.database import Database
+from ...ovsdb.session import Session
 from ...ovsdb.watch import require_library
 from .gateways import await_gateways, read_gateways, read_local_chassis, read_southbound
 
@@ -124,12 +126,23 @@ def run_chassis_membership_info(params: dict, connection: Connection) -> dict:
 def read_membership(connection: Connection) -> dict:
     """Return all chassis, the gateways of each router port, and the evacuated chassis."""
     registered, active, remote = read_southbound(connection)
-    gateways = _read(connection, registered)
+    with connection.northbound() as session:
+        gateways = read_gateways(session, registered)
+        ipsec = read_ipsec(session)
     return {
+        **ipsec,
         "chassis": [{**_chassis(name, gateways, active), "remote": name in remote} for name in gateways.known()],
         "gateways": [_gateway(place, port, active) for place in gateways.places for port in place.ports],
         "evacuated": sorted(gateways.evacuated),
     }
+
+
+def read_ipsec(session: Session) -> dict:
+    """Return the state of tunnel encryption under the key C(ipsec), or nothing if the ipsec role has never configured the site."""
+    for row in session.read([op.select("NB_Global", [], ["ipsec", "external_ids"])])[0]:
+        if "ovn_ipsec" in row["external_ids"]:
+            return {"ipsec": {"enabled": row["ipsec"], "requested": row["external_ids"]["ovn_ipsec"] == "enabled"}}
+    return {}
 
 
 def _chassis(name: str, gateways: Gateways, active: dict) -> dict:

@@ -38,6 +38,7 @@ OPTIONS = {
     "bridge_mtu": NUMBER,
     "encap_mtu": NUMBER,
     "encap_ip": TEXT,
+    "encap_ipsec": FLAG,
     "bridge_external_interfaces": {"type": "list", "elements": "dict", "options": EXTERNAL_INTERFACE},
     "bridge_multicast_snooping": FLAG,
     "bridge_multicast_relay": FLAG,
