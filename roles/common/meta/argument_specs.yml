@@ -481,6 +481,9 @@ argument_specs:
           security_acls_default_log_rate_limit:
             description: The maximum number of log messages per second for packets that match no ACL rule, from V(1) to V(1000000).
             type: int
+          encap_ipsec:
+            description: Whether the default MTU of the network leaves 40 more bytes for IPsec.
+            type: bool
       ovn_instances:
         description: List of instances (containers and virtual machines) and their NICs.
         type: raw

@@ -620,6 +620,12 @@ argument_specs:
               - The limit applies separately to each NIC, direction and chassis, and does not affect the traffic. By default, logging is not
                 limited.
             type: int
+          encap_ipsec:
+            description:
+              - Whether the default MTU of the network leaves 40 more bytes for IPsec. The option does not enable encryption; the roles set
+                it from the variable C(ovn_ipsec).
+              - If omitted, the previous value is kept, or V(false) is used if none was set.
+            type: bool
       ovn_instances:
         description:
           - List of instances (containers and virtual machines) and their NICs.

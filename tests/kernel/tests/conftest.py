@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 HERE = Path(__file__).parents[1]
-ADDRESSES = {"host1": "198.18.255.11", "host2": "198.18.255.12"}
+ADDRESSES = {"host1": "198.18.255.11", "host2": "198.18.255.12", "host3": "198.18.255.13"}
 # The inventory's ControlPersist leaves a connection that is used again.
 COMMAND = [
     str(HERE / "ssh"), "-i", os.environ.get("KERNEL_FILES", "") + "/key",

@@ -100,6 +100,14 @@ def test_what_the_hosts_said_last_counts():
     assert allocate(settings({"encap_mtu": 1500}), list, former, Observed()).mtu == 1442
 
 
+def test_room_for_ipsec_is_kept_until_it_is_switched_off():
+    former = settings({"encap_ipsec": True})
+    assert former.mtu == 1402
+    assert allocate(settings({"encap_mtu": 1400}), list, former, Observed()).mtu == 1302
+    assert allocate(settings({"encap_mtu": 9000}), list, former, Observed()).mtu == 1500
+    assert allocate(settings({"encap_ipsec": False}), list, former, Observed()).mtu == 1442
+
+
 def outer(*networks, name="net1", **rest) -> list[str]:
     return [str(each) for each in compiled(*networks, **rest).document.networks[name].outer.values()]
 
