@@ -19,6 +19,7 @@ sections:
       - guide_forwards
       - guide_peering
       - guide_interconnect
+      - guide_ipsec
       - guide_dns
       - guide_topology
   - title: Operations

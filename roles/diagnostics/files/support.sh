@@ -46,6 +46,11 @@ if [ -d /etc/frr/overlay-ovn ]; then
           journalctl --no-pager --output=short-iso --lines=1000 --unit=overlay-ovn-bgp; } 2>&1 | sed "s/ password .*/ password hidden/"'
 fi
 
+if [ -d /etc/ovn/pki/ipsec ]; then
+    file ipsec.txt "IPsec connections, policies and journal entries, without keys" sh -c '
+        ipsec statusall; ip xfrm policy; journalctl --no-pager --output=short-iso --lines=1000 --unit=strongswan-starter'
+fi
+
 [ "$1" = central ] || exit 0
 run=/var/run/ovn
 northbound=${OVN_NB_DB:-unix:$run/ovnnb_db.sock} southbound=${OVN_SB_DB:-unix:$run/ovnsb_db.sock}

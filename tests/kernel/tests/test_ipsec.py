@@ -116,7 +116,7 @@ def test_enabling_is_rolled_back_if_a_firewall_drops_esp() -> None:
         output("host2", "nft delete table inet lab")
 
 
-def test_enable() -> None:
+def test_switch_on() -> None:
     with interruption("enable"):
         play("site", ON)
     assert (traffic(), mtu()) == ({"esp"}, 1402)
