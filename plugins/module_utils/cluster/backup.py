@@ -156,7 +156,7 @@ def run_database_restore(params: dict, check_mode: bool) -> dict:
             return _preview(place, source)
         _require_schema(place, source, params["convert"])
         with draft(place) as new:
-            tool("convert", source, place.schema, new)
+            convert_file(source, place.schema, new)
             if read_file(place.file).model == STANDALONE and _contents(new) == _contents(place.file):
                 return result()
             if not params["force"] and (ask_status(place)[0] or read_file(place.file).model == CLUSTERED):
@@ -170,6 +170,13 @@ def run_database_restore(params: dict, check_mode: bool) -> dict:
                 place.stop()
                 exchange(place, new, backup)
     return result(f"Restore {place.database} from {source} as a standalone database.", backup)
+
+
+def convert_file(source: Path, schema: Path, new: Path) -> None:
+    """Write a converted copy of a backup, or raise Refused. If rows violate an index, ovsdb-tool reports success and writes no rows."""
+    tool("convert", source, schema, new)
+    if not any((_contents(new) or [])[1:]) and any((_contents(source) or [])[1:]):
+        raise Refused(f"The data violates a constraint of {schema.name}, such as a unique index, so the converted database would be empty.")
 
 
 def _preview(place: Places, source: Path) -> dict:
