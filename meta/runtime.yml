@@ -79,6 +79,8 @@ action_groups:
     - cluster_member
     - database_backup
     - database_restore
+    - upgrade_info
+    - upgrade_step
   # Modules for what the southbound database says of itself.
   southbound:
     - sb_connection

@@ -112,3 +112,15 @@
       ansible.builtin.include_role:
         name: overlay.ovn.central
       when: ovn_teardown_central | default(false) | bool
+
+- name: Delete the upgrade records
+  hosts: "{{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')] }}"
+  gather_facts: false
+  tasks:
+    - name: Delete the record of the last OVN upgrade
+      ansible.builtin.file:
+        path: /var/lib/overlay-ovn/upgrade.json
+        state: absent
+      when: >-
+        ovn_teardown_central | default(false) | bool
+        or inventory_hostname not in groups[ovn_central_group | default('ovn_central')] | default([])

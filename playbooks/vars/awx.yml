@@ -263,6 +263,28 @@ ovn_awx_job_templates:
         type: multiplechoice
         choices: [certificates, authorities]
         required: false
+  - playbook: upgrade
+    description: Upgrade OVN and Open vSwitch to the versions in the package sources
+    survey:
+      - variable: ovn_upgrade_batch_size
+        question_name: Number of chassis to restart at the same time
+        question_description: Default is 1.
+        type: integer
+        min: 1
+        max: 1000
+        required: false
+      - variable: ovn_upgrade_stop_after
+        question_name: Pause after this phase
+        question_description: By default, the job completes the upgrade.
+        type: multiplechoice
+        choices: [install, controllers, databases, schemas, northd, settings]
+        required: false
+      - variable: ovn_upgrade_rollback
+        question_name: Roll back the last upgrade?
+        question_description: Default is false. The package sources must still offer the previous versions.
+        type: multiplechoice
+        choices: *choices
+        required: false
   - playbook: dns
     description: Publish the DNS zones of the networks
     survey:

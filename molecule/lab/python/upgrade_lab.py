@@ -1,0 +1,141 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The sites of the upgrade scenario, and the probes that run against them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, contextmanager
+from dataclasses import dataclass
+from uuid import uuid4
+
+from lab import CHASSIS, PROJECT, Instance, Run, comes_true, host, playbook, rows
+from loss import Loss, pinging
+
+SCENARIO = PROJECT / "molecule" / "upgrade"
+PACKAGES = ("ovn-central", "ovn-host", "ovn-common", "openvswitch-switch", "openvswitch-common")
+OUTSIDE = "198.18.1.1"
+C1, C3 = Instance("c1", "host1", "net1", "c1"), Instance("c3", "host3", "net1", "c3")
+NBCTL = "ovn-nbctl --no-leader-only --timeout=20"
+
+
+@dataclass(frozen=True)
+class Site:
+    """A pair of releases, with the procedure and the order of phases that it requires."""
+
+    suite: str
+    target_suite: str
+    release: str
+    target_release: str
+    central: tuple[str, ...]
+    procedure: str
+    phases: tuple[str, ...]
+
+    @property
+    def inventory(self) -> list[str]:
+        return ["-i", str(SCENARIO / "inventory"), *(["-i", str(PROJECT / "molecule/lab/inventory")] if len(self.central) > 1 else [])]
+
+    def play(self, name: str, *options: str, status: int = 0) -> Run:
+        """Run a playbook and check its exit status."""
+        run = playbook(name, *self.inventory, *options)
+        assert run.rc == status, run.text[-5000:]
+        return run
+
+    def upgrade(self, *options: str, status: int = 0, **variables: object) -> Run:
+        """Run the upgrade playbook. The keyword NAME sets the variable ovn_upgrade_NAME."""
+        return self.play("upgrade.yml", *options, *(f"--extra-vars=ovn_upgrade_{name}={value}" for name, value in variables.items()), status=status)
+
+    def pings(self, what: str) -> AbstractContextManager[Loss]:
+        """Ping through a tunnel and through the gateway."""
+        return pinging(C1, {"c3": C3.address("inet"), "outside": OUTSIDE}, f"{self.release} to {self.target_release}, {what}")
+
+    def assert_runs(self, release: str) -> None:
+        """Check that all daemons and schemas are the installed ones, and that nothing temporary is left."""
+        for name in CHASSIS:
+            ask = host(name).check_output
+            ovs = ask("ovsdb-tool --version").split()[-1]
+            assert f" {release}." in ask("ovn-appctl -t ovn-controller version")
+            assert ovs in ask("ovs-appctl version")
+            assert not re.search("match-northd|wait-before-clear", ask("ovs-vsctl get Open_vSwitch . external_ids"))
+            assert not ask("find /usr/sbin /run/systemd/system -name 'policy-rc.d*' -o -name overlay-ovn-upgrade.conf")
+            for short in ("nb", "sb") if name in self.central else ():
+                assert f" {release}." in ask("ovn-appctl -t ovn-northd version")
+                assert ovs in ask(f"ovn-appctl -t /run/ovn/ovn{short}_db.ctl version")
+                assert ask(f"ovsdb-client needs-conversion unix:/run/ovn/ovn{short}_db.sock /usr/share/ovn/ovn-{short}.ovsschema") == "no"
+        assert gateway_members() == set(CHASSIS)
+
+
+SITES = (
+    Site("bookworm", "trixie", "23.03", "25.03", CHASSIS, "fail-safe", ("install", "databases", "schemas", "northd", "controllers")),
+    Site("trixie", "sid", "25.03", "26.03", ("host1",), "rolling", ("install", "controllers", "schemas", "databases", "northd")),
+)
+
+
+def gateway_members() -> set[str]:
+    """Return the chassis in the HA chassis group of the network."""
+    return {row["chassis_name"] for row in rows("ovn-nbctl", "HA_Chassis", "chassis_name")}
+
+
+def chassis_records() -> set[str]:
+    """Return the UUIDs of the chassis, which change if a chassis is deleted and registers again."""
+    return {row["_uuid"] for row in rows("ovn-sbctl", "Chassis", "_uuid")}
+
+
+@contextmanager
+def background(name: str, unit: str, script: str) -> Iterator[None]:
+    """Run a shell script on a host, with its output in /run/UNIT."""
+    host(name).check_output(f"systemd-run --quiet --collect --unit={unit} --property=StandardOutput=truncate:/run/{unit} sh -c %s", script)
+    try:
+        yield
+    finally:
+        host(name).run(f"systemctl stop {unit}")
+
+
+@contextmanager
+def nothing_lost() -> Iterator[None]:
+    """Check that one TCP connection, the chassis records and all rows that are committed meanwhile survive."""
+    def received() -> int:
+        return host("host3").file("/run/receiver").size
+
+    records = chassis_records()
+    writer = f"for i in `seq 3000`; do {NBCTL} create Address_Set name=w{uuid4().hex}_$i 2> /dev/null; sleep 1; done"
+    sender = f"sleep 2; while echo data; do sleep 0.5; done | ip netns exec c1 nc {C3.address('inet')} 7000"
+    with background("host3", "receiver", "ip netns exec c3 nc -d -l 7000"), background("host1", "sender", sender), background("host1", "writer", writer):
+        assert comes_true(received)
+        yield
+        before = received()
+        assert comes_true(lambda: received() > before, 60)
+    committed = set(host("host1").check_output("cat /run/writer").split())
+    assert committed
+    assert committed <= {row["_uuid"] for row in rows("ovn-nbctl", "Address_Set", "_uuid")}
+    assert chassis_records() == records
+
+
+def new_port_works() -> bool:
+    """Create a port on host3, and return whether an instance on host1 can reach it."""
+    switch = next(row["name"] for row in rows("ovn-nbctl", "Logical_Switch", "name") if row["name"].endswith("-int"))
+    port, mac, address = f"probe-{uuid4().hex}", "02:00:00:00:00:99", "10.10.1.99"
+    host("host1").check_output(f"{NBCTL} lsp-add {switch} {port} -- lsp-set-addresses {port} '{mac} {address}'")
+    try:
+        host("host3").check_output(
+            f"ip netns add probe && ip link add probe up type veth peer eth0 address {mac} netns probe && ip -n probe link set eth0 up && "
+            f"ip -n probe address add {address}/24 dev eth0 && ovs-vsctl add-port br-int probe -- set Interface probe external_ids:iface-id={port}"
+        )
+        return comes_true(lambda: C1.pings(address), 20)
+    finally:
+        host("host3").run("ovs-vsctl del-port probe; ip link delete probe; ip netns delete probe")
+        host("host1").check_output(f"{NBCTL} lsp-del {port}")
+
+
+def failover_works() -> bool:
+    """Freeze the userspace datapath of the active gateway, and return whether another gateway takes over."""
+    host("host2").check_output("systemctl kill --signal=STOP ovs-vswitchd")
+    try:
+        return comes_true(lambda: C1.pings(OUTSIDE), 30)
+    finally:
+        host("host2").check_output("systemctl kill --signal=CONT ovs-vswitchd")
+        preferred = rows("ovn-sbctl", "Chassis", "_uuid", where="name=host2")[0]["_uuid"]
+        assert comes_true(lambda: rows("ovn-sbctl", "Port_Binding", "type", where=f"type=chassisredirect chassis={preferred}"), 90)
+        assert comes_true(lambda: " 0% packet loss" in C1.run(f"ping -q -c 25 -i 0.2 {OUTSIDE}").stdout, 90)

@@ -1,0 +1,103 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Upgrade and roll back with real packages. Each test continues from the state that the previous one left."""
+
+from __future__ import annotations
+
+import re
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from lab import CHASSIS, break_off, comes_true, host
+from loss import PACE
+from upgrade_lab import C1, C3, OUTSIDE, PACKAGES, SCENARIO, Site, failover_works, gateway_members, new_port_works, nothing_lost
+
+
+def fingerprint() -> list[str]:
+    """Return what an upgrade would change on each host."""
+    command = "cat /run/ovn/*.pid /run/openvswitch/*.pid /var/lib/overlay-ovn/upgrade.json; ls /var/backups/ovn; sha1sum /var/lib/dpkg/status"
+    return [host(name).check_output(command) for name in CHASSIS]
+
+
+def test_check_mode_prints_the_plan(site: Site) -> None:
+    before = fingerprint()
+    text = site.upgrade("--check").text.partition("Show the upgrade plan")[2]
+    assert re.search(rf"OVN {site.release}\.\d+ -> {site.target_release}\.", text)
+    assert site.procedure in text
+    assert tuple(re.findall(r"Phase (\w+)", text)[:5]) == site.phases
+    assert fingerprint() == before
+
+
+def test_unhealthy_site_is_rejected(site: Site) -> None:
+    member = host(site.central[-1])
+    member.check_output("systemctl stop ovn-ovsdb-server-sb")
+    try:
+        before = fingerprint()
+        assert "OVN_Southbound" in site.upgrade(status=2).text.partition("fatal:")[2]
+        assert fingerprint() == before
+    finally:
+        member.check_output("systemctl start ovn-ovsdb-server-sb")
+
+
+def test_killed_installation_and_rollback_before_the_conversion(site: Site) -> None:
+    def kill_installation() -> int:
+        """Kill dpkg, apt and the module on host3 while a package is being unpacked."""
+        return host("host3").run(
+            "timeout 600 tail -n 0 -f /var/log/dpkg.log | { grep -q -m 1 'half-installed ov' && dpkg=$(pidof -s dpkg) && "
+            "apt=$(pidof -s apt-get) && kill -KILL $(ps -o ppid= $apt) $apt $dpkg; kill $(pgrep -P $$ -x timeout); }"
+        ).rc
+
+    with nothing_lost(), site.pings("rollback before the conversion") as loss, ThreadPoolExecutor() as pool:
+        killed = pool.submit(kill_installation)
+        site.upgrade(stop_after="install", status=2)
+        assert killed.result() == 0
+        site.upgrade(stop_after=site.phases[1])
+        site.upgrade(rollback=True)
+    site.assert_runs(site.release)
+    loss.require_below(PACE)
+
+
+@pytest.mark.parametrize("position", range(5))
+def test_phase_loses_no_packet(site: Site, position: int) -> None:
+    phase = site.phases[position]
+    with nothing_lost(), site.pings(f"phase {phase}") as loss:
+        if phase in ("databases", "controllers"):
+            break_off("upgrade : Restart", "upgrade.yml", *site.inventory)
+        site.upgrade(stop_after=phase)
+    pinned = site.procedure == "fail-safe" and phase == "northd"
+    assert (new_port_works(), failover_works()) == (not pinned, not pinned)
+    loss.require_below(PACE)
+
+
+def test_failed_user_tasks_stop_the_upgrade_and_the_next_run_completes_it(site: Site) -> None:
+    tasks = SCENARIO / "tasks" / "maintenance.yml"
+    with nothing_lost(), site.pings("phase hosts"):
+        site.upgrade("-e", "failing_host=host2", tasks=tasks, status=2)
+        assert gateway_members() == {"host1", "host3"}
+        site.upgrade(tasks=tasks)
+    site.assert_runs(site.target_release)
+    assert not any(site.upgrade(tasks=tasks).changed.values())
+    assert [host(name).check_output("wc -l < /root/maintenance") for name in CHASSIS] == ["1", "2", "1"]
+    assert new_port_works()
+    assert failover_works()
+    site.play("status.yml")
+
+
+def test_rollback_after_the_conversion(site: Site) -> None:
+    with nothing_lost(), site.pings("rollback after the conversion"):
+        site.upgrade(rollback=True)
+    site.assert_runs(site.release)
+    assert new_port_works()
+    assert failover_works()
+
+
+def test_plain_package_upgrade_loses_packets_and_the_playbook_completes_it(site: Site) -> None:
+    with site.pings("plain apt upgrade, one host at a time") as loss:
+        for name in CHASSIS:
+            host(name).check_output(f"DEBIAN_FRONTEND=noninteractive apt-get -qy -o DPkg::Options::=--force-confold install {' '.join(PACKAGES)}")
+        comes_true(lambda: C1.pings(OUTSIDE) and C1.pings(C3.address("inet")), 60)
+    assert loss.worst > 0
+    site.upgrade()
+    site.assert_runs(site.target_release)
+    assert new_port_works()

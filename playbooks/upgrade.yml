@@ -1,0 +1,133 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Upgrade OVN and Open vSwitch to the versions in the hosts' package sources. --check prints the plan. Repeat an interrupted run.
+#   -e ovn_upgrade_tasks=FILE         run these tasks on each host while its gateways are moved away, for example to reboot it
+#   -e ovn_upgrade_batch_size=N       restart up to N chassis at a time
+#   -e ovn_upgrade_stop_after=PHASE   pause after a phase of the plan
+#   -e ovn_upgrade_rollback=true      return to the versions from before the last upgrade
+- name: Validate the command-line options and inventory groups
+  hosts: all:localhost
+  tags: [always]
+  gather_facts: false
+  tasks:
+    - name: Validate tags, host limit and inventory groups
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: selected
+
+- name: Plan the upgrade
+  hosts: >-
+    {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
+       + groups[ovn_interconnect_group | default('ovn_interconnect')] | default([]) }}
+  gather_facts: true
+  gather_subset: ["!all", min, network]
+  any_errors_fatal: true
+  roles:
+    - role: overlay.ovn.upgrade
+
+- name: Prepare the upgrade
+  hosts: "{{ '!all' if ansible_check_mode else hostvars.localhost.__upgrade_planned.hosts | default('!all', true) }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Create a backup and record the installed versions
+      ansible.builtin.import_role:
+        name: overlay.ovn.upgrade
+        tasks_from: start
+
+# The order of the next six phases depends on the procedure, so the plan assigns a phase to each play.
+- name: Upgrade phase 1 of 7
+  vars:
+    __upgrade_position: 0
+  hosts: &hosts >-
+    {{ '!all' if ansible_check_mode else hostvars.localhost.__upgrade_planned.phases[__upgrade_position].hosts | default('!all', true) }}
+  serial: &serial "{{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].serial | default(1) }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks: &phase
+    - name: Run the upgrade phase and check the health of the site
+      ansible.builtin.import_role:
+        name: overlay.ovn.upgrade
+        tasks_from: phase
+
+- name: Upgrade phase 2 of 7
+  vars:
+    __upgrade_position: 1
+  hosts: *hosts
+  serial: *serial
+  gather_facts: false
+  any_errors_fatal: true
+  tasks: *phase
+
+- name: Upgrade phase 3 of 7
+  vars:
+    __upgrade_position: 2
+  hosts: *hosts
+  serial: *serial
+  gather_facts: false
+  any_errors_fatal: true
+  tasks: *phase
+
+- name: Upgrade phase 4 of 7
+  vars:
+    __upgrade_position: 3
+  hosts: *hosts
+  serial: *serial
+  gather_facts: false
+  any_errors_fatal: true
+  tasks: *phase
+
+- name: Upgrade phase 5 of 7
+  vars:
+    __upgrade_position: 4
+  hosts: *hosts
+  serial: *serial
+  gather_facts: false
+  any_errors_fatal: true
+  tasks: *phase
+
+- name: Upgrade phase 6 of 7
+  vars:
+    __upgrade_position: 5
+  hosts: *hosts
+  serial: *serial
+  gather_facts: false
+  any_errors_fatal: true
+  tasks: *phase
+
+- name: Upgrade phase 7 of 7
+  vars:
+    __upgrade_position: 6
+  hosts: *hosts
+  serial: *serial
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Move gateways away, run the user's tasks and restart Open vSwitch
+      ansible.builtin.import_role:
+        name: overlay.ovn.upgrade
+        tasks_from: host
+
+- name: Upgrade OVN interconnection
+  hosts: >-
+    {{ ovn_central_group | default('ovn_central')
+       if not ansible_check_mode and hostvars.localhost.__upgrade_planned.finish | default([]) else '!all' }}
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Restart the interconnection services and convert their databases
+      ansible.builtin.include_role:
+        name: overlay.ovn.interconnect
+        tasks_from: upgrade
+      when: ovn_interconnect_site | default('') | length > 0
+
+- name: Finish the upgrade
+  hosts: "{{ '!all' if ansible_check_mode else hostvars.localhost.__upgrade_planned.finish | default('!all', true) }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Check the health of the site and record the end of the upgrade
+      ansible.builtin.import_role:
+        name: overlay.ovn.upgrade
+        tasks_from: finish

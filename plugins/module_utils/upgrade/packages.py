@@ -1,0 +1,99 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Inspect and install the OVN and Open vSwitch packages with apt, without restarting any service."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+from ..errors import OvnError
+from .system import run
+
+POLICY = Path("/usr/sbin/policy-rc.d")
+DENY_RESTARTS = b"#!/bin/sh\n# Temporary file of the overlay.ovn.upgrade playbook.\nexit 101\n"
+KEEP_CONFIGURATION = ("--force-confdef", "--force-confold")
+INSTALL = (
+    "install", "--yes", "--quiet", "--no-install-recommends", "--allow-downgrades", "--fix-broken",
+    # By default, apt would also upgrade the Python binding, because it is built from the same source package.
+    "-oAPT::Get::Upgrade-By-Source-Package=false",
+)
+ENVIRONMENT = {
+    "DEBIAN_FRONTEND": "noninteractive",
+    "NEEDRESTART_SUSPEND": "1",
+    # The preinst script of ovn-host stops ovn-controller with ovn-appctl, regardless of policy-rc.d. This hides the socket from it.
+    "OVN_RUNDIR": "/nonexistent",
+}
+
+
+def installed() -> dict[str, str]:
+    """Return the versions of the installed packages that an upgrade covers."""
+    lines = run("dpkg-query", "--show", "--showformat=${Package}\t${Version}\t${db:Status-Status}\n").splitlines()
+    rows = (line.split("\t") for line in lines if line.count("\t") == 2)
+    versions = {name: version for name, version, status in rows if status not in ("not-installed", "config-files")}
+    # A new Python binding can replace the Python interpreter, so it is included only where a daemon needs the matching version.
+    prefixes = ("ovn-", "openvswitch-", *(["python3-openvswitch"] if "openvswitch-ipsec" in versions else []))
+    return {name: version for name, version in versions.items() if name.startswith(prefixes)}
+
+
+def _pinned(versions: dict[str, str]) -> list[str]:
+    return [f"{name}={version}" for name, version in versions.items()]
+
+
+class Sources:
+    """An up-to-date copy of the package index in a temporary directory, which leaves the host's own index unchanged."""
+
+    def __init__(self, directory: Path) -> None:
+        self._directory = directory
+        shutil.copytree("/var/lib/apt/lists", directory / "lists", symlinks=True)
+        self._options = (f"-oDir::State::lists={directory}/lists", f"-oDir::Cache={directory}")
+        run("apt-get", *self._options, "update", "--quiet", "--error-on=any")
+
+    def candidates(self, names: list[str]) -> dict[str, str]:
+        """Return the version that apt would install for each package."""
+        return dict(re.findall(r"^(\S+):\n.*\n +Candidate: (\d\S*)", run("apt-cache", *self._options, "policy", *names), re.MULTILINE))
+
+    def removals(self, versions: dict[str, str]) -> list[str]:
+        """Simulate the installation and return the manually installed packages that it would remove. Raise OvnError if it is impossible."""
+        removed = re.findall(r"^Remv (\S+)", run("apt-get", *self._options, "--simulate", *INSTALL, *_pinned(versions)), re.MULTILINE)
+        return sorted(set(removed).intersection(run("apt-mark", *self._options, "showmanual").split())) if removed else []
+
+    def schemas(self, version: str) -> Path:
+        """Unpack a version of ovn-central and return the directory that contains its schemas."""
+        run("apt-get", *self._options, "download", f"ovn-central={version}", directory=self._directory)
+        run("dpkg-deb", "--extract", next(self._directory.glob("ovn-central_*.deb")), self._directory / "unpacked")
+        return self._directory / "unpacked/usr/share/ovn"
+
+
+@contextmanager
+def restarts_denied(policy: Path) -> Iterator[None]:
+    """Forbid package scripts to start or stop services. The host's own policy is restored, even if an earlier run was killed."""
+    original, new = policy.with_suffix(".d.overlay-ovn-original"), policy.with_suffix(".d.overlay-ovn-new")
+    new.write_bytes(DENY_RESTARTS)
+    new.chmod(0o755)
+    if policy.is_symlink() or (policy.exists() and policy.read_bytes() != DENY_RESTARTS):
+        policy.replace(original)
+    new.replace(policy)
+    try:
+        yield
+    finally:
+        if os.path.lexists(original):
+            original.replace(policy)
+        else:
+            policy.unlink()
+
+
+def install(versions: dict[str, str], timeout: int) -> None:
+    """Install exactly these versions, and complete an interrupted installation."""
+    options = [f"-oDPkg::Lock::Timeout={timeout}", *(f"-oDPkg::Options::={option}" for option in KEEP_CONFIGURATION)]
+    run("apt-get", "update", "--quiet")
+    with restarts_denied(POLICY):
+        # dpkg cannot configure a package whose dependencies were not unpacked yet. apt repairs that.
+        with suppress(OvnError):
+            run("dpkg", *KEEP_CONFIGURATION, "--configure", "--pending", environment=ENVIRONMENT)
+        run("apt-get", *options, *INSTALL, *_pinned(versions), environment=ENVIRONMENT)

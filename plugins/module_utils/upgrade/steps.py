@@ -1,0 +1,280 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The upgrade_step module: perform one step of an upgrade on a host. Every step is idempotent and can be repeated after an interruption."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from ..cluster.backup import _compact
+from ..cluster.exchange import locked
+from ..cluster.places import DATABASES, Places, places
+from ..cluster.status import ask_status
+from ..errors import OvnError
+from ..ovsdb import operations as op
+from ..ovsdb.transport import RpcError
+from . import packages
+from .daemons import (
+    CONTROLLER,
+    NORTHD,
+    OVS_RUN,
+    SWITCH,
+    chassis_settings,
+    daemon_problems,
+    daemons,
+    ipsec_needs_restart,
+    vsctl,
+    write_chassis_settings,
+)
+from .databases import conversion_problems, convert, database_problems, needs_conversion, transact, wait_for_propagation
+from .system import HOST_ARGUMENTS, Progress, run, wait_until_healthy
+
+STEPS = ["resume", "start", "install", "controllers", "databases", "schemas", "northd", "settings", "begin_maintenance", "switch",
+         "end_maintenance", "verify", "finish"]
+ARGUMENTS = {
+    **HOST_ARGUMENTS,
+    "step": {"type": "str", "choices": STEPS, "required": True},
+    "name": {"type": "str"},
+    "previous_packages": {"type": "dict", "default": {}},
+    "packages": {"type": "dict", "default": {}},
+    "settings": {"type": "dict", "default": {}},
+    "evacuate": {"type": "bool", "default": False},
+    "user_tasks": {"type": "bool", "default": False},
+    "verify_chassis": {"type": "list", "elements": "str"},
+    "northd_version": {"type": "str", "default": ""},
+    "ovs_service": {"type": "str", "default": "openvswitch-switch"},
+    "controller_service": {"type": "str", "default": "ovn-controller"},
+}
+RULES = {"required_if": [("step", "start", ("name",))]}
+SWITCH_SCHEMA = Path("/usr/share/openvswitch/vswitch.ovsschema")
+STOPPED = "The upgrade stopped here. Fix the cause and run the playbook again, or roll back with -e ovn_upgrade_rollback=true."
+# The packaged unit stops ovn-controller without --restart, which deletes the chassis, its port bindings and its tunnels.
+KEEP_CHASSIS = "[Service]\nExecStop=\nExecStop=/usr/share/ovn/scripts/ovn-ctl --restart stop_controller --no-monitor\n"
+
+
+def run_upgrade_step(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
+    """Run the upgrade_step module and return its result."""
+    # The module of an interrupted playbook may still be running.
+    with locked(Path(params["progress_file"]).parent, STOPPED):
+        host = Host(params, check_mode)
+        try:
+            getattr(host, params["step"])()
+        except (OvnError, RpcError) as exc:
+            raise OvnError(getattr(exc, "reason", str(exc)), STOPPED) from exc
+    return {"changed": bool(host.actions), "actions": host.actions, "maintenance": host.progress.maintenance == "started",
+            "diff": [{"prepared": f"{action}\n"} for action in host.actions]}
+
+
+class Host:
+    """The host that is being upgraded. Each public method is one of the STEPS."""
+
+    def __init__(self, params: dict[str, Any], check_mode: bool) -> None:
+        self.params, self.check_mode = params, check_mode
+        self.progress = Progress.load(params["progress_file"])
+        self.daemons = daemons(params)
+        self.servers = [places(params, name) for name in DATABASES if params["central"]]
+        self.actions: list[str] = []
+
+    def _record(self, action: str = "", **values: Any) -> None:
+        """Store new progress values, and report the action if they differ from the stored ones."""
+        before, self.progress = self.progress, replace(self.progress, **values)
+        if before != self.progress:
+            self.actions += [action] if action else []
+            if not self.check_mode:
+                self.progress.save(self.params["progress_file"])
+
+    def _do(self, action: str, work: Callable[[], object], step: str = "") -> None:
+        """Perform an action. If it is interrupted, the next run repeats C(step) before it checks the health of the site."""
+        self.actions.append(action)
+        if self.check_mode:
+            return
+        if step:
+            self._record(step=step)
+        work()
+        if step:
+            self._record(step="")
+
+    def _wait(self, problems: Callable[[], list[str]]) -> None:
+        if not self.check_mode:
+            wait_until_healthy(problems, self.params["timeout"])
+
+    def _restart(self, unit: str, daemon: str) -> None:
+        run("systemctl", "daemon-reload")
+        with suppress(OvnError):
+            run("systemctl", "reset-failed", unit)
+        run("systemctl", "restart", unit)
+        self._wait(partial(daemon_problems, self.daemons[daemon]))
+
+    def _keep_chassis_on_stop(self, keep: bool) -> None:
+        """Create or delete a systemd drop-in for ovn-controller, which lasts until the next boot at most."""
+        unit = self.params["controller_service"].removesuffix(".service")
+        file = Path(f"/run/systemd/system/{unit}.service.d/overlay-ovn-upgrade.conf")
+        if self.check_mode or not self.params["chassis"] or not (keep or file.exists()):
+            return
+        if keep:
+            file.parent.mkdir(exist_ok=True)
+            file.write_text(KEEP_CHASSIS, encoding="ascii")
+        else:
+            file.unlink()
+        run("systemctl", "daemon-reload")
+
+    def resume(self) -> None:
+        """Complete an interrupted step, which may have left a daemon stopped or a package half installed."""
+        if self.progress.step:
+            try:
+                getattr(self, self.progress.step)()
+                self._record(step="")
+            except OvnError:
+                # A step that cannot succeed is the usual reason for a rollback.
+                if not self.params["rollback"]:
+                    raise
+
+    def start(self) -> None:
+        """Record the start of an upgrade or rollback, and the package versions that a rollback returns to."""
+        if self.progress.name != self.params["name"]:
+            keep = self.params["rollback"] or self.progress.active
+            self._record(
+                "Record the start of the upgrade", name=self.params["name"], rollback=self.params["rollback"], active=True,
+                previous_packages=self.progress.previous_packages if keep else self.params["previous_packages"],
+                maintenance="started" if self.progress.maintenance == "started" else "pending",
+            )
+
+    def install(self) -> None:
+        """Override the chassis settings, then install the packages. The running daemons are not touched."""
+        if self.params["settings"]:
+            current = chassis_settings()
+            if settings := {key: value for key, value in self.params["settings"].items() if current.get(key) != value}:
+                self._record(settings={**{key: current.get(key) for key in settings}, **self.progress.settings})
+                self._do(f"Set {', '.join(settings)}", partial(write_chassis_settings, settings))
+        interrupted = self.progress.step == "install"
+        wanted = self.progress.target_packages if self.params["step"] == "resume" else self.params["packages"]
+        if interrupted or (wanted and not wanted.items() <= packages.installed().items()):
+            self._record(target_packages=wanted)
+            self._do(f"Install {', '.join(map(' '.join, wanted.items()))}", partial(packages.install, wanted, self.params["timeout"]), "install")
+
+    def controllers(self) -> None:
+        """Restart ovn-controller, keeping its flows and its chassis record."""
+        def restart() -> None:
+            self._keep_chassis_on_stop(True)
+            self._restart(self.params["controller_service"], CONTROLLER)
+            self._keep_chassis_on_stop(False)
+
+        if not self.params["chassis"]:
+            return
+        if daemon_problems(*(self.daemons[name] for name in SWITCH)):
+            self.switch()
+        if self.daemons[CONTROLLER].needs_restart():
+            self._do("Restart ovn-controller", restart, "controllers")
+
+    def databases(self) -> None:
+        """Restart the database servers. A running RAFT member is stopped only while all other members are connected."""
+        for server in self.servers:
+            daemon = self.daemons[server.control.stem]
+            if daemon.needs_restart():
+                if daemon.version():
+                    self._wait(partial(database_problems, server))
+                    if self.progress.rollback:
+                        self._compact(server)
+                unit = f"ovn-ovsdb-server-{DATABASES[server.database]}"
+                self._do(f"Restart the {server.database} server", partial(self._restart, unit, daemon.name), "databases")
+            self._wait(partial(_replication_problems, server))
+
+    def _compact(self, server: Places) -> None:
+        """Discard the transaction log, because Open vSwitch 3.1 cannot read a schema conversion that a later release has logged."""
+        self._do(f"Compact {server.database}", partial(_compact, server, ""))
+        self._wait(partial(database_problems, server))
+
+    def schemas(self) -> None:
+        """Convert the databases to the installed schemas."""
+        for server in self.servers:
+            self._wait(partial(database_problems, server))
+            if needs_conversion(server):
+                self._do(f"Convert {server.database}", partial(convert, server))
+
+    def northd(self) -> None:
+        """Restart ovn-northd."""
+        if self.params["central"] and self.daemons[NORTHD].needs_restart():
+            self._do("Restart ovn-northd", partial(self._restart, NORTHD, NORTHD), "northd")
+
+    def settings(self) -> None:
+        """Restore the chassis settings that the install step has overridden."""
+        if self.progress.settings:
+            self._do(f"Restore {', '.join(self.progress.settings)}", partial(write_chassis_settings, self.progress.settings))
+            self._record(settings={})
+
+    def _switch_needs_restart(self) -> bool:
+        return self.params["chassis"] and (self.progress.step == "switch" or any(self.daemons[name].needs_restart() for name in SWITCH))
+
+    def _require_convertible_switch_database(self) -> None:
+        """Try the conversion of the Open vSwitch database, because ovs-ctl starts with an empty one if the conversion fails."""
+        if self.params["chassis"] and self.daemons["ovsdb-server"].version():
+            database = Places("Open_vSwitch", Path(), Path(), OVS_RUN / "db.sock", SWITCH_SCHEMA, self.params["timeout"])
+            if needs_conversion(database) and (problems := conversion_problems(database)):
+                raise OvnError(f"Cannot restart Open vSwitch, because {problems[0]}.")
+
+    def begin_maintenance(self) -> None:
+        """Record that the host is about to be evacuated, unless it needs no maintenance. A reboot then keeps its chassis record."""
+        tasks = self.params["user_tasks"] and self.progress.maintenance != "done"
+        if tasks or self._switch_needs_restart() or (self.params["chassis"] and ipsec_needs_restart()):
+            self._require_convertible_switch_database()
+            self._record("Record the start of the maintenance", maintenance="started", evacuated=self.params["evacuate"])
+            self._keep_chassis_on_stop(True)
+
+    def switch(self) -> None:
+        """Restart Open vSwitch and the IPsec monitor."""
+        if self._switch_needs_restart():
+            self._require_convertible_switch_database()
+            self._do("Restart Open vSwitch", self._restart_switch, "switch")
+        if self.params["chassis"] and ipsec_needs_restart():
+            self._do("Restart the IPsec monitor", partial(run, "systemctl", "restart", "openvswitch-ipsec"))
+        if self.params["step"] == "switch":
+            # The user's tasks may have rebooted the host.
+            self._wait(partial(daemon_problems, *self.daemons.values()))
+            for server in self.servers:
+                self._wait(partial(_replication_problems, server))
+
+    def _restart_switch(self) -> None:
+        unit, both = self.params["ovs_service"], [self.daemons[name] for name in SWITCH]
+        run("systemctl", "daemon-reload")
+        if daemon_problems(*both):
+            run("systemctl", "restart", unit)
+        elif any(daemon.needs_restart() for daemon in both):
+            # Unlike a restart, a reload restores the OpenFlow tables before the new daemon touches the datapath.
+            run("systemctl", "reload", unit)
+        self._wait(lambda: daemon_problems(*both) or [f"{daemon.name} still runs the previous program" for daemon in both if daemon.needs_restart()])
+        # A reload that was cut off leaves this key behind, and ovs-vswitchd then handles no packets.
+        vsctl("remove", "Open_vSwitch", ".", "other_config", "flow-restore-wait")
+
+    def end_maintenance(self) -> None:
+        """Record that the host is back in service."""
+        self._keep_chassis_on_stop(False)
+        self._record("Record the end of the maintenance", maintenance="done", evacuated=False)
+
+    def verify(self) -> None:
+        """Wait until the databases are healthy and a change reaches the given chassis."""
+        for server in self.servers:
+            self._wait(partial(database_problems, server, all_members=not self.params["rollback"]))
+        if self.servers and self.params["verify_chassis"] is not None and not self.check_mode:
+            wait_for_propagation(self.servers[0], self.servers[1], self.params["verify_chassis"], self.params["northd_version"])
+
+    def finish(self) -> None:
+        """Record that the upgrade is complete."""
+        self._keep_chassis_on_stop(False)
+        self._record("Record the end of the upgrade", active=False, step="")
+
+
+def _replication_problems(server: Places) -> list[str]:
+    """Return the reasons why a restarted server is not ready. A RAFT member has caught up when it can commit a write."""
+    if problems := database_problems(server, all_members=False):
+        return problems
+    if ask_status(server)[1]:
+        table, key = f"{DATABASES[server.database].upper()}_Global", "overlay_upgrade_probe"
+        for mutation in (["external_ids", "insert", ["map", [[key, ""]]]], ["external_ids", "delete", ["set", [key]]]):
+            transact(server, op.mutate(table, [], [mutation]))
+    return []

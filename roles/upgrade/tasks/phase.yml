@@ -1,0 +1,17 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Run the step of this upgrade phase
+  ansible.builtin.import_tasks: step.yml
+  vars:
+    __upgrade_step: "{{ __upgrade_phase.step }}"
+    __upgrade_title: "{{ __upgrade_phase.title }}"
+    __upgrade_options:
+      packages: "{{ __upgrade_host.state.changes }}"
+      settings: "{{ __upgrade_plan.overrides[inventory_hostname] }}"
+
+- name: Check the health of the site after this batch
+  ansible.builtin.import_tasks: verify.yml
+  vars:
+    __upgrade_verified: "{{ __upgrade_phase.verify[ansible_play_batch | first] }}"
+    __upgrade_northd_version: "{{ __upgrade_phase.northd_version }}"

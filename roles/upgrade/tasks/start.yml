@@ -1,0 +1,23 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Check that changes reach the chassis before the upgrade
+  ansible.builtin.import_tasks: verify.yml
+  vars:
+    __upgrade_verified: "{{ __upgrade_plan.verify_first }}"
+
+- name: Back up the databases
+  ansible.builtin.include_role:
+    name: overlay.ovn.central
+    tasks_from: backup
+  when: inventory_hostname in __upgrade_plan.serving and __upgrade_host.state.progress.name != __upgrade_plan.name
+  vars:
+    ovn_central_backup_name: "{{ __upgrade_plan.name }}"  # noqa: var-naming[no-role-prefix]
+
+- name: Record the installed package versions for a rollback
+  overlay.ovn.upgrade_step:
+    step: start
+    name: "{{ __upgrade_plan.name }}"
+    rollback: "{{ ovn_upgrade_rollback }}"
+    previous_packages: "{{ __upgrade_host.state.installed }}"
+  when: __upgrade_host.state.progress.name != __upgrade_plan.name

@@ -1,0 +1,109 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The building blocks of the upgrade steps, with real servers, processes and files."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import Places, places
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import databases, packages, steps
+from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.daemons import Daemon
+from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.system import Progress
+
+from ...support.servers import SCHEMAS
+from ..cluster.conftest import NAME, Host, params
+
+SWITCHES = {"op": "select", "table": "Logical_Switch", "where": [], "columns": ["_uuid", "name"]}
+
+
+@pytest.fixture(name="server")
+def _server(tmp_path: Path, schema_root: Path) -> Iterator[Places]:
+    """A northbound server with two switches of the same name, and a schema file that the test may edit."""
+    host = Host(tmp_path / "host", tmp_path)
+    subprocess.run(["ovsdb-tool", "create", host.file, shutil.copy(schema_root / SCHEMAS[NAME], tmp_path)], check=True)
+    host.start()
+    try:
+        place = places({"database_folder": host.folder, "run_folder": host.folder, "schema_folder": tmp_path, "timeout": 20}, NAME)
+        databases.transact(place, *[{"op": "insert", "table": "Logical_Switch", "row": {"name": "twin"}}] * 2)
+        yield place
+    finally:
+        host.stop()
+
+
+def install_schema(server: Places, without: str = "", **table: Any) -> None:
+    schema = json.loads(server.schema.read_text())
+    schema["tables"]["Logical_Switch"].update(table)
+    schema["tables"]["Logical_Switch"]["columns"].pop(without, None)
+    server.schema.write_text(json.dumps({**schema, "version": "99.0.0"}))
+
+
+def test_conversion_keeps_the_rows(server: Places) -> None:
+    before = sorted(map(str, databases.transact(server, SWITCHES)))
+    install_schema(server, without="other_config")
+    assert databases.conversion_problems(server) == databases.database_problems(server) == []
+    assert databases.needs_conversion(server)
+    databases.convert(server)
+    assert not databases.needs_conversion(server)
+    assert sorted(map(str, databases.transact(server, SWITCHES))) == before
+
+
+def test_trial_conversion_reports_data_that_the_target_lacks(server: Places) -> None:
+    install_schema(server, without="name")
+    assert "Logical_Switch.name" in databases.conversion_problems(server)[0]
+
+
+def test_violated_constraint_fails_the_trial_and_leaves_the_database_intact(server: Places) -> None:
+    install_schema(server, indexes=[["name"]])
+    assert "99.0.0" in databases.conversion_problems(server)[0]
+    with pytest.raises(OvnError):
+        databases.convert(server)
+    assert len(databases.transact(server, SWITCHES)) == 2
+
+
+def test_daemon_needs_a_restart_only_if_its_program_differs(tmp_path: Path) -> None:
+    program, daemon = Path(shutil.copy("/bin/cat", tmp_path)), Daemon("cat", tmp_path, 1)
+    with subprocess.Popen([program], stdin=subprocess.PIPE) as process:
+        (tmp_path / "cat.pid").write_text(str(process.pid))
+        for source, expected in (("/bin/sh", True), ("/bin/cat", False)):
+            program.unlink()
+            shutil.copy(source, program)
+            assert daemon.needs_restart() is expected
+    assert daemon.needs_restart()
+
+
+@pytest.mark.parametrize("files", [{}, {"policy-rc.d": "exit 0"}])
+def test_service_policy_is_restored_after_a_killed_installation(tmp_path: Path, files: dict[str, str]) -> None:
+    first, second = tmp_path / "first", tmp_path / "second"
+    first.mkdir()
+    for name, text in files.items():
+        (first / name).write_text(text)
+    with packages.restarts_denied(first / "policy-rc.d"):
+        shutil.copytree(first, second)
+    with packages.restarts_denied(second / "policy-rc.d"):
+        assert subprocess.call([second / "policy-rc.d"]) == 101
+    for directory in (first, second):
+        assert {file.name: file.read_text() for file in directory.iterdir()} == files
+
+
+def test_rollback_versions_are_replaced_only_by_the_next_upgrade(tmp_path: Path) -> None:
+    file = str(tmp_path / "upgrade.json")
+
+    def run(step: str, name: str, check: bool = False, **options: Any) -> tuple[bool, str | None]:
+        given = {"step": step, "name": name, "previous_packages": {"ovn-common": name}, "progress_file": file, **options}
+        return steps.run_upgrade_step(params(steps.ARGUMENTS, given), check)["changed"], Progress.load(file).previous_packages.get("ovn-common")
+
+    assert run("start", "1", check=True) == (True, None)
+    assert run("start", "1") == (True, "1")
+    assert run("start", "1") == (False, "1")
+    assert run("finish", "1") == run("start", "2", rollback=True) == run("start", "3") == run("finish", "3") == (True, "1")
+    assert run("start", "4") == (True, "4")

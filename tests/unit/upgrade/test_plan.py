@@ -1,0 +1,165 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The planner derives a safe order of the remaining steps from the state of the hosts."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.system import Progress
+from ansible_collections.overlay.ovn.plugins.plugin_utils.upgrade import PIN, WAIT_BEFORE_CLEAR, Options, Planner, supports_rolling
+
+pytestmark = pytest.mark.once
+
+States = dict[str, dict[str, Any]]
+DAEMONS = {"controllers": ["ovn-controller"], "northd": ["ovn-northd"], "databases": ["ovnnb_db", "ovnsb_db"], "hosts": ["ovsdb-server", "ovs-vswitchd"]}
+
+
+def site(old: str = "23.03.1", new: str = "25.03.0", central: str = "abc", chassis: str = "abcde") -> States:
+    """Return a healthy site with one letter per host. Host a leads the databases."""
+    states = {}
+    for host in dict.fromkeys(central + chassis):
+        steps = ["northd", "databases"] * (host in central) + ["controllers", "hosts"] * (host in chassis)
+        database = {"schema": "1.0.0", "target_schema": "2.0.0", "convert": True, "leader": host == "a", "members": len(central), "conversion_problems": []}
+        states[host] = {
+            "installed": {"ovn-common": old}, "changes": {"ovn-common": new, "openvswitch-common": "3.10.0"}, "removals": ["libssl3"],
+            "target_ovn": new, "target_ovs": "3.10.0", "outdated": [], "problems": [], "progress": asdict(Progress()), "registered": list(chassis),
+            "running": {name: old if name.startswith("ovn-") else "3.9.0" for step in steps for name in DAEMONS[step]},
+            "settings": {"system-id": host} if host in chassis else {}, "databases": {"OVN_Northbound": database} if host in central else {},
+        }
+    return states
+
+
+def planner(states: States, gateways: str = "de", evacuated: str = "", **options: Any) -> Planner:
+    membership = {"chassis": [{"name": host, "registered": True, "left": ["net1"] * (host in evacuated)} for host in states], "evacuated": list(evacuated),
+                  "gateways": [{"group": "net1", "chassis": [{"name": host} for host in gateways]}]}
+    return Planner(states, membership, Options(**options))
+
+
+def steps_of(plan: dict[str, Any]) -> list[tuple[str, str]]:
+    return [(phase["step"], host) for phase in plan["phases"] for host in phase["hosts"]]
+
+
+def perform(states: States, plan: dict[str, Any], step: str, host: str) -> None:
+    """Change the states as the step changes the hosts."""
+    state = states[host]
+    for each in states.values():
+        each["progress"].update(name=plan["name"], active=True, rollback=plan["procedure"] == "rollback")
+        for database in each["databases"].values():
+            database["convert"] &= step != "schemas"
+    if step == "install":
+        state.update(changes={}, outdated=list(state["running"]))
+        state["settings"].update(plan["overrides"][host])
+        state["progress"]["settings"] = dict.fromkeys(plan["overrides"][host])
+    if step == "settings":
+        state["settings"], state["progress"]["settings"] = {"system-id": host}, {}
+    if step == "hosts":
+        state["progress"]["maintenance"] = "done"
+    for name in set(DAEMONS.get(step, ())) & set(state["outdated"]):
+        state["outdated"].remove(name)
+        state["running"][name] = state["target_ovn" if name.startswith("ovn-") else "target_ovs"]
+
+
+@pytest.mark.parametrize(("old", "new", "rolling"), [
+    ("22.03.3", "24.03.2", True), ("24.03.2", "25.09.0", True), ("25.03.0", "26.03.1", True), ("24.09.0", "26.03.0", True),
+    ("25.03.0", "25.03.2", True), ("23.03.1", "25.03.0", False), ("25.03.0", "25.09.0", False), ("24.03.0", "26.09.0", False),
+])
+def test_rolling_upgrade_paths(old: str, new: str, rolling: bool) -> None:
+    assert supports_rolling(old, new) is rolling
+
+
+@pytest.mark.parametrize("chassis", ["abcde", "de"])
+@pytest.mark.parametrize(("old", "new", "central", "order"), [
+    ("23.03.1", "25.03.0", "abc", "install databases schemas northd controllers settings hosts"),
+    ("23.03.1", "25.03.0", "a", "install schemas databases northd controllers settings hosts"),
+    ("25.03.0", "26.03.1", "abc", "install controllers databases schemas northd hosts"),
+    ("24.03.0", "25.03.0", "a", "install controllers schemas databases northd settings hosts"),
+    ("25.03.0", "23.03.1", "abc", "install northd controllers schemas databases settings hosts"),
+])
+def test_interruption_after_any_step_leaves_exactly_the_remaining_steps(old: str, new: str, central: str, order: str, chassis: str) -> None:
+    states = site(old, new, central, chassis)
+    states["a"]["progress"]["name"] = "before-upgrade-0"
+    first = plan = planner(states, tasks="reboot.yml", rollback=new < old).plan("1")
+    remaining = steps_of(first)
+    assert list(dict(remaining)) == order.split()
+    while remaining:
+        perform(states, plan, *remaining.pop(0))
+        plan = planner(states, tasks="reboot.yml", rollback=new < old).plan("2")
+        assert (steps_of(plan), plan["name"], plan["finish"]) == (remaining, first["name"], list(states))
+    for state in states.values():
+        state["progress"]["active"] = False
+    assert planner(states, tasks="reboot.yml", rollback=new < old).plan("3")["hosts"] == []
+
+
+def test_batches_protect_the_quorum_and_the_gateways() -> None:
+    phases = planner(site(chassis="abcdefgh"), gateways="ef", batch_size=3).phases("name")
+    assert phases["databases"] == [["b"], ["c"], ["a"]]
+    assert phases["schemas"] == [["a"]]
+    assert ["".join(batch) for batch in phases["controllers"]] == ["a", "bcd", "efg", "h"]
+    assert ["".join(batch) for batch in phases["hosts"]] == ["d", "e", "fgh", "b", "c", "a"]
+
+
+def test_only_replaceable_gateways_are_evacuated_and_only_our_evacuation_is_ended() -> None:
+    states = site()
+    assert planner(states, gateways="d", evacuated="e").plan("1")["evacuate"] == []
+    states["e"]["progress"].update(evacuated=True, maintenance="started")
+    plan = planner(states, gateways="d", evacuated="e").plan("1")
+    assert (plan["evacuate"], plan["phases"][-1]["hosts"][0]) == (["d", "e"], "e")
+
+
+def test_settings_of_the_user_are_respected() -> None:
+    states = site("24.03.0", "25.03.0")
+    states["d"]["settings"].update({PIN: "true", WAIT_BEFORE_CLEAR: "30000"})
+    plan = planner(states).plan("1")
+    assert (plan["procedure"], plan["overrides"]["d"]) == ("fail-safe", {PIN: "true"})
+
+
+def test_stop_after_postpones_the_later_phases() -> None:
+    plan = planner(site(), stop_after="databases").plan("1")
+    assert (list(dict(steps_of(plan))), plan["finish"]) == (["install", "databases"], [])
+
+
+@pytest.mark.parametrize(("change", "options", "path", "value"), [
+    ({"problems": ["no leader"]}, {}, "b", "no leader"),
+    ({"target_ovn": "26.03.2"}, {}, "b", "26.03.2"),
+    ({"target_ovs": "4.0.0"}, {}, "b", "4.0.0"),
+    ({"running": {"ovn-controller": "26.03.5"}}, {}, "b", "26.03.5"),
+    ({"running": {"ovs-vswitchd": "4.0.0"}}, {}, "b", "4.0.0"),
+    ({"running": {"ovn-controller": "22.03.0"}}, {}, "ovn_upgrade_procedure", "22.03.0"),
+    ({"settings": {"ovn-encap-type": "geneve,stt"}}, {}, "b", "STT"),
+    ({"removals": ["libvirt-daemon"]}, {}, "b", "libvirt-daemon"),
+    ({"registered": ["other", "vtep"]}, {"ignore_chassis": ["vtep"]}, "ovn_upgrade_ignore_chassis", "other."),
+    ({"databases": {"OVN_Northbound": {"members": 3, "conversion_problems": ["ACL.tier"]}}}, {}, "OVN_Northbound", "ACL.tier"),
+    ({}, {"batch_size": 0}, "ovn_upgrade_batch_size", "0"),
+])
+def test_unsafe_upgrade_is_rejected(change: dict[str, Any], options: dict[str, Any], path: str, value: str) -> None:
+    states = site("25.03.0", "26.03.1")
+    for key, new in change.items():
+        states["b"][key] = {**states["b"][key], **new} if isinstance(new, dict) else new
+    (error,) = planner(states, **options).errors()
+    assert error.path == path and value in error.message
+    assert list(planner(states, **options).plan("1")) == ["errors"]
+
+
+def test_rollback_needs_a_record_and_repairs_a_stopped_member_first() -> None:
+    states = site("23.03.1", "23.03.1")
+    states["c"].update(problems=["stopped"], databases={})
+    for host in "ab":
+        states[host]["databases"]["OVN_Northbound"]["convert"] = False
+    assert [error.path for error in planner(states, rollback=True).errors()] == ["ovn_upgrade_rollback"]
+    states["c"]["progress"]["name"] = "before-upgrade-1"
+    assert [host for step, host in steps_of(planner(states, rollback=True).plan("2")) if step == "databases"] == ["c", "b", "a"]
+
+
+def test_resumed_run_first_checks_the_chassis_that_are_not_frozen() -> None:
+    states = site()
+    plan = planner(states).plan("1")
+    checked = {}
+    for step in steps_of(plan):
+        perform(states, plan, *step)
+        checked[step] = planner(states).plan("2")["verify_first"]
+    assert [checked[step] for step in (("schemas", "a"), ("northd", "a"), ("northd", "c"), ("controllers", "b"))] == [list("abcde"), None, [], ["a", "b"]]
