@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# External interfaces, tunnels, NIC overrides and the ACL log, on host1 and host2.
+# External interfaces, tunnels, NIC overrides and the ACL log.
 ansible:
   executor:
     args:

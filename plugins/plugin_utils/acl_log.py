@@ -89,7 +89,7 @@ class _Names:
 
     def _instance(self, mac: str, address: str | None) -> str | None:
         """Return the name of the instance, or all candidates if networks reuse a MAC address."""
-        return ",".join(sorted(self.instances.get(mac) or self.instances.get(f"{mac} {address}", ()))) or None
+        return ",".join(sorted(self.instances.get(mac) or self.instances.get(f"{mac} {address}") or ())) or None
 
 
 def acl_log_report(info: Info, results: Mapping[str, Mapping[str, Any]], limit: int) -> dict[str, Any]:

@@ -1,7 +1,6 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-ovn_chassis_group: ovn_gateways
 ovn_tls: false
 ovn_uplinks: []
 
