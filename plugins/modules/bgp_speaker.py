@@ -153,11 +153,11 @@ running:
 sessions:
   description:
     - The state of each BGP session. The module does not wait for new sessions to be established.
-    - C(last_error) is the reason in the most recent BGP notification, if there was one.
+    - C(uptime) is in seconds. C(last_error) is the reason in the most recent BGP notification, if there was one.
   returned: success
   type: list
   elements: dict
-  sample: [{"address": "198.18.0.1", "asn": 65001, "state": "Established", "prefixes_sent": 4, "last_error": ""}]
+  sample: [{"address": "198.18.0.1", "asn": 65001, "state": "Established", "uptime": 90, "prefixes_sent": 4, "last_error": ""}]
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.bgp.speaker import ARGUMENTS, RULES, run_bgp_speaker

@@ -110,6 +110,11 @@ def status_report(result: Mapping[str, Any]) -> dict[str, list[Any]]:
         f"The BGP session with {each['address']} is not established (state {each['state']}, last error: {each['last_error'] or 'none'}).",
         "Check that the peer accepts connections from this host on TCP port 179, and that the ASNs and the password match.",
     ) for each in result["sessions"] if each["state"] != "Established"]
+    # The session comes up again every few seconds, so its state alone can look healthy.
+    problems += [(
+        "bgp-update-rejected", f"FRR reset the BGP session with {each['address']} because of a route that the peer sent.",
+        "Configure the peer to send no routes to this host. FRR 8.4 cannot process IPv6 routes with a link-local next hop here.",
+    ) for each in result["sessions"] if each["last_error"].startswith("UPDATE") and each["uptime"] < 60]
     if not result["running"]:
         problems.append(("bgp-service-down", "The service overlay-ovn-bgp is not running.", remedy))
     elif result["plan"]["kinds"]:

@@ -19,7 +19,7 @@ FAMILIES = ("ipv4", "ipv6")
 REJECT_ALL = "reject-all"
 # FRR releases differ in which of these they print, so they are not compared with the running configuration.
 VIEW_DEFAULTS = ("no bgp ebgp-requires-policy", "no bgp network import-check", "bgp graceful-restart",
-                 "bgp graceful-restart preserve-fw-state")
+                 "bgp graceful-restart preserve-fw-state", "bgp log-neighbor-changes")
 REVERTED = ("bgp shutdown", "aggregate-address ")
 COMPARED = ("neighbor ", "bgp router-id ", *REVERTED)
 
@@ -116,7 +116,8 @@ def commands(current: Config, desired: Config) -> Iterator[str]:
         if current.route_maps.get(name) != lines:
             if name in current.route_maps:
                 yield f"no route-map {name}"
-            yield from (*lines, "exit")
+            # An "exit" here would make FRR 8.4 commit each route map separately, which takes quadratic time.
+            yield from lines
     for name, view in current.views.items():
         if name not in desired.views:
             yield from _view_commands(name, View(view.asn), _session_removal(view), view.prefixes)

@@ -31,6 +31,13 @@ SETTINGS_FILE = DIRECTORY / "speaker.json"
 UNIT_FILE = Path("/etc/systemd/system", SERVICE)
 # Without zebra, recent FRR releases need this option to announce IPv6 prefixes to an IPv4 peer. Older releases do not have it.
 MIXED_FAMILIES = "--v6-with-v4-nexthop"
+# vtysh sends the same two markers. Without them, bgpd commits each line separately, and its start time grows quadratically.
+CONFIG = """\
+! Managed by overlay.ovn. Manual changes are overwritten.
+frr defaults traditional
+XFRR_start_configuration
+{commands}XFRR_end_configuration
+"""
 UNIT = """\
 # Managed by overlay.ovn. Manual changes are overwritten.
 [Unit]
@@ -39,7 +46,7 @@ After=network.target
 
 [Service]
 ExecStartPre=/usr/bin/install -d -o frr -g frr /run/frr/{space}
-ExecStart={program} --pathspace {space} --config_file {config} --no_zebra --bgp_port 0 --vty_port 0 --log stdout --limit-fds 1024{options}
+ExecStart={program} --pathspace {space} --config_file {config} --no_zebra --bgp_port 0 --vty_port 0 --log syslog --limit-fds 1024{options}
 Restart=always
 RestartSec=1
 
@@ -75,7 +82,7 @@ class Daemon:
         options = f" {MIXED_FAMILIES}" if MIXED_FAMILIES in self._run(program, "--help") else ""
         return {
             DIRECTORY / "vtysh.conf": "no service integrated-vtysh-config\n",
-            CONFIG_FILE: "! Managed by overlay.ovn. Manual changes are overwritten.\nfrr defaults traditional\n" + config.text(),
+            CONFIG_FILE: CONFIG.format(commands=config.text()),
             UNIT_FILE: UNIT.format(program=program, space=PATH_SPACE, config=CONFIG_FILE, options=options),
         }
 
@@ -102,6 +109,7 @@ class Daemon:
             "address": address,
             "asn": peer.get("remoteAs"),
             "state": peer.get("bgpState", "Unknown"),
+            "uptime": peer.get("bgpTimerUpMsec", 0) // 1000,
             "prefixes_sent": sum(family.get("sentPrefixCounter", 0) for family in peer.get("addressFamilyInfo", {}).values()),
             "last_error": peer.get("lastNotificationReason", ""),
         }

@@ -85,7 +85,7 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
     enable = not routes_only and not enabled
     changed = bool(edits or outdated or restart or enable)
     if changed:
-        daemon.validate([files[CONFIG_FILE], *edits])
+        daemon.validate([desired.text(), *edits])
     if changed and not check_mode:
         with having_done("The BGP configuration may be partly applied."):
             if running and edits:

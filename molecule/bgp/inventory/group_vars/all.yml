@@ -68,6 +68,8 @@ ovn_instances:
 # Both configurations have a prefix that the collection's BGP daemon must neither accept nor announce.
 frr_configurations:
   outside: |
+    route-map nothing deny 10
+    exit
     router bgp 65001
      bgp router-id 198.18.0.1
      no bgp ebgp-requires-policy
@@ -85,6 +87,7 @@ frr_configurations:
      exit-address-family
      address-family ipv6 unicast
       neighbor ovn activate
+      neighbor ovn route-map nothing out
      exit-address-family
   host1: |
     router bgp 64999
