@@ -20,6 +20,7 @@ sections:
       - guide_peering
       - guide_interconnect
       - guide_ipsec
+      - guide_bgp
       - guide_dns
       - guide_topology
   - title: Operations

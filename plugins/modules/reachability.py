@@ -50,7 +50,7 @@ notes:
   - The host that runs the task needs C(ovn-trace), which is installed on every central host.
   - The databases do not show whether a host is running or whether its tunnels carry traffic. The C(explain) playbook also checks the hosts.
   - The module does not check the physical network beyond the uplinks, or firewalls on hosts and in instances. It assumes that the physical
-    network routes all addresses that are not behind NAT, and delivers replies to NAT addresses.
+    network routes all addresses that are not behind NAT, and delivers replies to NAT addresses. It does not check BGP announcements.
 seealso:
   - module: overlay.ovn.networks
     description: Use O(overlay.ovn.networks#module:expectations) to verify connectivity before a change is applied.
