@@ -71,7 +71,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-entries:
+log_entries:
   description: The matching log entries, oldest first. Fields that do not apply to a packet's protocol are null.
   returned: success
   type: list

@@ -94,11 +94,11 @@ class _Names:
 
 def acl_log_report(info: Info, results: Mapping[str, Mapping[str, Any]], limit: int) -> dict[str, Any]:
     """Merge the results of acl_log_info by host. Return the same report as C(json) and as the lines of a C(table)."""
-    merged = sorted(((entry, host) for host in sorted(results) for entry in results[host].get("entries", ())), key=lambda each: each[0]["time"])
+    merged = sorted(((entry, host) for host in sorted(results) for entry in results[host].get("log_entries", ())), key=lambda each: each[0]["time"])
     names = _Names(info)
     entries = [names.annotate(entry, host) for entry, host in merged[-limit:]]
     truncated = len(merged) > limit or any(result.get("truncated") for result in results.values())
-    errors = [f"Cannot read the log of {host}: {result.get('msg')}" for host, result in results.items() if "entries" not in result]
+    errors = [f"Cannot read the log of {host}: {result.get('msg')}" for host, result in results.items() if "log_entries" not in result]
     if "document" not in info:
         errors.append(f"Cannot read ACL and instance names from the northbound database: {info.get('msg')}")
     lines = _table(entries) if entries else ["No ACL log entries match. Only rules with state: logged, and logged default actions, write entries."]

@@ -14,7 +14,8 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.acl_log import run_acl_log_info
+from ansible_collections.overlay.ovn.plugins.module_utils.run import perform
+from ansible_collections.overlay.ovn.plugins.modules.acl_log_info import TASK
 from ansible_collections.overlay.ovn.plugins.plugin_utils.acl_log import acl_log_query, acl_log_report
 
 from ...support.frames import SYN, Segment
@@ -31,7 +32,7 @@ def line(second: int) -> str:
 
 
 def read(path: Path, **options) -> dict:
-    return run_acl_log_info({"path": str(path), "limit": 100, "timeout": 600, **options}, False)
+    return perform(TASK, {"path": str(path), "limit": 100, "timeout": 600, **options}, False)
 
 
 def test_packets_are_logged_with_names_and_a_rate_limit(northbound, fabric, short_path):
@@ -100,7 +101,7 @@ def test_rotated_and_damaged_logs(tmp_path):
         ({"since": "2020-01-01T01:00:02+01:00", "until": "2020-01-01 00:00:04"}, [2, 3, 4], False),
     ):
         result = read(log, **options)
-        assert ([each["destination_port"] for each in result["entries"]], result["truncated"]) == (ports, truncated)
+        assert ([each["destination_port"] for each in result["log_entries"]], result["truncated"]) == (ports, truncated)
     assert len(result["warnings"]) == 1
     report = acl_log_report({"document": {}}, {"up": result, "down": {"unreachable": True, "msg": "timeout"}}, 1)
     assert report["table"][1].split() == ["2020-01-01T00:00:04.000Z", "up", 'a"b', "drop", "udp", "[fd42::1]:9", "[fd42::2]:4"]
@@ -112,7 +113,7 @@ def test_memory_does_not_grow_with_the_log(tmp_path):
     log.write_text(line(1) * 20_000 + "x" * 5_000_000)
     tracemalloc.start()
     try:
-        assert len(read(log)["entries"]) == 100
+        assert len(read(log)["log_entries"]) == 100
         assert tracemalloc.get_traced_memory()[1] < 1_000_000
     finally:
         tracemalloc.stop()

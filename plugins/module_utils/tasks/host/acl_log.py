@@ -109,7 +109,7 @@ def run_acl_log_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any
         if len(found) > query.limit:
             break
     entries = sorted(map(_parse_entry, found[-query.limit:]), key=lambda entry: entry["time"])
-    return {"changed": False, "entries": entries, "truncated": len(found) > query.limit, "warnings": warnings}
+    return {"changed": False, "log_entries": entries, "truncated": len(found) > query.limit, "warnings": warnings}
 
 
 def _log_files(path: Path, since: str | None) -> list[Path]:
