@@ -8,6 +8,7 @@ action_groups:
     - metadata:
         extend_group: [northbound, southbound, open_vswitch, central, pki]
     - bgp_speaker
+    - acl_log_info
     - interconnect_daemon
     - interconnect_database
     - interconnect_database_info
@@ -97,6 +98,7 @@ action_groups:
     - chassis_info
     - ipsec_host
     - ipsec_info
+    - external_ports
     - nic
     - nics
     - ovs_bond

@@ -16,7 +16,7 @@ SHARED = ("__network_made", "__instance_nic_made", "__instance_nic_rebound", "__
 OF_HOST = (
     "__chassis_ssl", "__chassis_registered", "__chassis_bridges", "__chassis_bonds", "__chassis_patches", "__chassis_managers",
     "__uplink_wired", "__uplink_left", "__instance_nic_gone", "__instance_nic_attached", "__instance_nic_let_go",
-    "__bgp_applied",
+    "__bgp_applied", "__external_ports_applied",
 )
 # Results without rows, and what is said of the hosts on which they have changed something.
 OTHERS = {

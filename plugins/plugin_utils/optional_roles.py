@@ -64,6 +64,7 @@ def _uses_ipsec(host: Host) -> bool:
 
 
 OPTIONAL_ROLES: dict[str, OptionalRole] = {
+    "external_ports": OptionalRole(lambda host: host.is_on("__network_has_external_ports") and host.is_in("ovn_chassis"), tags=("networks",)),
     "ipsec": OptionalRole(_uses_ipsec, tags=("chassis",), early=True, while_evacuated=True),
     "interconnect": OptionalRole(lambda host: host.is_in("ovn_central") and bool(host.get("ovn_interconnect_site")), tags=("networks",),
                                  while_evacuated=True, central=True),
