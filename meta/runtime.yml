@@ -12,6 +12,7 @@ action_groups:
     - interconnect_daemon
     - interconnect_database
     - interconnect_database_info
+    - lxd_connection
     - package_facts
     - survey
     - transit_switch
@@ -99,6 +100,7 @@ action_groups:
     - ipsec_host
     - ipsec_info
     - external_ports
+    - lxd_info
     - nic
     - nics
     - ovs_bond

@@ -9,15 +9,21 @@
   tags: [always]
   gather_facts: false
   vars:
+    common_offline: true
     __lxd_hosts: &hosts >-
       {{ ovn_hosts | default([]) | overlay.ovn.names or groups[ovn_lxd_group | default('ovn_lxd')] | default([]) or ['!all'] }}
   tasks:
+    - name: Validate tags, host limit and inventory groups
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: selected
+
     - name: Require at least one LXD or Incus host from the inventory
       ansible.builtin.assert:
         that: __lxd_hosts is subset(ansible_play_hosts_all)
         fail_msg: >-
           Put the hosts that run LXD or Incus in the group {{ ovn_lxd_group | default('ovn_lxd') }}, or list their inventory names with
-          -e ovn_hosts=HOST,HOST. Do not exclude them with --limit.
+          -e ovn_hosts=HOST,HOST. Nothing was changed.
         quiet: true
       run_once: true
 

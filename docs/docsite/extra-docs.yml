@@ -41,6 +41,8 @@ sections:
   - title: Integration
     toctree:
       - guide_existing_ovn
+      - guide_lxd_provide
+      - guide_lxd_import
       - guide_lxd
       - guide_openvswitch
       - guide_awx

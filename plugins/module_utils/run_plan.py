@@ -23,6 +23,7 @@ OTHERS = {
     "__ipsec_host": "IPsec: configuration changed on", "__ipsec_database": "IPsec: encryption switched on or off for",
     "__interconnect_servers": "Interconnection: database servers changed for", "__interconnect_daemon": "Interconnection: ovn-ic configured on",
     "__interconnect_applied": "Interconnection: site registration or peerings changed on",
+    "__lxd_connected": "LXD and Incus: connection to OVN configured on", "__lxd_disconnected": "LXD and Incus: disconnected from OVN on",
     "__pki_looked": "Certificates: host certificates or trusted CAs updated on", "__central_options": "Databases: service options changed on",
     "__central_joined": "Databases: new cluster members on", "__central_rules": "Databases: firewall rules changed on",
 }

@@ -68,6 +68,7 @@ OPTIONAL_ROLES: dict[str, OptionalRole] = {
     "ipsec": OptionalRole(_uses_ipsec, tags=("chassis",), early=True, while_evacuated=True),
     "interconnect": OptionalRole(lambda host: host.is_in("ovn_central") and bool(host.get("ovn_interconnect_site")), tags=("networks",),
                                  while_evacuated=True, central=True),
+    "lxd": OptionalRole(lambda host: host.is_in("ovn_lxd"), tags=("central", "chassis"), early=True, while_evacuated=True),
     "bgp": OptionalRole(lambda host: is_speaker(host.variables), tags=("uplinks", "networks", "nics"), while_evacuated=True),
 }
 

@@ -57,7 +57,8 @@ def known_names() -> frozenset[str]:
     return frozenset(declared_variables()).union(*(re.findall(r"\bovn_[a-z0-9_]*[a-z0-9]\b", source) for source in sources))
 
 
-def _item_options(variable: str) -> Spec:
+def item_options(variable: str) -> Spec:
+    """Return the argument specification of the items of a resource list."""
     if variable in DECLARED_BY:
         options = _role_variables(DECLARED_BY[variable])[variable]["options"]
         return {**GATEWAY_OPTIONS, **options} if variable == "ovn_networks" else options
@@ -73,7 +74,7 @@ def resource_list(value: Any, variable: str) -> tuple[list[Any], list[Fault]]:
     if variable == "ovn_uplinks" and isinstance(value, list):
         value = [without_bgp(uplink) for uplink in value]
     normalizer = Normalizer()
-    option = {"type": "list", "elements": "dict", "options": _item_options(variable)}
+    option = {"type": "list", "elements": "dict", "options": item_options(variable)}
     try:
         return normalizer.value(variable, option, value, variable, resource=True), normalizer.faults
     except InvalidInput as exc:

@@ -14,6 +14,7 @@ from ..unit.modules.test_awx import TEMPLATES
 from ..unit.modules.test_status import attend
 
 TYPED = {
+    "ovn_lxd_import_dir": "lxd-import",
     "ovn_hosts": "h1\n", "ovn_only": "c0\nc1", "ovn_status_outside": "198.18.1.1\n198.18.1.2", "ovn_serial": "50%",
     "ovn_from": "c0", "ovn_to": "outside", "ovn_port": 80, "ovn_undo": "last", "ovn_graph": "ovn.svg", "ovn_support": "ovn.tar.gz",
     "ovn_central_backup_name": "before-the-upgrade", "ovn_restore": "before-the-upgrade",
@@ -21,6 +22,7 @@ TYPED = {
 }
 # What there is to say of one central host without TLS and without backups.
 REFUSED = {
+    "import_lxd": "no LXD or Incus socket",
     "central_remove": "h1 is neither a central host", "central_restore": "before-the-upgrade", "central_recover": "there is nothing to recover",
     "rotate": "there is nothing to rotate",
 }
@@ -45,5 +47,5 @@ def answer(cloud: Cloud, question: dict) -> str | int:
 @pytest.mark.parametrize("playbook", [name for name, survey in TEMPLATES.items() if survey])
 def test_a_playbook_understands_the_answers(cloud, playbook):
     answers = {question["variable"]: answer(cloud, question) for question in TEMPLATES[playbook]}
-    run = cloud.play(f"{playbook}.yml", "--check", "-e", json.dumps({**answers, "ovn_dns_group": "ovn_central"}))
+    run = cloud.play(f"{playbook}.yml", "--check", "-e", json.dumps({**answers, "ovn_dns_group": "ovn_central", "ovn_lxd_socket": str(cloud.folder / "none")}))
     assert (run.status != 0) == (playbook in REFUSED) and REFUSED.get(playbook, "") in run.text, run.text

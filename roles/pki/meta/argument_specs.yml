@@ -79,6 +79,11 @@ argument_specs:
           - Name of the inventory group whose hosts run ovn-controller.
         type: str
         default: ovn_chassis
+      ovn_lxd_group:
+        description:
+          - Name of the inventory group whose hosts run LXD or Incus. These hosts get a certificate for the northbound database.
+        type: str
+        default: ovn_lxd
       ovn_dns_group:
         description:
           - Name of the inventory group of the DNS servers, which need a client certificate to read the northbound database.

@@ -32,7 +32,7 @@ __pki_ipsec:
 # The northbound database knows no difference between those that it lets in. Name servers read the networks there.
 __pki_northbound: >-
   {{ __common_central_hosts + __common_client_hosts + [ovn_northbound_host | default('')]
-     + groups[ovn_dns_group] | default([]) }}
+     + groups[ovn_dns_group] | default([]) + groups[ovn_lxd_group] | default([]) }}
 __pki_identities: >-
   {{ ([__pki_central] if inventory_hostname in __pki_northbound else [])
      + ([__pki_chassis] + (query('ansible.builtin.vars', '__pki_ipsec') if __common_uses_ipsec else [])
