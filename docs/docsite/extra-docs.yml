@@ -18,6 +18,7 @@ sections:
       - guide_acls
       - guide_forwards
       - guide_peering
+      - guide_external_ports
       - guide_interconnect
       - guide_ipsec
       - guide_bgp
