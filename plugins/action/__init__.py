@@ -10,11 +10,12 @@ host, and its collection loader caches no bytecode, so every worker would compil
 from __future__ import annotations
 
 import gc
+import os
 import pkgutil
 from contextlib import suppress
 from importlib import import_module
 
-from . import northbound  # noqa: F401
+from . import northbound
 
 PLUGINS = "ansible_collections.overlay.ovn.plugins"
 
@@ -26,8 +27,10 @@ def _preload() -> None:
         import_module(f"{PLUGINS}.filter.{plugin.name}")
     # Otherwise the garbage collector of every worker scans all of this code, and so copies its memory pages.
     gc.freeze()
+    # A worker that packs a module parses hundreds of files, and frequent collections would take a third of that time.
+    os.register_at_fork(after_in_child=lambda: gc.set_threshold(100_000))
 
 
 # Preloading is only an optimisation. The task that needs a file reports why it cannot be imported.
 with suppress(Exception):
-    _preload()
+    northbound.uncollected(_preload)()

@@ -14,6 +14,7 @@ import importlib
 import re
 import textwrap
 from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 
 import yaml
@@ -24,6 +25,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries 
 ROOT = Path(__file__).parents[2]
 ROLES = ("network", "uplink", "instance_nic", "preflight", "common")
 WIDTH = 140
+SEE_PREFLIGHT = "This option is described in the documentation of the P(overlay.ovn.preflight#role) role."
 KEYS = ("type", "elements", "required", "choices", "default")
 # More follows from these where a role does its part on the hosts.
 ROLES_SAY_MORE = {"type", "parent", "mtu", "vlan", "chassis_order"}
@@ -36,7 +38,7 @@ def written(role: str) -> str:
     text = (ROOT / "roles" / role / "meta" / "argument_specs.yml").read_text()
     if role == "common":  # its entry point preflight is an alias of that role
         target = yaml.safe_load(written("preflight"))["argument_specs"]["main"]["options"]
-        return _replaced(text, ["preflight", "options"], target, _aliased)
+        return _replaced(text, ["preflight", "options"], target, partial(_aliased, anchors=set()))
     options = next(iter(yaml.safe_load(text)["argument_specs"].values()))["options"]
     for place, source in _sources().items():
         own = options
@@ -100,18 +102,25 @@ def _told(options: dict, indent: int) -> Iterator[str]:
             yield from _told(inner, indent + 4)
 
 
-def _aliased(options: dict, indent: int) -> Iterator[str]:
-    """Yield a compact copy of the preflight role's options with one sentence each, because every play loads the common role."""
+def _aliased(options: dict, indent: int, anchors: set[str]) -> Iterator[str]:
+    """Yield a compact copy of the preflight role's options, in which options of the same plain type are one YAML node.
+
+    Ansible copies the common role's specification, node by node, whenever it loads any role of this collection.
+    """
     margin = " " * indent
     for name, option in options.items():
-        summary = re.split(r"(?<=\.) ", option["description"][0])[0]
-        yield f"{margin}{name}:"
-        yield from textwrap.wrap(_plain(summary), WIDTH, initial_indent=f"{margin}  description: ",
-                                 subsequent_indent=f"{margin}    ", break_long_words=False, break_on_hyphens=False)
-        yield from (f"{margin}  {key}: {_plain(option[key])}" for key in (*KEYS, "aliases") if key in option)
+        rules = {key: option[key] for key in (*KEYS, "aliases") if key in option}
+        anchor = "_of_".join(rules.values()) if "options" not in option and set(rules) <= {"type", "elements"} else ""
+        if anchor and anchor in anchors:
+            yield f"{margin}{name}: *{anchor}"
+            continue
+        yield f"{margin}{name}:" + (f" &{anchor}" if anchor else "")
+        yield f"{margin}  description: " + ("*see" if anchors else f"&see {SEE_PREFLIGHT}")
+        anchors.add(anchor)
+        yield from (f"{margin}  {key}: {_plain(value)}" for key, value in rules.items())
         if "options" in option:
             yield f"{margin}  options:"
-            yield from _aliased(option["options"], indent + 4)
+            yield from _aliased(option["options"], indent + 4, anchors)
 
 
 def _plain(value) -> str:
