@@ -19,7 +19,7 @@ FAMILIES = ("ipv4", "ipv6")
 REJECT_ALL = "reject-all"
 # FRR releases differ in which of these they print, so they are not compared with the running configuration.
 VIEW_DEFAULTS = ("no bgp ebgp-requires-policy", "no bgp network import-check", "bgp graceful-restart",
-                 "bgp graceful-restart preserve-fw-state", "bgp log-neighbor-changes")
+                 "bgp graceful-restart preserve-fw-state")
 REVERTED = ("bgp shutdown", "aggregate-address ")
 COMPARED = ("neighbor ", "bgp router-id ", *REVERTED)
 

@@ -46,7 +46,9 @@ After=network.target
 
 [Service]
 ExecStartPre=/usr/bin/install -d -o frr -g frr /run/frr/{space}
-ExecStart={program} --pathspace {space} --config_file {config} --no_zebra --bgp_port 0 --vty_port 0 --log syslog --limit-fds 1024{options}
+# At the log level "warnings", FRR 10 reports every second that zebra is missing.
+ExecStart={program} --pathspace {space} --config_file {config} --no_zebra --bgp_port 0 --vty_port 0 \\
+    --log syslog --log-level errors --limit-fds 1024{options}
 Restart=always
 RestartSec=1
 
