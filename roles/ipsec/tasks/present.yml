@@ -9,7 +9,9 @@
 
 # The site playbook has validated the hosts already, but the databases may have been started since.
 - name: Validate the IPsec settings
-  ansible.builtin.include_tasks: "{{ 'plan.yml' if __common_optional_role is defined else 'validate.yml' }}"
+  ansible.builtin.include_tasks:
+    file: "{{ 'plan.yml' if __common_optional_role is defined else 'validate.yml' }}"
 
 - name: Enable or disable tunnel encryption
-  ansible.builtin.include_tasks: "{{ 'enable.yml' if __ipsec_plan.wanted else 'disable.yml' }}"
+  ansible.builtin.include_tasks:
+    file: "{{ 'enable.yml' if __ipsec_plan.wanted else 'disable.yml' }}"
