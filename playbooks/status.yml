@@ -3,6 +3,7 @@
 ---
 # Show chassis, networks and NICs, and ping between the instances that are network namespaces. Changes nothing.
 # Exits with status 2 if there is a problem, including an unreachable host. A ping that an ACL or router policy blocks is not a problem.
+# To write the findings of the health checks to a file on the controller, add -e ovn_status_json=FILE.
 # To ping addresses beyond the uplink as well, add -e ovn_status_outside=ADDRESS[,ADDRESS...].
 - name: Validate the command line and inventory
   hosts: all:localhost
@@ -23,25 +24,16 @@
         name: overlay.ovn.diagnostics
         tasks_from: status
 
-- name: Check host connections and certificates
+- name: Inspect the daemons, tunnels and certificates of each host
   hosts: >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) + groups[ovn_dns_group | default('ovn_dns')] | default([]) }}
   gather_facts: false
   tasks:
-    - name: Check that the host is reachable
-      ansible.builtin.include_role:
+    - name: Inspect the host
+      ansible.builtin.import_role:
         name: overlay.ovn.diagnostics
-        tasks_from: contact
-      when: inventory_hostname not in groups[ovn_central_group | default('ovn_central')]
-
-    - name: Check the expiry of the certificates
-      ansible.builtin.include_role:
-        name: overlay.ovn.diagnostics
-        tasks_from: certificates
-      when:
-        - ovn_tls | default(true) | bool
-        - not __diagnostics_contact.unreachable | default(false)
+        tasks_from: inspect_host
 
 - name: Test connectivity between instances
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"

@@ -8,8 +8,10 @@ from __future__ import annotations
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import drift
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.explain import explain
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, site_status, status_pings
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, status_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.support import support
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health.features import status_roles
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import site_status
 
 
 class FilterModule:
@@ -17,4 +19,4 @@ class FilterModule:
 
     def filters(self) -> dict:
         return {"drift": drift, "explain": explain, "status": site_status, "status_pings": status_pings, "support": support,
-                "_failed_ping_expectations": failed_ping_expectations}
+                "_failed_ping_expectations": failed_ping_expectations, "_status_roles": status_roles}

@@ -41,6 +41,17 @@ DOCUMENTATION:
       type: list
       elements: str
       default: []
+    ignore:
+      description:
+        - The IDs of the health checks whose findings do not count as problems.
+      type: list
+      elements: str
+      default: []
+    backup_max_age:
+      description:
+        - The maximum age, in hours, of the newest backup on each central host. V(0) sets no limit.
+      type: float
+      default: 0
 
 EXAMPLES: |
   - name: Fail if the deployment has problems
@@ -53,5 +64,6 @@ EXAMPLES: |
 RETURN:
   _value:
     description:
-      - Two lists of strings. C(lines) contains the tables of chassis, networks, NICs and pings, and C(faults) the problems found.
+      - C(lines) contains the tables of chassis, networks, NICs and pings, and C(faults) one message per problem that is not a warning.
+      - C(problems) contains one message per finding, with its severity and check ID. C(health) contains the findings as structured data.
     type: dict

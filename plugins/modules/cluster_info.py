@@ -254,6 +254,21 @@ behind:
   type: list
   elements: str
   sample: []
+checks:
+  description: The database and cluster problems, each with the ID of the health check that found it.
+  returned: success
+  type: list
+  elements: dict
+  contains:
+    id:
+      description: The ID of the health check, such as V(database-down).
+      type: str
+    message:
+      description: A description of the problem.
+      type: str
+    evaluated:
+      description: V(false) if the module could not read the data that the check needs.
+      type: bool
 findings:
   description: One message for each database or cluster problem. Empty if there are no problems.
   returned: success

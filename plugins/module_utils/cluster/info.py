@@ -16,6 +16,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from ..errors import Refused
+from ..finding import UNKNOWN, Finding
 from ..firewalld import firewalld_warnings
 from ..model.marks import OWNER_MARK
 from ..ovsdb import operations as op
@@ -78,8 +79,9 @@ def _state(params: dict) -> dict:
     southbound = found[1]
     # All members have the same rows, so only the leader reports on them.
     if southbound["role"] in (None, "leader") and any(each["role"] == "ovn-controller" for each in southbound["connections"]):
-        with suppress(RpcError, *TIMEOUTS):
-            southbound["findings"] += rbac_findings(*(places(params, name) for name in DATABASES))
+        blocked = _blocked_by_rbac(params)
+        southbound["findings"] += [each.message for each in blocked if each.severity != UNKNOWN]
+        southbound["checks"] += [_check(each, southbound["name"]) for each in blocked]
     northd, guarded = _northd(params), _is_guarded()
     ready = bool(northd) and all(each["schema_version"] and (each["model"] == STANDALONE or is_working(each)) for each in found)
     return {
@@ -87,8 +89,22 @@ def _state(params: dict) -> dict:
         "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
         "admitted": re.findall(r"saddr (\S+) accept", FIREWALL.read_text(encoding="utf-8")) if guarded else [],
         "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + ([UNGUARDED] if guarded is False else []),
+        "checks": [check for each in found for check in each.pop("checks")] + ([_check(Finding("firewall-missing", UNGUARDED))] if guarded is False else []),
         "warnings": firewalld_warnings(params["peers"], _required_ports(params)),
     }
+
+
+def _blocked_by_rbac(params: dict) -> list[Finding]:
+    """Return the configured features that RBAC blocks."""
+    try:
+        return [Finding("rbac-blocks-feature", text) for text in rbac_findings(*(places(params, name) for name in DATABASES))]
+    except (RpcError, *TIMEOUTS) as exc:
+        return [Finding("rbac-blocks-feature", f"cannot read the RBAC permissions: {exc}", severity=UNKNOWN)]
+
+
+def _check(finding: Finding, database: str = "") -> dict:
+    """Return an item of the module's return value C(checks)."""
+    return {"id": finding.id, "message": f"{database}: {finding.message}" if database else finding.message, "evaluated": finding.severity != UNKNOWN}
 
 
 def _required_ports(params: dict) -> list[str]:
@@ -146,11 +162,11 @@ def read_database(place: Places, params: dict, deadline: float) -> dict:
     except TIMEOUTS:
         running, status, served, hangs = True, None, UNSERVED, True
     file, installed = read_file(place.file), installed_version(place)
-    findings = [*([(
-        "the server is running but does not respond"
-    )] if hangs else _findings(file, running, status)), *_of_disk(place, served["storage"])]
+    findings = [Finding("database-down", "the server is running but does not respond")] if hangs else list(_findings(file, running, status))
+    findings += _of_disk(place, served["storage"])
     spoilt = not running and file.model == CLUSTERED and is_spoilt(place.file)
-    findings += [SPOILT] if spoilt else []
+    findings += [Finding("database-storage", SPOILT)] if spoilt else []
+    findings += [Finding("schema-mismatch", text) for text in version_findings(place, served["schema_version"], installed) if status]
     return {
         "name": place.database,
         "model": file.model,
@@ -164,7 +180,8 @@ def read_database(place: Places, params: dict, deadline: float) -> dict:
         "servers": [vars(each) for each in status.servers] if status else [],
         **served,
         "installed_schema_version": installed,
-        "findings": [*findings, *(version_findings(place, served["schema_version"], installed) if status else ())],
+        "findings": [each.message for each in findings],
+        "checks": [_check(each, place.database) for each in findings],
     }
 
 
@@ -219,34 +236,34 @@ def _is_guarded() -> bool | None:
     return any(each in loaded for each in re.findall(r'comment "\w+"', FIREWALL.read_text(encoding="utf-8")))
 
 
-def _of_disk(place: Places, storage: str | None) -> Iterator[str]:
+def _of_disk(place: Places, storage: str | None) -> Iterator[Finding]:
     if storage and storage != "ok":
-        yield f"the database storage failed: {storage}"
+        yield Finding("database-storage", f"the database storage failed: {storage}")
     if place.file.exists() and (free := shutil.disk_usage(place.file).free) < place.file.stat().st_size + ROOM:
-        yield f"the disk that holds {place.file.parent} is full or nearly full: {free // 1024} kB free"
+        yield Finding("disk-full", f"the disk that holds {place.file.parent} is full or nearly full: {free // 1024} kB free")
 
 
-def _findings(file: File, running: bool, status: Status | None) -> Iterator[str]:
+def _findings(file: File, running: bool, status: Status | None) -> Iterator[Finding]:
     if file.model == DAMAGED:
-        yield "the database file is corrupt"
+        yield Finding("database-storage", "the database file is corrupt")
     if not running:
-        yield "the server is not running"
+        yield Finding("database-down", "the server is not running")
     if file.model == CLUSTERED and running and not status:
-        yield "the server has left its RAFT cluster, or was removed from it"
+        yield Finding("raft-member", "the server has left its RAFT cluster, or was removed from it")
     if status and file.model != CLUSTERED:
-        yield "the server is running, but its database file is missing: its data will be lost when it stops"
+        yield Finding("database-storage", "the server is running, but its database file is missing: its data will be lost when it stops")
     if status:
         yield from _cluster_findings(status)
 
 
-def _cluster_findings(status: Status) -> Iterator[str]:
+def _cluster_findings(status: Status) -> Iterator[Finding]:
     if status.status != MEMBER:
-        yield f"the server is not an active RAFT member: {status.status}"
+        yield Finding("raft-member", f"the server is not an active RAFT member: {status.status}")
     elif not status.leader:
-        yield "the cluster has no leader: too few members are connected for a quorum"
+        yield Finding("raft-member", "the cluster has no leader: too few members are connected for a quorum")
     for each in status.servers:
         if not each.connected:
-            yield f"no connection to the server {each.id} at {each.address}"
+            yield Finding("raft-member", f"no connection to the server {each.id} at {each.address}")
     for address, count in Counter(each.address for each in status.servers).items():
         if count > 1:
-            yield f"the cluster lists {count} servers at {address}: all but one are stale members"
+            yield Finding("raft-member", f"the cluster lists {count} servers at {address}: all but one are stale members")

@@ -8,7 +8,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterable, Iterator, Mapping
 
-from .hosts import system_ids
+from ..finding import Finding
 from .lists import host_values
 from .nics import PRESENT
 
@@ -76,60 +76,16 @@ def _diagnosis(address: str, trace: Mapping) -> dict:
             "reason": next((each["reason"] for each in connections), "")}
 
 
-def site_status(info: dict, hostvars: Mapping[str, Mapping], central: list[str], chassis: Iterable[str], clients: Iterable[str] = ()) -> dict[str, list[str]]:
-    """Return status() for the results that the hosts registered in this run. Causes are listed before their symptoms."""
-    known = {host: hostvars[host] for host in chassis}
-    hosts = sorted({*central, *known, *clients})
-    pings = _ping_results(known, known)
-    traces: Mapping = next(filter(None, (hostvars[host].get("__diagnostics_ping_traces") for host in central)), {})
+def traced_pings(hostvars: Mapping[str, Mapping], chassis: Iterable[str], traces: Mapping) -> list[dict]:
+    """Return the ping results, with the diagnosis from C(traces) added to each unanswered ping."""
+    pings = _ping_results(hostvars, chassis)
     for ping, trace in zip((each for each in pings if each["rc"] == NO_REPLY), traces.get("expectations", ())):
         ping["item"] = {**ping["item"], **_diagnosis(ping["item"]["address"], trace)}
-    if "networks" in info:
-        report = status(info, system_ids(known, known).values(), pings)
-    else:
-        report = {"lines": [], "faults": [f"cannot read the databases: {info.get('msg', 'unknown error')}"]}
-    if traces and "expectations" not in traces:
-        report["faults"].append(
-            f"cannot check whether an ACL or a router policy blocks the pings that got no reply: {traces.get('msg', 'unknown error')}"
-        )
-    causes = [*_lost_quorum(hostvars, central, "networks" in info), *_unreachable(hostvars, hosts), *_of_members(hostvars, central)]
-    return {**report, "faults": [*causes, *report["faults"], *_of_certificates(hostvars, hosts)]}
+    return pings
 
 
-def _lost_quorum(hostvars: Mapping[str, Mapping], central: list[str], is_readable: bool) -> Iterator[str]:
-    """Yield one problem if a clustered database has no leader. Stopped members alone prove nothing while the databases can be read."""
-    members: dict[str, list[Mapping]] = {}
-    for databases in host_values(hostvars, central, "__diagnostics_members", "databases").values():
-        for each in databases:
-            if each["model"] == "clustered":
-                members.setdefault(each["name"], []).append(each)
-    lost = [name for name, some in members.items() if not any(each["leader"] and each["status"] == "cluster member" for each in some)
-            and (not is_readable or any(each["running"] for each in some))]
-    if lost:
-        yield (f"RAFT quorum is lost for {' and '.join(lost)}: no reachable member has a leader, so the configuration cannot be changed. "
-               "Start or reconnect a majority of the central hosts. If they are permanently lost, remove them from the central group "
-               "and run the overlay.ovn.central_recover playbook.")
-
-
-def _unreachable(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> Iterator[str]:
-    for host in hosts:
-        contact = hostvars[host].get("__diagnostics_contact") or {}
-        if contact.get("unreachable"):
-            yield f"host {host} is unreachable: {' '.join(contact.get('msg', 'unknown error').split())}"
-
-
-def _of_members(hostvars: Mapping[str, Mapping], central: Iterable[str]) -> Iterator[str]:
-    for host in central:
-        yield from (f"central host {host}: {each}." for each in (hostvars[host].get("__diagnostics_members") or {}).get("findings", []))
-
-
-def _of_certificates(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> Iterator[str]:
-    for host, findings in host_values(hostvars, hosts, "__diagnostics_certificates", "findings").items():
-        yield from (f"host {host}: {each}." for each in findings)
-
-
-def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[str, list[str]]:
-    """Return the report's C(lines) and C(faults). C(chassis) are the expected chassis, and C(pings) the results of the ping task."""
+def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[str, list]:
+    """Return the report's C(lines), C(findings) and their messages as C(faults). C(chassis) are the expected chassis, and C(pings) the ping results."""
     chassis = list(chassis)
     pings = [{**each["item"], "rc": each["rc"], "stderr": each.get("stderr", "")} for each in pings if each.get("start")]
     lines = [
@@ -140,7 +96,8 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
         *_table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, info["nics"])),
         *_table("Pings", ("from", "to", "address", "reply"), [(each["from"], each["to"], each["address"], _answer(each)) for each in pings]),
     ]
-    return {"lines": lines, "faults": [*missing_chassis(info, chassis), *_wrong(info), *_unanswered(pings)]}
+    findings = [*(Finding("chassis-unregistered", text) for text in missing_chassis(info, chassis)), *_wrong(info), *_unanswered(pings)]
+    return {"lines": lines, "findings": findings, "faults": [each.message for each in findings]}
 
 
 def _by_network(nics: Iterable[dict]) -> dict[str, list[dict]]:
@@ -192,28 +149,26 @@ def missing_chassis(info: dict, chassis: Iterable[str]) -> Iterator[str]:
     yield from (f"chassis {name} is not registered in the southbound database. Check ovn-controller on that host." for name in chassis if name not in there)
 
 
-def _wrong(info: dict) -> Iterator[str]:
-    yield from info["findings"]
+def _wrong(info: dict) -> Iterator[Finding]:
+    yield from (Finding("configuration-invalid", text) for text in info["findings"])
     if info["drift"]:
         rows = ", ".join(each["after_header"] for each in info["drift"][:5])
-        yield (
-            f"{len(info['drift'])} row(s) differ from the stored configuration ({rows}). "
-            "Run the overlay.ovn.drift playbook for details, or the overlay.ovn.site playbook to repair them."
-        )
+        yield Finding("configuration-drift", f"{len(info['drift'])} row(s) differ from the stored configuration ({rows}).")
     for network in info["networks"]:
         if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:
-            yield f"network {network['name']} has no gateway: no chassis in its HA chassis group is up."
+            yield Finding("gateway-missing", f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.")
     disabled = _disabled(info)
     for nic in info["nics"]:
         if not nic["up"] and _identity(nic) not in disabled:
-            yield f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: nothing is attached to its port, or its host is offline."
+            yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
+                                      "nothing is attached to its port, or its host is offline.")
     for check in info["health"]:
         if check["status"] != "online":
-            yield f"load balancer backend {check['ip']} port {check['port']} is {check['status']}."
+            yield Finding("backend-offline", f"load balancer backend {check['ip']} port {check['port']} is {check['status']}.")
 
 
-def _unanswered(pings: Iterable[dict]) -> Iterator[str]:
+def _unanswered(pings: Iterable[dict]) -> Iterator[Finding]:
     for ping in pings:
         if ping["rc"] and not ping.get("blocked"):
             why = ping["stderr"].strip() or ping.get("reason")
-            yield f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}."
+            yield Finding("ping-failed", f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}.")

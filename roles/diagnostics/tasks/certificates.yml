@@ -4,3 +4,5 @@
 - name: Read the expiry dates of the host's certificates
   overlay.ovn.pki_info:
   register: __diagnostics_certificates
+  ignore_errors: true
+  ignore_unreachable: true

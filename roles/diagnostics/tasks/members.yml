@@ -4,3 +4,5 @@
 - name: Read the RAFT status of the local databases
   overlay.ovn.cluster_info:
   register: __diagnostics_members
+  ignore_errors: true
+  ignore_unreachable: true

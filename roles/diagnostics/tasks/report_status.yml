@@ -7,25 +7,37 @@
 
 - name: Report the status of the deployment
   run_once: true
-  vars:
-    __diagnostics_others: "{{ __common_client_hosts + groups[ovn_dns_group] | default([]) }}"
-    __diagnostics_told: >-
-      {{ __diagnostics_status | overlay.ovn.status(hostvars, __common_central_hosts, __common_chassis_hosts, __diagnostics_others) }}
-    __diagnostics_unmet: "{{ [__diagnostics_reached.msg] if (__diagnostics_reached | default({})).msg is defined else [] }}"
-    __diagnostics_wrong: "{{ __diagnostics_told.faults + __diagnostics_unmet }}"
   block:
+    - name: Evaluate the health checks
+      ansible.builtin.set_fact:
+        __diagnostics_report: >-
+          {{ __diagnostics_status | overlay.ovn.status(
+               hostvars, __common_central_hosts, __common_chassis_hosts, __common_client_hosts + groups[ovn_dns_group] | default([]),
+               ignore=ovn_status_ignore | overlay.ovn.names, backup_max_age=ovn_status_backup_max_age | float) }}
+
     - name: Show the status of chassis, networks and NICs, and the ping results
       ansible.builtin.debug:
-        msg: "{{ __diagnostics_told.lines }}"
+        msg: "{{ __diagnostics_report.lines }}"
 
-    - name: Publish the health check failures as an AWX job artifact
+    - name: Publish the health check results as AWX job artifacts
       ansible.builtin.set_stats:
         data:
-          ovn_faults: "{{ __diagnostics_wrong }}"
+          ovn_faults: "{{ __diagnostics_report.faults }}"
+          ovn_health: "{{ __diagnostics_report.health }}"
         aggregate: false
+
+    - name: Write the health check results to a JSON file on the controller
+      ansible.builtin.copy:
+        content: "{{ __diagnostics_report.health | to_nice_json }}\n"
+        dest: "{{ ['.' | realpath, ovn_status_json | expanduser] | path_join }}"
+        mode: "0644"
+      when: ovn_status_json | default('', true) | length > 0
+      delegate_to: localhost
+      vars:
+        ansible_become: false
 
     - name: Fail if the health checks found problems
       ansible.builtin.assert:
-        that: __diagnostics_wrong | length == 0
-        success_msg: No problems found.
-        fail_msg: "{{ __diagnostics_wrong }}"
+        that: __diagnostics_report.faults | length == 0
+        success_msg: "{{ __diagnostics_report.problems or 'No problems found.' }}"
+        fail_msg: "{{ __diagnostics_report.problems or 'No problems found.' }}"

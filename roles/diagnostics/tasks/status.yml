@@ -2,21 +2,49 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Failures are collected here and reported together by report_status.yml.
+- name: Validate the time limits of the health checks
+  ansible.builtin.assert:
+    that:
+      - ovn_status_wait | string is match('[0-9]+$')
+      - ovn_status_backup_max_age | float(-1) >= 0
+    fail_msg: >-
+      ovn_status_wait ({{ ovn_status_wait }}) must be a whole number of seconds, and ovn_status_backup_max_age
+      ({{ ovn_status_backup_max_age }}) must be a number of hours. Use numbers of 0 or more, without a unit.
+    quiet: true
+  run_once: true
+
 - name: Gather network facts from the central hosts
   ansible.builtin.setup:
     gather_subset: ["!all", min, network]
   register: __diagnostics_contact
+  ignore_errors: true
   ignore_unreachable: true
 
 - name: Check the database servers
   ansible.builtin.include_tasks: members.yml
-  when: (__common_central_hosts | length > 1 or __common_tls) and __common_manages_services and __diagnostics_reachable
+  when: __common_manages_services and __diagnostics_reachable
 
 - name: Read chassis, networks and NICs from the databases
   overlay.ovn.networks_info:
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
   register: __diagnostics_status
+  failed_when: false
+  ignore_unreachable: true
+  run_once: true
+  delegate_to: "{{ __common_northbound_host }}"
+  environment: "{{ __common_credentials }}"
+  vars:
+    __common_lost: "{{ __diagnostics_lost }}"
+
+- name: Check whether ovn-northd and the chassis have applied the configuration
+  overlay.ovn.sync_info:
+    nb_connection: "{{ __common_northbound }}"
+    sb_connection: "{{ __common_southbound }}"
+    chassis: "{{ __common_system_ids.values() | reject('in', __diagnostics_status.evacuated) | list }}"
+    wait_timeout: "{{ ovn_status_wait }}"
+  when: "'networks' in __diagnostics_status"
+  register: __diagnostics_sync
   failed_when: false
   ignore_unreachable: true
   run_once: true
@@ -33,4 +61,6 @@
   ansible.builtin.set_fact:
     __diagnostics_planned_pings: >-
       {{ __diagnostics_status | overlay.ovn.status_pings(__common_input_instances, ovn_status_outside | overlay.ovn.names) }}
+    __diagnostics_mtus: "{{ __diagnostics_status.networks | default([]) | map(attribute='mtu') | select | unique }}"
+    __diagnostics_evacuated: "{{ __diagnostics_status.evacuated | default([]) }}"
   run_once: true

@@ -16,7 +16,11 @@ __diagnostics_silent: >-
      | difference(hostvars | overlay.ovn.host_values(ansible_play_hosts_all, '__diagnostics_gathered', 'stdout') | list) | sort }}
 
 # The status playbook keeps unreachable hosts in the play, so that it can report them and exit with status 2.
-__diagnostics_reachable: "{{ not __diagnostics_contact.unreachable | default(false) }}"
+__diagnostics_reachable: >-
+  {{ not (__diagnostics_contact.unreachable | default(false) or __diagnostics_health.unreachable | default(false)) }}
+__diagnostics_in_service: >-
+  {{ inventory_hostname in __common_chassis_hosts
+     and __common_system_id not in hostvars[__common_central_hosts[0]].__diagnostics_evacuated | default([]) }}
 __diagnostics_lost: >-
   {{ ansible_play_hosts_all | difference(ansible_play_hosts)
      + hostvars | overlay.ovn.host_values(__common_central_hosts, '__diagnostics_contact', 'unreachable') | list }}

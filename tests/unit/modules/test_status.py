@@ -10,8 +10,9 @@ import json
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import site_status, status, status_pings
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status, status_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import site_status
 
 from ...support.cloud import DOWN, Cloud
 from ...support.servers import SCHEMAS

@@ -1,0 +1,21 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The result of a health check that did not pass."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+# UNKNOWN means that the check could not be evaluated.
+ERROR, UNKNOWN, WARNING = "error", "unknown", "warning"
+
+
+class Finding(NamedTuple):
+    """One problem. An empty remedy or severity selects the default of the check in plugin_utils/health/catalog.py."""
+
+    id: str
+    message: str
+    remedy: str = ""
+    severity: str = ""
+    host: str = ""

@@ -1,0 +1,88 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The health_info module: measurements of one host, which plugin_utils/health evaluates."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from ..arguments import OPEN_VSWITCH_CONNECTION
+from ..cluster.status import read_northd
+from ..connect import Connection
+from ..errors import OvnError
+from ..ovsdb import operations as op
+from ..ovsdb.transport import TIMEOUTS, RpcError
+from .daemons import CONTROLLER, NORTHD, find_daemon
+from .rejections import read_rejections
+from .storage import newest_backup, read_disks
+from .tunnels import probe_paths, read_tunnels
+
+SUBSETS = ["northd", "controller", "vswitchd", "disks", "backup", "switch"]
+ARGUMENTS = {
+    **OPEN_VSWITCH_CONNECTION,
+    "gather": {"type": "list", "elements": "str", "choices": SUBSETS, "required": True},
+    "mtus": {"type": "list", "elements": "int", "default": []},
+    "wait_timeout": {"type": "int", "default": 10},
+    "run_folder": {"type": "path", "default": "/var/run/ovn"},
+    "ovs_run_folder": {"type": "path", "default": "/var/run/openvswitch"},
+    "log_folder": {"type": "path", "default": "/var/log/ovn"},
+    "database_folder": {"type": "path", "default": "/var/lib/ovn"},
+    "backup_folder": {"type": "path", "default": "/var/backups/ovn"},
+}
+# The commands that report whether a daemon is connected to each of its databases.
+CONNECTIONS = {NORTHD: {"northbound": "nb-connection-status", "southbound": "sb-connection-status"}, CONTROLLER: {"southbound": "connection-status"}}
+
+
+def run_health_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+    """Return each requested subset, or the reason why it cannot be read in C(errors)."""
+    result: dict[str, Any] = {"changed": False, "errors": {}}
+    readers: dict[str, Callable[[], Any]] = {
+        "northd": lambda: _daemon(NORTHD, params),
+        "controller": lambda: _daemon(CONTROLLER, params),
+        "vswitchd": lambda: {"state": "running" if find_daemon(params["ovs_run_folder"], "ovs-vswitchd", params["timeout"]) else "stopped"},
+        "disks": lambda: read_disks(params[f"{name}_folder"] for name in ("database", "log", "backup")),
+        "backup": lambda: _backup(params["backup_folder"]),
+        "switch": lambda: _switch(params),
+        "paths": lambda: probe_paths(result["switch"]["tunnels"], params["mtus"]),
+    }
+    for name, read in readers.items():
+        if name in params["gather"] or (name == "paths" and "switch" in result):
+            try:
+                result[name] = read()
+            except (OSError, ValueError, RpcError, OvnError) as exc:
+                result["errors"][name] = exc.reason if isinstance(exc, OvnError) else str(exc)
+    return result
+
+
+def _daemon(name: str, params: dict[str, Any]) -> dict[str, Any]:
+    """Return the state of a daemon, after giving it time to reconnect, as it must after a RAFT election."""
+    deadline = time.monotonic() + params["wait_timeout"]
+    try:
+        daemon = find_daemon(params["run_folder"], name, params["timeout"])
+        if not daemon:
+            return {"state": "stopped"}
+        while True:
+            disconnected = [database for database, command in CONNECTIONS[name].items() if not daemon.is_connected(command)]
+            if not disconnected or time.monotonic() >= deadline:
+                break
+            time.sleep(0.5)
+        state = read_northd(daemon.ask("status")) if name == NORTHD else daemon.ask("debug/status")
+        return {"state": state, "version": daemon.version, "disconnected": disconnected, **read_rejections(daemon, Path(params["log_folder"], f"{name}.log"))}
+    except TIMEOUTS:
+        return {"state": "unresponsive"}
+
+
+def _backup(folder: str) -> dict[str, Any] | None:
+    newest = newest_backup(folder)
+    return {"name": newest[1], "age": int(time.time() - newest[0])} if newest else None
+
+
+def _switch(params: dict[str, Any]) -> dict[str, Any]:
+    with Connection.of(params).open_vswitch() as session:
+        settings = {key: value for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0] for key, value in row["external_ids"].items()}
+        return {"tls": "ssl:" in settings.get("ovn-remote", ""), "match_northd_version": settings.get("ovn-match-northd-version") == "true",
+                "tunnels": read_tunnels(session, params["wait_timeout"])}

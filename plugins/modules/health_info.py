@@ -1,0 +1,155 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: health_info
+short_description: Inspect the OVN daemons, tunnels and disks of a host
+version_added: 0.1.0
+author:
+  - overlay.ovn contributors (@overlay-ovn)
+description:
+  - Collects the host measurements that the health checks of the C(status) playbook evaluate.
+  - If a subset of the measurements cannot be read, the task succeeds, omits the subset and gives the reason in RV(errors).
+extends_documentation_fragment:
+  - overlay.ovn.attributes.info
+  - overlay.ovn.attributes.open_vswitch_group
+  - overlay.ovn.open_vswitch
+options:
+  gather:
+    description:
+      - The subsets of measurements to collect. Each subset is described under the return value of the same name.
+    type: list
+    elements: str
+    choices: [northd, controller, vswitchd, disks, backup, switch]
+    required: true
+  mtus:
+    description:
+      - The MTUs of overlay networks to test if O(gather) includes V(switch). For each MTU, the module pings every tunnel peer with an
+        unfragmented packet of that size plus the encapsulation overhead.
+    type: list
+    elements: int
+    default: []
+  wait_timeout:
+    description:
+      - The number of seconds to wait for a disconnected daemon to reconnect, and for BFD sessions to come up.
+    type: int
+    default: 10
+  run_folder:
+    description:
+      - The directory that contains the control sockets of the OVN daemons.
+    type: path
+    default: /var/run/ovn
+  ovs_run_folder:
+    description:
+      - The directory that contains the control socket of ovs-vswitchd.
+    type: path
+    default: /var/run/openvswitch
+  log_folder:
+    description:
+      - The directory that contains the log files of the OVN daemons.
+    type: path
+    default: /var/log/ovn
+  database_folder:
+    description:
+      - The directory that contains the OVN database files.
+    type: path
+    default: /var/lib/ovn
+  backup_folder:
+    description:
+      - The directory that contains the database backups.
+    type: path
+    default: /var/backups/ovn
+notes:
+  - Run the module as root.
+seealso:
+  - module: overlay.ovn.cluster_info
+  - module: overlay.ovn.sync_info
+"""
+
+EXAMPLES = r"""
+- name: Test whether the underlay can carry a network with jumbo frames
+  overlay.ovn.health_info:
+    gather: [switch]
+    mtus: [8942]
+  register: health
+  failed_when: health.paths | selectattr('failed_mtus') | length > 0
+"""
+
+RETURN = r"""
+errors:
+  description: For each subset that could not be read, the reason.
+  returned: success
+  type: dict
+northd:
+  description: The state of ovn-northd. For a stopped or unresponsive daemon, only C(state) is returned.
+  returned: if requested and readable
+  type: dict
+  contains:
+    state:
+      description: V(active), V(standby), V(paused), V(stopped) or V(unresponsive).
+      type: str
+    version:
+      description: The version of the running daemon.
+      type: str
+    disconnected:
+      description: The databases to which the daemon has no connection.
+      type: list
+      elements: str
+    rejected:
+      description: Whether a database rejected a transaction of the daemon while the task ran.
+      type: bool
+    last_error:
+      description: The last transaction error logged in the past five minutes. V(null) if there were errors but the log is unreadable.
+      type: str
+controller:
+  description: The state of ovn-controller, with the same keys as RV(northd). The normal C(state) is V(running).
+  returned: if requested and readable
+  type: dict
+vswitchd:
+  description: The C(state) of ovs-vswitchd, which is V(running) or V(stopped).
+  returned: if requested and readable
+  type: dict
+disks:
+  description: The size and free space, in bytes, of the file systems that hold the databases, logs and backups.
+  returned: if requested and readable
+  type: list
+  elements: dict
+  sample: [{path: /var/lib/ovn, size: 21474836480, free: 10737418240}]
+backup:
+  description: The name of the newest backup and its age in seconds, or V(null) if the host has no backup.
+  returned: if requested and readable
+  type: dict
+  sample: {name: 20260101T120000Z, age: 3600}
+switch:
+  description:
+    - The tunnels in the Open vSwitch database, and whether the chassis is configured to use TLS and to require the version of ovn-northd.
+  returned: if requested and readable
+  type: dict
+  sample:
+    tls: true
+    match_northd_version: false
+    tunnels: [{chassis: host2, type: geneve, local_ip: 198.18.0.11, remote_ip: 198.18.0.12, bfd: up, error: null}]
+paths:
+  description: For each tunnel, whether the peer answers a small ping, and the values of O(mtus) whose pings got no reply.
+  returned: together with RV(switch), if pings can be sent
+  type: list
+  elements: dict
+  sample: [{chassis: host2, remote_ip: 198.18.0.12, overhead: 58, answers: true, failed_mtus: [8942]}]
+"""
+
+from ansible_collections.overlay.ovn.plugins.module_utils.health.host import ARGUMENTS, run_health_info
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
+
+TASK = Task(ARGUMENTS, run_health_info)
+
+
+def main() -> None:
+    run_module(TASK)
+
+
+if __name__ == "__main__":
+    main()

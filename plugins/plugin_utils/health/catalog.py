@@ -1,0 +1,62 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The health checks of the status playbook. IDs are a public interface: never rename one. guide_health.rst lists them."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING
+
+
+class Check(NamedTuple):
+    """The default severity and remedy of a check's findings."""
+
+    severity: str
+    remedy: str
+
+
+SITE = "the overlay.ovn.site playbook"
+# The findings of roles such as bgp have their own IDs, and are listed at the position of this check.
+FEATURE = "feature-status"
+# Findings are reported in this order, so list each check before the checks whose failure it can cause.
+CHECKS = {
+    "disk-full": Check(ERROR, "Free disk space, then restart ovn-central on the host."),
+    "certificate-expired": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
+    "raft-quorum": Check(ERROR, "Start or reconnect a majority of the central hosts. If they are permanently lost, remove them from the central group "
+                                "and run the overlay.ovn.central_recover playbook."),
+    "host-unreachable": Check(ERROR, "Check that the host is running and that Ansible can log in and become root."),
+    "database-storage": Check(ERROR, "Create a backup on a working central host before you repair this one, as described in the RAFT cluster guide."),
+    "database-down": Check(ERROR, f"Read /var/log/ovn/ovsdb-server-*.log on the host, then start the server with {SITE}."),
+    "raft-member": Check(ERROR, f"Check TCP ports 6643 and 6644 between the central hosts, then run {SITE}."),
+    "database-unreadable": Check(ERROR, "Check that the database servers are running and reachable, and that the TLS certificates are valid."),
+    "schema-mismatch": Check(ERROR, "Complete the OVN upgrade on all central hosts."),
+    "northd-down": Check(ERROR, "Read /var/log/ovn/ovn-northd.log, then restart the ovn-northd service."),
+    "vswitchd-down": Check(ERROR, "Read /var/log/openvswitch/ovs-vswitchd.log, then restart Open vSwitch on the host."),
+    "controller-down": Check(ERROR, f"Read /var/log/ovn/ovn-controller.log, check access to the southbound database, and run {SITE}."),
+    "version-pinned": Check(ERROR, "Install the same OVN version on all hosts, or disable match_northd_version in ovn_chassis_settings."),
+    "rbac-rejected": Check(ERROR, "The name in the chassis certificate must equal the system ID, and the host name must match the chassis record. "
+                                  f"Run {SITE} to repair both."),
+    "transaction-rejected": Check(ERROR, "Search the daemon's log for 'transaction error'. Typical causes are a duplicate tunnel address or an old schema."),
+    "rbac-blocks-feature": Check(ERROR, "Alternatively, remove the blocked feature from the configuration."),
+    "northd-stalled": Check(ERROR, "Check the CPU load of the active ovn-northd and read /var/log/ovn/ovn-northd.log."),
+    "chassis-unregistered": Check(ERROR, f"Run {SITE} to configure and start the chassis."),
+    "chassis-lag": Check(ERROR, "Check the CPU load of ovn-controller on the host and read /var/log/ovn/ovn-controller.log."),
+    FEATURE: Check(ERROR, f"Run {SITE} to configure the feature."),
+    "tunnel-down": Check(ERROR, "Check that the other host is running and that firewalls allow the tunnel (UDP port 6081 for Geneve, 4789 for VXLAN)."),
+    "tunnel-mtu": Check(ERROR, "Raise the MTU of the interfaces and switches between the hosts, or lower bridge_mtu of the network."),
+    "configuration-invalid": Check(ERROR, f"Correct the resource in the inventory and run {SITE}."),
+    "configuration-drift": Check(ERROR, f"Run the overlay.ovn.drift playbook for details, or {SITE} to repair the rows."),
+    "gateway-missing": Check(ERROR, "Start a gateway host, or end its evacuation with the overlay.ovn.return_to_service playbook."),
+    "nic-down": Check(ERROR, "Start the instance and run the overlay.ovn.instances playbook."),
+    "backend-offline": Check(ERROR, "Start the service on the backend, and check that its ACLs allow the health check."),
+    "expectation-unmet": Check(ERROR, "Trace the connection with the overlay.ovn.explain playbook."),
+    "ping-failed": Check(ERROR, "Check the addresses and routes in the instance, and trace the connection with the overlay.ovn.explain playbook."),
+    "firewall-missing": Check(ERROR, "Make sure that no other tool flushes the nftables rules of the host."),
+    "certificate-expiring": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
+    "backup-age": Check(ERROR, "Run the overlay.ovn.backup playbook, and check the job that should create the backups."),
+    "version-skew": Check(WARNING, "Upgrade all hosts to the same OVN release."),
+    "disk-low": Check(WARNING, "Free disk space, for example by deleting old logs or lowering ovn_central_backup_keep."),
+    "address-range": Check(WARNING, "Enlarge the address range, or delete the resources that no longer need an address."),
+}

@@ -1,0 +1,91 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Health checks of the databases and daemons."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, UNKNOWN, WARNING, Finding
+
+from .site import Result, Site, not_evaluated, reason
+
+
+def quorum(site: Site) -> Iterator[Finding]:
+    """Yield one finding if a clustered database has no leader. Stopped members alone prove nothing while the databases can be read."""
+    members: dict[str, list[Result]] = {}
+    for result in site.results("members").values():
+        for each in result.get("databases", ()):
+            if each["model"] == "clustered":
+                members.setdefault(each["name"], []).append(each)
+    lost = [name for name, some in members.items() if not any(each["leader"] and each["status"] == "cluster member" for each in some)
+            and (not site.is_readable or any(each["running"] for each in some))]
+    if lost:
+        yield Finding("raft-quorum", f"RAFT quorum is lost for {' and '.join(lost)}: no reachable member has a leader, so the configuration cannot be changed")
+
+
+def databases(site: Site) -> Iterator[Finding]:
+    """Yield the problems of each database server."""
+    for host, result in site.results("members").items():
+        if "databases" not in result:
+            yield not_evaluated("database-down", "the database servers", reason(result), host)
+        for each in result.get("checks", ()):
+            yield Finding(each["id"], f"central host {host}: {each['message']}", severity="" if each["evaluated"] else UNKNOWN, host=host)
+    if not site.is_readable:
+        yield Finding("database-unreadable", f"cannot read the databases: {reason(site.info)}")
+
+
+def daemons(site: Site) -> Iterator[Finding]:
+    """Yield the daemons that are stopped, paused, disconnected or unable to write."""
+    for subset, program in (("northd", "ovn-northd"), ("controller", "ovn-controller"), ("vswitchd", "ovs-vswitchd")):
+        for host, daemon in site.subsets(subset).items():
+            subject = f"host {host}: {program}"
+            if daemon["state"] not in ("active", "standby", "running"):
+                yield Finding(f"{subset}-down", f"{subject} is {daemon['state']}", host=host)
+            elif daemon.get("disconnected"):
+                yield Finding(f"{subset}-down", f"{subject} is not connected to the {' or '.join(daemon['disconnected'])} database", host=host)
+            elif "rejected" in daemon:
+                yield from _rejections(host, subject, daemon)
+
+
+def _rejections(host: str, subject: str, daemon: Result) -> Iterator[Finding]:
+    error = daemon["last_error"]
+    if error and "RBAC" in error:
+        when = "is being" if daemon["rejected"] else "was recently"
+        yield Finding("rbac-rejected", f"{subject} {when} denied write access: {error}", severity=ERROR if daemon["rejected"] else WARNING, host=host)
+    elif daemon["rejected"]:
+        yield Finding("transaction-rejected", f"{subject} cannot commit its transactions: {error or 'its log file does not give the reason'}", host=host)
+
+
+def progress(site: Site) -> Iterator[Finding]:
+    """Yield a finding if ovn-northd or a chassis has not applied the current configuration."""
+    sync = site.sync
+    if "nb_cfg" not in sync:
+        if sync:
+            for check, subject in (("northd-stalled", "the progress of ovn-northd"), ("chassis-lag", "the progress of the chassis"),
+                                   ("version-skew", "the OVN versions")):
+                yield not_evaluated(check, subject, reason(sync))
+        return
+    northds = site.subsets("northd")
+    if sync["sb_cfg"] < sync["nb_cfg"]:
+        yield Finding("northd-stalled", f"ovn-northd has not applied the latest change: it is at sequence number {sync['sb_cfg']} of {sync['nb_cfg']}")
+    elif len(northds) == len(site.central) and not any(each["state"] == "active" for each in northds.values()):
+        yield Finding("northd-stalled", "ovn-northd is not active on any central host, so changes will not reach the chassis")
+    for each in sync["lagging"]:
+        if host := site.in_service.get(each["name"]):
+            yield Finding("chassis-lag", f"chassis {each['name']} has not applied the latest change: it is at sequence number {each['nb_cfg']} of "
+                                         f"{sync['sb_cfg']}", host=host)
+
+
+def versions(site: Site) -> Iterator[Finding]:
+    """Yield the daemons whose release differs from that of the active ovn-northd. A point release matters only to a pinned chassis."""
+    active = site.sync.get("northd_version")
+    for subset in ("northd", "controller") if active else ():
+        for host, daemon in site.subsets(subset).items():
+            version = daemon.get("version", active)
+            text = f"host {host}: ovn-{subset} has version {version}, but the active ovn-northd has {active}"
+            if version != active and subset == "controller" and site.health[host].get("switch", {}).get("match_northd_version"):
+                yield Finding("version-pinned", f"{text}. The chassis ignores all changes, because ovn-match-northd-version is set", host=host)
+            elif version.split(".")[:2] != str(active).split(".")[:2]:
+                yield Finding("version-skew", text, host=host)

@@ -1,0 +1,89 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Run the health checks and build the report of the status playbook."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, UNKNOWN, WARNING, Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status, traced_pings
+
+from . import control_plane, data_plane, hosts
+from .catalog import CHECKS, FEATURE
+from .site import Result, Site
+
+EVALUATORS = (
+    control_plane.quorum, control_plane.databases, control_plane.daemons, control_plane.progress, control_plane.versions,
+    data_plane.tunnels, data_plane.tunnel_mtu, data_plane.reachability,
+    hosts.access, hosts.certificates, hosts.disks, hosts.features,
+)
+SEVERITIES = (ERROR, UNKNOWN, WARNING)
+RETRY = "Fix the cause and run the overlay.ovn.status playbook again."
+
+
+def site_status(info: Result, hostvars: Mapping[str, Result], central: Iterable[str], chassis: Iterable[str], clients: Iterable[str] = (), *,
+                ignore: Iterable[str] = (), backup_max_age: float = 0) -> dict[str, Any]:
+    """Return the report for the results that the hosts registered in this run, as documented in plugins/filter/status.yml."""
+    site, ignore = Site(info, hostvars, central, chassis, clients), set(ignore)
+    pings = traced_pings(site.hostvars, site.system_ids, site.shared("ping_traces"))
+    tables = status(site.info, site.system_ids.values(), pings) if site.is_readable else {"lines": [], "findings": []}
+    found = [*tables["findings"], *(each for evaluate in EVALUATORS for each in evaluate(site)), *hosts.backups(site, backup_max_age)]
+    ordered = sorted(map(_completed, found), key=_position)
+    findings, ignored = [each for each in ordered if each.id not in ignore], [each for each in ordered if each.id in ignore]
+    not_checked = list(_not_checked(site))
+    return {
+        "lines": [*tables["lines"], *_backup_lines(site), *_feature_lines(site), *_section("Not checked", not_checked),
+                  *_section("Ignored", [f"{each.id}: {each.message}" for each in ignored])],
+        "faults": [f"{each.message} {each.remedy}" for each in findings if each.severity != WARNING],
+        "problems": [f"{each.severity.upper()} {each.id}: {each.message} {each.remedy}" for each in findings],
+        "health": {"status": findings[0].severity if findings else "ok", "findings": [each._asdict() for each in findings],
+                   "ignored": [each._asdict() for each in ignored], "not_checked": not_checked},
+    }
+
+
+def _completed(finding: Finding) -> Finding:
+    """Return the finding with the defaults of its check."""
+    check = CHECKS.get(finding.id, CHECKS[FEATURE])
+    return finding._replace(message=f"{finding.message.rstrip('.')}.", severity=finding.severity or check.severity,
+                            remedy=finding.remedy or (RETRY if finding.severity == UNKNOWN else check.remedy))
+
+
+def _position(finding: Finding) -> tuple[int, int]:
+    return SEVERITIES.index(finding.severity), list(CHECKS).index(finding.id if finding.id in CHECKS else FEATURE)
+
+
+def _not_checked(site: Site) -> Iterator[str]:
+    """Yield the checks that were left out, and why."""
+    if not site.is_readable:
+        yield "progress, versions, path MTU, networks, NICs and address ranges: the databases cannot be read"
+    certificates = site.results("certificates")
+    inspected = {host: {*result, *result["errors"]} for host, result in site.health.items() if "errors" in result}
+    expected = {**dict.fromkeys(site.in_service.values(), "controller"), **dict.fromkeys(site.central, "northd")}
+    omissions = {
+        "daemons, tunnels and disks of {}: not inspected": [host for host in expected if host not in inspected],
+        "daemons of {}: ovn_manage_services is false": [host for host, daemon in expected.items() if host in inspected and daemon not in inspected[host]],
+        "chassis daemons and tunnels of {}: evacuated": [host for host, name in site.system_ids.items() if name not in site.in_service],
+        "certificates of {}: not issued by this collection": [
+            host for host, switch in site.subsets("switch").items() if switch["tls"] and not certificates.get(host, {}).get("ends")],
+    }
+    yield from (text.format(first_few(sorted(names))) for text, names in omissions.items() if names)
+
+
+def _backup_lines(site: Site) -> list[str]:
+    return _section("Newest backups", [f"{host}: {each['name']}, {each['age'] / 3600:.1f} hours old" for host, each in site.subsets("backup").items() if each])
+
+
+def _feature_lines(site: Site) -> Iterator[str]:
+    sections: dict[str, list[str]] = {}
+    for role, host, result in hosts.feature_results(site):
+        sections.setdefault(role, []).extend(f"{host}: {line}" for line in result.get("lines", ()))
+    for role, lines in sections.items():
+        yield from _section(f"Role {role}", lines)
+
+
+def _section(title: str, lines: list[str]) -> list[str]:
+    return [f"{title}:", *(f"  {line}" for line in lines)] if lines else []
