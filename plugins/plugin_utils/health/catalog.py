@@ -36,8 +36,8 @@ CHECKS = {
     "vswitchd-down": Check(ERROR, "Read /var/log/openvswitch/ovs-vswitchd.log, then restart Open vSwitch on the host."),
     "controller-down": Check(ERROR, f"Read /var/log/ovn/ovn-controller.log, check access to the southbound database, and run {SITE}."),
     "version-pinned": Check(ERROR, "Install the same OVN version on all hosts, or disable match_northd_version in ovn_chassis_settings."),
-    "rbac-rejected": Check(ERROR, "The name in the chassis certificate must equal the system ID, and the host name must match the chassis record. "
-                                  f"Run {SITE} to repair both."),
+    "rbac-rejected": Check(ERROR, f"If the name in the chassis certificate is not the system ID, run {SITE}. If the host was renamed, "
+                                  "delete its old record with ovn-sbctl chassis-del on a central host."),
     "transaction-rejected": Check(ERROR, "Search the daemon's log for 'transaction error'. Typical causes are a duplicate tunnel address or an old schema."),
     "rbac-blocks-feature": Check(ERROR, "Alternatively, remove the blocked feature from the configuration."),
     "northd-stalled": Check(ERROR, "Check the CPU load of the active ovn-northd and read /var/log/ovn/ovn-northd.log."),

@@ -1,0 +1,83 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Break real daemons and compare the findings."""
+
+from __future__ import annotations
+
+import signal
+
+import pytest
+
+from ...support.deployment import Deployment, appctl
+from .conftest import UPLINK, expect, inspect, run
+
+
+@pytest.mark.each_release
+def test_paused_and_stopped_daemons_come_before_their_symptoms(site: Deployment) -> None:
+    appctl(site.folder, "ovn-northd", "pause")
+    expect(site, "error northd-down central", "error northd-stalled")
+    appctl(site.folder, "ovn-northd", "resume")
+    appctl(site.chassis[1].folder, "ovn-controller", "debug/pause")
+    site.nbctl("--wait=sb sync")
+    expect(site, "error controller-down hv1", "error chassis-lag hv1")
+    appctl(site.chassis[1].folder, "ovn-controller", "debug/resume")
+    expect(site)
+    site.chassis[0].vsctl(f"set Open_vSwitch . external_ids:ovn-remote=unix:{site.folder}/none")
+    expect(site, "error controller-down hv0")
+    appctl(site.chassis[1].folder, "ovn-controller", "exit")
+    expect(site, "error controller-down hv0", "error controller-down hv1", "error chassis-unregistered")
+    appctl(site.chassis[1].folder, "ovs-vswitchd", "exit")
+    expect(site, "error vswitchd-down hv1", "error controller-down hv0", "error controller-down hv1", "error chassis-unregistered")
+
+
+@pytest.mark.once
+def test_hung_northd(site: Deployment) -> None:
+    site.northd.process.send_signal(signal.SIGSTOP)
+    site.nbctl("set NB_Global . nb_cfg=5")
+    assert inspect(site.folder, "northd", timeout=1)["northd"] == {"state": "unresponsive"}
+    sync = run("sync_info", nb_connection=[site.northbound.endpoint], sb_connection=[site.southbound.endpoint], wait_timeout=0)
+    assert (sync["nb_cfg"], sync["sb_cfg"], sync["lagging"]) == (5, 0, [])
+    site.northd.process.send_signal(signal.SIGCONT)
+    expect(site)
+
+
+@pytest.mark.once
+def test_version_skew_is_an_error_only_for_a_pinned_chassis(site: Deployment) -> None:
+    site.northd.process.kill()
+    site.chassis[0].vsctl("set Open_vSwitch . external_ids:ovn-match-northd-version=true")
+    site.sbctl("set SB_Global . options:northd_internal_version=99.03.0-1.0.0-1.1 nb_cfg=1")
+    site.nbctl("set NB_Global . nb_cfg=1")
+    expect(site, "error northd-down central", "error version-pinned hv0", "error northd-stalled", "error chassis-lag hv0", "warning version-skew hv1")
+
+
+def test_rbac_rejection(site: Deployment) -> None:
+    """A client without a certificate has no name, so the role denies every update of its chassis records."""
+    site.sbctl(f"set-connection role=ovn-controller punix:{site.folder}/rbac")
+    appctl(site.folder, "ovnsb_db", "ovsdb-server/add-remote", "db:OVN_Southbound,SB_Global,connections")
+    site.chassis[1].vsctl(f"set Open_vSwitch . external_ids:ovn-remote=unix:{site.folder}/rbac")
+    expect(site)
+    site.nbctl("--wait=sb sync")
+    expect(site, "error rbac-rejected hv1", "error chassis-lag hv1")
+    site.chassis[1].vsctl(f"set Open_vSwitch . external_ids:ovn-remote={site.southbound.endpoint}")
+    expect(site, "warning rbac-rejected hv1")
+
+
+@pytest.mark.long
+def test_duplicate_tunnel_address(site: Deployment) -> None:
+    site.chassis[1].vsctl(f"set Open_vSwitch . external_ids:ovn-encap-ip={site.chassis[0].address}")
+    expect(site, "error transaction-rejected hv1")
+
+
+@pytest.mark.once
+def test_cut_underlay_takes_bfd_down(site: Deployment) -> None:
+    for each in site.chassis:
+        each.vsctl("add-br br-ext", "set Bridge br-ext datapath_type=dummy", "set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext")
+    network = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.10.1.1/24", "ipv6_address": "none", "chassis": ["hv0", "hv1"]}
+    run("networks", nb_connection=[site.northbound.endpoint], uplinks=[UPLINK], networks=[network])
+    for each, other in zip(site.chassis, reversed(site.chassis)):
+        each.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
+    site.chassis[0].vsctl("wait-until Interface ovn-hv1-0 bfd_status:state=up")
+    expect(site)
+    site.chassis[1].vsctl("del-port wire")
+    expect(site, "error tunnel-down hv0", "error tunnel-down hv1")

@@ -1,0 +1,136 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Break the underlay, disks, certificates and backups of a host, and withhold the data that checks need."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack
+from pathlib import Path
+from typing import Any
+
+import pytest
+from pyroute2 import netns
+
+from ansible_collections.overlay.ovn.plugins.module_utils.health.tunnels import probe_paths
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health.catalog import CHECKS
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import site_status
+
+from ..pki.test_pki import Pki
+from .conftest import EMPTY, inspect, registered, run, summary
+
+pytestmark = pytest.mark.once
+FAILED = {"failed": True, "msg": "MODULE FAILURE"}
+NEAR, FAR = (f"health{os.getpid()}{side}" for side in "ab")
+
+
+def findings(variables: dict[str, Any], **options: Any) -> list[str]:
+    return summary(site_status(EMPTY, {"a": variables}, ["a"], [], **options)["health"])
+
+
+def ip(command: str) -> None:
+    subprocess.run(["ip", *command.split()], check=True)
+
+
+@pytest.fixture(name="underlay")
+def _underlay() -> Iterator[None]:
+    """Run the test in one of two network namespaces that a veth pair connects."""
+    with ExitStack() as stack:
+        for name in (NEAR, FAR):
+            ip(f"netns add {name}")
+            stack.callback(ip, f"netns delete {name}")
+        ip(f"-n {NEAR} link add eth0 type veth peer name eth0 netns {FAR}")
+        for number, name in enumerate((NEAR, FAR), 1):
+            for command in (f"address add 198.18.0.{number}/24 dev eth0", f"address add fd42::{number}/64 dev eth0 nodad", "link set eth0 up"):
+                ip(f"-n {name} {command}")
+        netns.pushns(NEAR)
+        stack.callback(netns.popns)
+        yield
+
+
+@pytest.mark.usefixtures("underlay")
+@pytest.mark.parametrize("peer, largest", [("198.18.0.2", 1442), ("fd42::2", 1422)])
+def test_path_mtu(peer: str, largest: int) -> None:
+    def check(mtu: int, users: str = "ab") -> list[str]:
+        paths = probe_paths([{"chassis": "b", "type": "geneve", "local_ip": "", "remote_ip": peer}], [mtu])
+        network = {**dict.fromkeys(("ipv4_address", "ipv6_address", "uplink_ipv4_address", "uplink_ipv6_address", "active_chassis")),
+                   "name": "net1", "mtu": mtu, "chassis": [{"name": name} for name in users]}
+        info = {**EMPTY, "networks": [network], "chassis": [{"name": name, "hostname": name, "tunnels": []} for name in "ab"]}
+        return summary(site_status(info, {"a": registered(health={"paths": paths}), "b": {}}, [], ["a", "b"])["health"])
+
+    assert check(largest) == []
+    assert check(largest + 1) == ["error tunnel-mtu b"]
+    ip(f"-n {FAR} link set eth0 mtu 1400")  # drops large packets without an ICMP error
+    assert check(largest) == ["error tunnel-mtu b"]
+    assert check(largest, users="a") == []
+    ip(f"-n {FAR} address flush dev eth0")
+    assert check(largest) == ["warning tunnel-mtu b"]
+
+
+def test_disk_space(short_path: Path) -> None:
+    def check(used_kib: int) -> list[str]:
+        (short_path / "filler").write_bytes(bytes(used_kib << 10))
+        members = run("cluster_info", database_folder=short_path, run_folder=short_path)
+        return findings(registered(health=inspect(short_path, "disks"), members=members), ignore=["database-down", "database-storage"])
+
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=20m", "tmpfs", short_path], check=True)
+    try:
+        (short_path / "ovnnb_db.db").touch()
+        assert [check(used) for used in (0, 19000, 20400)] == [[], ["warning disk-low a"], ["error disk-full a", "warning disk-low a"]]
+    finally:
+        subprocess.run(["umount", short_path], check=True)
+
+
+def test_certificate_expiry(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    Pki(tmp_path).served(folder=str(tmp_path / "chassis"))
+    folders = {"folder": tmp_path, "authorities_folder": tmp_path / "none"}
+    expiry = time.time() + 86400 * run("pki_info", **folders)["ends"][0]["days"]
+    for days, expected in ((70, []), (45, ["warning certificate-expiring a"]), (10, ["error certificate-expiring a"]), (-2, ["error certificate-expired a"])):
+        monkeypatch.setattr(time, "time", lambda days=days: expiry - 86400 * days)
+        assert findings(registered(certificates=run("pki_info", **folders))) == expected
+
+
+def test_only_a_complete_recent_backup_counts(tmp_path: Path) -> None:
+    now = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
+    for name, databases, counts in (("20200101T000000Z", "ns", False), (".new", "ns", False), (now, "n", False), (now, "s", True)):
+        (tmp_path / name).mkdir(exist_ok=True)
+        for letter in databases:
+            (tmp_path / name / f"ovn{letter}b_db.db").touch()
+        variables = registered(health=inspect(tmp_path, "backup"))
+        assert findings(variables, backup_max_age=24) == ([] if counts else ["error backup-age a"])
+        assert findings(variables) == []
+
+
+@pytest.mark.parametrize("task", ["health", "members", "certificates", "sync", "reached", "ping_traces"])
+def test_a_failed_task_never_looks_healthy(task: str) -> None:
+    report = site_status(EMPTY, {"a": registered(**{task: FAILED})}, ["a"], [])
+    assert report["health"]["status"] == "unknown" and report["faults"]
+
+
+def test_an_unreadable_subset_does_not_hide_the_others(short_path: Path) -> None:
+    assert findings(registered(health=inspect(short_path, "controller", "switch", timeout=1))) == ["error controller-down a", "unknown tunnel-down a"]
+
+
+def test_ignored_findings_stay_visible() -> None:
+    report = site_status(EMPTY, {"a": registered(members=FAILED)}, ["a"], [], ignore=["database-down"])
+    assert not report["faults"] and [each["id"] for each in report["health"]["ignored"]] == ["database-down"]
+
+
+@pytest.mark.parametrize("result, expected", [
+    ({"findings": []}, []), ({"skipped": True}, []), (None, ["unknown feature-status a"]), (FAILED, ["unknown feature-status a"]),
+    ({"findings": [{"id": "timer-failed", "severity": "error", "message": "failed", "remedy": "Restart it."}]}, ["error timer-failed a"]),
+])
+def test_feature_results(result: dict[str, Any] | None, expected: list[str]) -> None:
+    variables = {**registered(health={"errors": {}}), "group_names": ["ovn_central"], "__metrics_status": result}
+    assert findings({**variables, "ovn_metrics": True}) == expected
+    assert findings(variables) == []
+
+
+def test_the_manual_lists_every_check_in_order() -> None:
+    page = (Path(__file__).parents[3] / "docs/docsite/rst/guide_health.rst").read_text()
+    assert [name for name in re.findall(r"\* - ``([a-z-]+)``", page) if name in CHECKS] == list(CHECKS)
