@@ -57,7 +57,8 @@ def _can_send(sources: Iterable[str | None], target: str) -> bool:
 
 
 def _disabled(info: dict) -> set[tuple[str, str, str]]:
-    return {_identity({"name": "eth0", **each}) for each in info.get("document", {}).get("network_nics", ()) if each.get("enabled") is False}
+    return {_identity({"name": "eth0", **each}) for each in info.get("document", {}).get("network_nics", ())
+            if False in (each.get("enabled"), each.get("connected"))}
 
 
 def failed_ping_expectations(hostvars: Mapping[str, Mapping], chassis: Iterable[str]) -> list[dict]:
@@ -94,6 +95,8 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
         *(f"  {line}" for line in unknown_chassis(info, chassis)),
         *_table("Networks", ("name", "subnets", "uplink addresses", "active gateway"), map(_network, info["networks"])),
         *_table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, info["nics"])),
+        *_table("Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), map(_allocation, info.get("allocations", ()))),
+        *_table("Address ranges", ("owner", "option", "range", "used", "free"), map(_address_range, info.get("address_ranges", ()))),
         *_table("Pings", ("from", "to", "address", "reply"), [(each["from"], each["to"], each["address"], _answer(each)) for each in pings]),
     ]
     findings = [*(Finding("chassis-unregistered", text) for text in missing_chassis(info, chassis)), *_wrong(info), *_unanswered(pings)]
@@ -118,6 +121,14 @@ def _network(network: dict) -> tuple:
 
 def _nic(nic: dict) -> tuple:
     return f"{nic['instance']} {nic['name']}", nic["network"], _listed(nic["addresses"]), (nic["up"] and nic["chassis"]) or "down"
+
+
+def _allocation(each: dict) -> tuple:
+    return each["address"], each["type"], each["used_by"], each["network"] or each["uplink"] or "none", "yes" if each["nat"] else "no"
+
+
+def _address_range(each: dict) -> tuple:
+    return f"{each['type']} {each['name']}", each["option"], each["range"], str(each["used"]), str(each["free"])
 
 
 def _listed(texts: Iterable[str | None]) -> str:

@@ -12,6 +12,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING
 
 from .site import Site, not_evaluated, reason
 
+# An address range is reported when no more than this share of it is free.
+LOW_SHARE = 0.1
+
 
 def tunnels(site: Site) -> Iterator[Finding]:
     """Yield one finding per peer and cause, so that a dead host is not reported by every other host separately."""
@@ -57,6 +60,19 @@ def _networks_by_chassis(site: Site) -> dict[str, set[str]]:
         if chassis in networks:
             networks[chassis].add(network)
     return networks
+
+
+def address_ranges(site: Site) -> Iterator[Finding]:
+    """Yield the pools that are almost exhausted. The routes of an uplink are not a pool: a network may use a whole route."""
+    pools: dict[str, tuple[int, int]] = {}
+    for each in site.info.get("address_ranges", ()):
+        if each["size"] and not each["option"].endswith("_routes"):
+            pool = f"{each['option']} of {each['type']} {each['name']}"
+            free, size = pools.get(pool, (0, 0))
+            pools[pool] = free + each["free"], size + each["size"]
+    for pool, (free, size) in pools.items():
+        if free <= LOW_SHARE * size:
+            yield Finding("address-range", f"{pool} has {free} of {size} addresses free")
 
 
 def reachability(site: Site) -> Iterator[Finding]:

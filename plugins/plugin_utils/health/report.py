@@ -18,7 +18,7 @@ from .site import Result, Site
 
 EVALUATORS = (
     control_plane.quorum, control_plane.databases, control_plane.daemons, control_plane.progress, control_plane.versions,
-    data_plane.tunnels, data_plane.tunnel_mtu, data_plane.reachability,
+    data_plane.tunnels, data_plane.tunnel_mtu, data_plane.address_ranges, data_plane.reachability,
     hosts.access, hosts.certificates, hosts.disks, hosts.features,
 )
 SEVERITIES = (ERROR, UNKNOWN, WARNING)
@@ -41,7 +41,8 @@ def site_status(info: Result, hostvars: Mapping[str, Result], central: Iterable[
         "faults": [f"{each.message} {each.remedy}" for each in findings if each.severity != WARNING],
         "problems": [f"{each.severity.upper()} {each.id}: {each.message} {each.remedy}" for each in findings],
         "health": {"status": findings[0].severity if findings else "ok", "findings": [each._asdict() for each in findings],
-                   "ignored": [each._asdict() for each in ignored], "not_checked": not_checked},
+                   "ignored": [each._asdict() for each in ignored], "not_checked": not_checked,
+                   **{key: site.info.get(key) for key in ("allocations", "address_ranges")}},
     }
 
 

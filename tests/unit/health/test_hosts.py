@@ -21,8 +21,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.health.tunnels import 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.health.catalog import CHECKS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import site_status
 
+from ...support.servers import Server
 from ..pki.test_pki import Pki
-from .conftest import EMPTY, inspect, registered, run, summary
+from .conftest import EMPTY, UPLINK, inspect, registered, run, summary
 
 pytestmark = pytest.mark.once
 FAILED = {"failed": True, "msg": "MODULE FAILURE"}
@@ -93,6 +94,19 @@ def test_certificate_expiry(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
     for days, expected in ((70, []), (45, ["warning certificate-expiring a"]), (10, ["error certificate-expiring a"]), (-2, ["error certificate-expired a"])):
         monkeypatch.setattr(time, "time", lambda days=days: expiry - 86400 * days)
         assert findings(registered(certificates=run("pki_info", **folders))) == expected
+
+
+def test_address_exhaustion(northbound: Server) -> None:
+    def exhausted(**resources: Any) -> list[str]:
+        run("networks", nb_connection=[northbound.endpoint], **resources)
+        report = site_status(run("networks_info", nb_connection=[northbound.endpoint]), {}, [], [])["health"]
+        return sorted(each["message"].split()[0] for each in report["findings"] if each["id"] == "address-range")
+
+    networks = [{"name": f"net{number}", "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/29", "ipv6_address": "none"} for number in (1, 2)]
+    nics = [{"network": "net1", "instance": f"c{number}", "ipv4_address": f"10.10.1.{number}"} for number in range(2, 7)]
+    assert exhausted(uplinks=[UPLINK], networks=networks[:1], network_nics=nics[:3]) == []
+    assert exhausted(networks=networks) == ["ipv4_ovn_ranges"]
+    assert exhausted(network_nics=nics) == ["ipv4_address", "ipv4_ovn_ranges"]
 
 
 def test_only_a_complete_recent_backup_counts(tmp_path: Path) -> None:
