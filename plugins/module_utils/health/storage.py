@@ -1,18 +1,23 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Read the free disk space and the time of the newest backup."""
+"""Read the free disk space and the times of the newest and the next backup."""
 
 from __future__ import annotations
 
 import calendar
+import re
 import shutil
+import subprocess
 import time
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
 from ..cluster.backup import STAMP, STAMPED
+
+# A scheduled backup is overdue this long after its scheduled time.
+GRACE_SECONDS = 3600
 
 
 def read_disks(folders: Iterable[str]) -> list[dict[str, Any]]:
@@ -28,6 +33,21 @@ def newest_backup(folder: str) -> tuple[float, str] | None:
     """Return the time and name of the newest backup that has both files. A timestamp in the name counts, because it survives copying."""
     return max(((_created(file), file.parent.name) for file in Path(folder).glob("[!.]*/ovnnb_db.db") if file.with_name("ovnsb_db.db").exists()),
                default=None)
+
+
+def backup_deadline(folder: str, schedule: str) -> float:
+    """Return the time at which the backup that follows the newest one is overdue, or 0 if there is no backup."""
+    newest = newest_backup(folder)
+    return next_elapse(schedule, newest[0]) + GRACE_SECONDS if newest else 0
+
+
+def next_elapse(schedule: str, after: float) -> float:
+    """Return the first time after C(after) that matches a systemd calendar expression. Raise ValueError if there is none."""
+    done = subprocess.run(["systemd-analyze", "calendar", f"--base-time=@{int(after)}", "--", schedule], capture_output=True, text=True, check=False)
+    found = re.search(r"(?:Next elapse|\(in UTC\)): \w+ (\S+ \S+) (?:UTC|GMT)$", done.stdout, re.MULTILINE)
+    if not found:
+        raise ValueError(f"{schedule!r} {'is not a valid systemd calendar expression' if done.returncode else 'matches no future time'}")
+    return calendar.timegm(time.strptime(found[1], "%Y-%m-%d %H:%M:%S"))
 
 
 def _created(file: Path) -> float:

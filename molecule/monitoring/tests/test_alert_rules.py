@@ -1,0 +1,70 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Unit tests of the alert rules, run by the distribution's promtool."""
+
+from __future__ import annotations
+
+import json
+import re
+
+import pytest
+import yaml
+from lab import PROJECT, comes_true, host
+
+RULES = yaml.safe_load((PROJECT / "roles/metrics/files/ovn.rules.yml").read_text())["groups"][0]["rules"]
+# Thirty minutes of a healthy host. Its configuration changes every minute, so the counters are always slightly behind.
+HEALTHY = {
+    **dict.fromkeys(("metrics_collector_success", "db_up", "db_storage_ok", "db_cluster_has_leader", "northd_status", "northd_nb_connection_status",
+                     "northd_sb_connection_status", "controller_southbound_database_connected", "vswitchd_up", "controller_tunnel_bfd_up"), "1x30"),
+    "metrics_timestamp_seconds": "0+60x30", "metrics_interval_seconds": "60x30", "db_cluster_disconnected_servers": "0x30", "db_cluster_term": "3x20 4x10",
+    "db_nb_cfg": "3+1x30", "db_sb_cfg": "2+1x30", "db_chassis_nb_cfg": "1+1x30", "controller_txn_error": "7x30", "northd_txn_error": "0x30",
+    "certificate_expiry_timestamp_seconds": "2700000x30", "backup_deadline_timestamp_seconds": "3600x30", "disk_free_bytes": "11x30",
+    "disk_size_bytes": "100x30",
+}
+# The only alert that must be firing at the end, if any, and the series that differs from the healthy host.
+CASES = [
+    ("", "db_up", "1x30"),
+    ("", "db_up", "1x28 0 0"),
+    ("", "controller_txn_error", "0x26 5x4"),
+    ("OVNMetricsStale", "metrics_timestamp_seconds", "0+60x20 1200x10"),
+    ("OVNMetricsMissing", "metrics_interval_seconds", "60x20 stale"),
+    ("OVNMetricsIncomplete", "metrics_collector_success", "0x30"),
+    ("OVNDatabaseDown", "db_up", "1x26 0x4"),
+    ("OVNDatabaseStorageError", "db_storage_ok", "0x30"),
+    ("OVNClusterNoLeader", "db_cluster_has_leader", "0x30"),
+    ("OVNClusterMemberDisconnected", "db_cluster_disconnected_servers", "1x30"),
+    ("OVNClusterFrequentElections", "db_cluster_term", "1+1x30"),
+    ("OVNNorthdDown", "northd_nb_connection_status", "0x30"),
+    ("OVNNorthdDown", "northd_sb_connection_status", "0x30"),
+    ("OVNNorthdInactive", "northd_status", "2x30"),
+    ("OVNNorthdStalled", "db_sb_cfg", "2x30"),
+    ("OVNChassisLagging", "db_chassis_nb_cfg", "1x30"),
+    ("OVNControllerDisconnected", "controller_southbound_database_connected", "0x30"),
+    ("OVNSwitchDown", "vswitchd_up", "0x30"),
+    ("OVNTransactionsRejected", "controller_txn_error", "0+1x30"),
+    ("OVNTransactionsRejected", "northd_txn_error", "0+1x30"),
+    ("OVNTunnelDown", "controller_tunnel_bfd_up", "0x30"),
+    ("OVNCertificateExpiring", "certificate_expiry_timestamp_seconds", "2500000x30"),
+    ("OVNBackupOverdue", "backup_deadline_timestamp_seconds", "600x30"),
+    ("OVNDiskLow", "disk_free_bytes", "9x30"),
+]
+
+
+def test_every_rule_has_a_case() -> None:
+    assert {rule["alert"] for rule in RULES} == {case[0] for case in CASES if case[0]}
+
+
+def test_the_hosts_export_every_metric_that_the_rules_use() -> None:
+    used = {name for rule in RULES for name in re.findall(r"ovn_\w+", rule["expr"])}
+    textfile = host("host1").file("/var/lib/prometheus/node-exporter/ovn.prom")
+    assert comes_true(lambda: used <= set(re.findall(r"ovn_\w+", textfile.content_string))), textfile.content_string
+
+
+@pytest.mark.parametrize("alert, metric, values", CASES)
+def test_rule(alert: str, metric: str, values: str) -> None:
+    series = [{"series": f'ovn_{name}{{job="ovn",instance="host1"}}', "values": each} for name, each in {**HEALTHY, metric: values}.items()]
+    firing = {"expr": 'count by (alertname) (ALERTS{alertstate="firing"})', "eval_time": "30m",
+              "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1}] if alert else []}
+    test = {"rule_files": ["/etc/prometheus/ovn.rules.yml"], "tests": [{"interval": "1m", "input_series": series, "promql_expr_test": [firing]}]}
+    host("outside").check_output("printf %%s %s > rules.json && promtool test rules rules.json", json.dumps(test))

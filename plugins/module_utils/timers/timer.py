@@ -1,0 +1,127 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Install, inspect and remove a systemd timer together with its service, program and settings."""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from ..errors import Fault, Refused
+from ..finding import ERROR, Finding
+from ..host_changes import Host, read
+from .program import build_program
+
+UNITS, PROGRAMS = Path("/etc/systemd/system"), Path("/usr/local/lib/overlay-ovn")
+HEADER = "# Written by the Ansible collection overlay.ovn.\n"
+SERVICE = HEADER + """\
+[Unit]
+Description={description}
+After=ovn-ovsdb-server-nb.service ovn-ovsdb-server-sb.service
+StartLimitIntervalSec=0
+
+[Service]
+Type=oneshot
+ExecStart="{python}" -I -S {program} {settings}
+SyslogIdentifier={name}
+SyslogLevel=warning
+NoNewPrivileges=yes
+UMask=0022
+{options}
+"""
+TIMER = HEADER + """\
+[Unit]
+Description={description}
+
+[Timer]
+AccuracySec=1
+{options}
+
+[Install]
+WantedBy=timers.target
+"""
+
+
+class Timer:
+    """The units overlay-ovn-JOB.timer and overlay-ovn-JOB.service on a host."""
+
+    def __init__(self, job: str, description: str, host: Host):
+        self.name, self.description, self.host = f"overlay-ovn-{job}", description, host
+        self.timer, self.service = UNITS / f"{self.name}.timer", UNITS / f"{self.name}.service"
+        self.program, self.settings = PROGRAMS / f"{job}.pyz", PROGRAMS / f"{job}.json"
+        self.remedy = f"Read the output of journalctl -u {self.name} on the host, then run the overlay.ovn.site playbook."
+
+    def installed_settings(self) -> dict[str, Any]:
+        """Return the settings of the installed program, or an empty dictionary."""
+        try:
+            return json.loads(read(self.settings))
+        except ValueError:
+            return {}
+
+    def findings(self) -> Iterator[Finding]:
+        """Yield a finding if the timer is stopped or its last run failed."""
+        if not self._is_active():
+            yield Finding("timer-failed", f"{self.timer.name} is not enabled and running", "Run the overlay.ovn.site playbook.", ERROR)
+        elif self._properties(self.service).get("Result") != "success":
+            yield Finding("timer-failed", f"the last run of {self.service.name} failed", self.remedy, ERROR)
+
+    def install(self, function: Callable[[dict[str, Any]], object], settings: dict[str, Any], timer: list[str], service: list[str]) -> None:
+        """Make the timer call the function with the settings. C(timer) and C(service) are additional lines for the units."""
+        self.host.write(self.settings, json.dumps(settings, indent=2, sort_keys=True) + "\n")
+        program = build_program(function)
+        if not (self.program.exists() and self.program.read_bytes() == program) and self.host.announce(f"Write {self.program}."):
+            draft = self.program.with_suffix(".new")
+            draft.write_bytes(program)
+            draft.chmod(0o644)
+            draft.replace(self.program)
+        outdated = [self.host.write(unit, template.format(**vars(self), python=sys.executable, options="\n".join(options)))
+                    for unit, template, options in ((self.service, SERVICE, service), (self.timer, TIMER, timer))]
+        if (any(outdated) or not self._is_active()) and self.host.announce(f"Enable and start {self.timer.name}."):
+            self.host.run("systemctl", "enable", "--no-reload", self.timer.name)
+            self.host.run("systemctl", "daemon-reload")
+            self.host.run("systemctl", "restart", self.timer.name)
+
+    def run_now(self) -> None:
+        """Run the service and wait for it. Raise Refused with its log messages if it fails."""
+        if self.host.announce(f"Run {self.service.name}."):
+            try:
+                self.host.run("systemctl", "restart", self.service.name)
+            except Refused as exc:
+                log = self.host.run("journalctl", f"--identifier={self.name}", "--since=-1min", "--lines=1", "--output=cat", check=False)
+                raise Refused(f"{self.service.name} failed: {log.strip() or exc.reason}", "The timer is installed and will try again.") from exc
+
+    def remove(self) -> None:
+        """Stop the units and delete their files."""
+        files = [file for file in (self.timer, self.service, self.program, self.settings) if file.exists()]
+        if not files or not self.host.announce(f"Stop {self.timer.name} and delete {', '.join(map(str, files))}."):
+            return
+        if self.timer in files:
+            self.host.run("systemctl", "disable", "--now", "--no-reload", self.timer.name)
+            self.host.run("systemctl", "clean", "--what=state", self.timer.name, check=False)
+        if self.service in files:
+            self.host.run("systemctl", "stop", self.service.name)
+            self.host.run("systemctl", "reset-failed", self.service.name, check=False)
+        for file in files:
+            file.unlink()
+        with suppress(OSError):  # another timer still uses the directory
+            PROGRAMS.rmdir()
+        self.host.run("systemctl", "daemon-reload")
+
+    def _is_active(self) -> bool:
+        state = self._properties(self.timer)
+        return (state.get("ActiveState"), state.get("UnitFileState")) == ("active", "enabled")
+
+    def _properties(self, unit: Path) -> dict[str, str]:
+        output = self.host.run("systemctl", "show", "--property=ActiveState,UnitFileState,Result", unit.name) if unit.exists() else ""
+        return dict(line.split("=", 1) for line in output.splitlines())
+
+
+def folder_faults(params: dict[str, Any]) -> list[Fault]:
+    """Return an error for each directory option that the service could not use."""
+    return [Fault(name, f"{value!r} is not usable as a directory. Give an absolute path that is not an existing file.")
+            for name, value in params.items() if name.endswith("folder") and (not value.startswith("/") or Path(value).is_file())]

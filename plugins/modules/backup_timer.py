@@ -1,0 +1,79 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: backup_timer
+short_description: Schedule backups of the OVN databases on a central host
+version_added: 0.1.0
+author:
+  - overlay.ovn contributors (@overlay-ovn)
+description:
+  - Installs the systemd timer C(overlay-ovn-backup.timer), which creates the same verified backups as M(overlay.ovn.database_backup)
+    without an Ansible controller.
+  - The module also creates a backup immediately if the timer was not running, its last run failed, or a backup is overdue.
+extends_documentation_fragment:
+  - overlay.ovn.attributes
+  - overlay.ovn.attributes.central_group
+  - overlay.ovn.central
+options:
+  schedule:
+    description:
+      - When to create backups, as a calendar expression of systemd.time(7) in the host's time zone. Each backup starts after a random
+        delay of up to one minute.
+    type: str
+    default: daily
+  folder:
+    description:
+      - The directory on the central host that holds the backups. Each backup is a subdirectory.
+    type: path
+    default: /var/backups/ovn
+  keep:
+    description:
+      - The number of timestamped backups to keep. Older ones are deleted after each successful backup.
+    type: int
+    default: 14
+  timeout:
+    description:
+      - The maximum time to wait for a database server, in seconds.
+    type: int
+    default: 300
+  state:
+    description:
+      - Whether the timer is installed. V(absent) keeps the existing backups.
+    type: str
+    choices: [present, absent]
+    default: present
+"""
+
+EXAMPLES = r"""
+- name: Back up the databases every night
+  overlay.ovn.backup_timer:
+    schedule: "*-*-* 02:30"
+"""
+
+RETURN = r"""
+findings:
+  description:
+    - The problems that the timer had before the task ran, each with an C(id), C(severity), C(message) and C(remedy). The C(status)
+      playbook runs the module in check mode to read them.
+  returned: success
+  type: list
+  elements: dict
+"""
+
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
+from ansible_collections.overlay.ovn.plugins.module_utils.timers.backup import ARGUMENTS, run_backup_timer
+
+TASK = Task(ARGUMENTS, run_backup_timer)
+
+
+def main() -> None:
+    run_module(TASK)
+
+
+if __name__ == "__main__":
+    main()

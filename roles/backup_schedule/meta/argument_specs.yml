@@ -1,0 +1,32 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+argument_specs:
+  main:
+    short_description: Schedule backups of the OVN databases on the central hosts
+    description:
+      - Installs or removes the systemd backup timer with M(overlay.ovn.backup_timer).
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_central_backup_schedule:
+        description:
+          - When each central host backs up the databases, as a systemd calendar expression such as V(hourly) or V(*-*-* 02:30). V(true)
+            means V(daily). If the variable is unset or V(false), the C(site) playbook schedules no backups.
+        type: raw
+      ovn_central_backup_dir:
+        description:
+          - Directory on each central host that holds the database backups.
+        type: str
+        default: /var/backups/ovn
+      ovn_central_backup_keep:
+        description:
+          - Number of timestamped database backups that each central host keeps.
+        type: int
+        default: 14
+      ovn_state:
+        description:
+          - Whether the backup timer is installed or removed.
+        type: str
+        choices: [present, absent]
+        default: present

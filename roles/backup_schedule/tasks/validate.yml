@@ -1,0 +1,5 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Validate the settings of the backup timer
+  ansible.builtin.import_tasks: status.yml

@@ -1,0 +1,158 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Prometheus alert rules for the metrics of the role overlay.ovn.metrics. Scrape each OVN deployment with its own job.
+groups:
+  - name: ovn
+    rules:
+      - alert: OVNMetricsStale
+        expr: timestamp(ovn_metrics_timestamp_seconds) - ovn_metrics_timestamp_seconds > 4 * ovn_metrics_interval_seconds
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The OVN metrics of {{ $labels.instance }} are out of date, so other alerts cannot fire."
+          description: Check overlay-ovn-metrics.timer and the clock of the host.
+
+      - alert: OVNMetricsMissing
+        expr: max_over_time(ovn_metrics_interval_seconds[1d]) unless ovn_metrics_interval_seconds
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} no longer exports OVN metrics."
+          description: Check the host and its node_exporter. If you removed the host, this alert ends after one day.
+
+      - alert: OVNMetricsIncomplete
+        expr: ovn_metrics_collector_success == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot collect the {{ $labels.collector }} metrics."
+          description: Read the output of journalctl -u overlay-ovn-metrics on the host.
+
+      - alert: OVNDatabaseDown
+        expr: ovn_db_up == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The {{ $labels.db_name }} server on {{ $labels.instance }} does not respond."
+          description: Read /var/log/ovn/ovsdb-server-*.log, then start the server with the overlay.ovn.site playbook.
+
+      - alert: OVNDatabaseStorageError
+        expr: ovn_db_storage_ok == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The {{ $labels.db_name }} server on {{ $labels.instance }} reports a storage error."
+          description: Run the overlay.ovn.status playbook to find the cause.
+
+      - alert: OVNClusterNoLeader
+        expr: ovn_db_cluster_has_leader == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The {{ $labels.db_name }} server on {{ $labels.instance }} has no RAFT leader."
+          description: Start or reconnect a majority of the central hosts.
+
+      - alert: OVNClusterMemberDisconnected
+        expr: max by (job, db_name, cluster_id) (ovn_db_cluster_disconnected_servers) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A member of the {{ $labels.db_name }} cluster is disconnected."
+          description: Run the overlay.ovn.status playbook to find the cause.
+
+      - alert: OVNClusterFrequentElections
+        expr: max by (job, db_name, cluster_id) (ovn_db_cluster_term - min_over_time(ovn_db_cluster_term[15m])) > 5
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The {{ $labels.db_name }} cluster held more than five elections in 15 minutes."
+          description: Check the load of the central hosts, or raise ovn_central_election_timer.
+
+      - alert: OVNNorthdDown
+        expr: ovn_northd_nb_connection_status * ovn_northd_sb_connection_status == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "ovn-northd on {{ $labels.instance }} is stopped or disconnected."
+          description: Read /var/log/ovn/ovn-northd.log on the host.
+
+      - alert: OVNNorthdInactive
+        expr: count by (job) (ovn_northd_status) unless count by (job) (ovn_northd_status == 1)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "No ovn-northd is active, so changes do not reach the chassis."
+          description: Run the overlay.ovn.status playbook to find the cause.
+
+      - alert: OVNNorthdStalled
+        expr: max by (job) (ovn_db_sb_cfg) < max by (job) (ovn_db_nb_cfg offset 3m)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "ovn-northd does not apply configuration changes."
+          description: Run the overlay.ovn.status playbook to find the cause.
+
+      - alert: OVNChassisLagging
+        expr: max by (job, chassis) (ovn_db_chassis_nb_cfg) < on (job) group_left max by (job) (ovn_db_sb_cfg offset 3m)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Chassis {{ $labels.chassis }} does not apply configuration changes."
+          description: Run the overlay.ovn.status playbook to find the cause.
+
+      - alert: OVNControllerDisconnected
+        expr: ovn_controller_southbound_database_connected == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "ovn-controller on {{ $labels.instance }} is stopped or disconnected."
+          description: Read /var/log/ovn/ovn-controller.log on the host.
+
+      - alert: OVNSwitchDown
+        expr: ovn_vswitchd_up == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "ovs-vswitchd on {{ $labels.instance }} does not respond."
+          description: Read /var/log/openvswitch/ovs-vswitchd.log, then restart Open vSwitch.
+
+      - alert: OVNTransactionsRejected
+        expr: rate(ovn_controller_txn_error[5m]) > 0 or rate(ovn_northd_txn_error[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A database keeps rejecting transactions from {{ $labels.instance }}, for example because of RBAC."
+          description: Run the overlay.ovn.status playbook to find the cause.
+
+      - alert: OVNTunnelDown
+        expr: ovn_controller_tunnel_bfd_up == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "BFD is down on the tunnel from {{ $labels.instance }} to {{ $labels.remote_ip }}."
+          description: Check the other host, and the firewalls between the hosts.
+
+      - alert: OVNCertificateExpiring
+        expr: ovn_certificate_expiry_timestamp_seconds - time() < 30 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "An OVN certificate on {{ $labels.instance }} has less than 30 days left."
+          description: Run the overlay.ovn.site playbook. For a CA, run overlay.ovn.rotate with -e ovn_rotate=authorities.
+
+      - alert: OVNBackupOverdue
+        expr: ovn_backup_deadline_timestamp_seconds < time()
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The scheduled OVN backup on {{ $labels.instance }} is overdue."
+          description: Read the output of journalctl -u overlay-ovn-backup on the host.
+
+      - alert: OVNDiskLow
+        expr: ovn_disk_free_bytes < 0.1 * ovn_disk_size_bytes and ovn_disk_free_bytes < 2 * 1024 ^ 3
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The file system of {{ $labels.path }} on {{ $labels.instance }} is almost full."
+          description: Free disk space before the databases fail to write.

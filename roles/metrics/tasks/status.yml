@@ -1,0 +1,15 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Validate the settings of the metrics timer and read its state
+  overlay.ovn.metrics_timer:
+    folder: "{{ ovn_metrics_dir }}"
+    interval: "{{ ovn_metrics_interval }}"
+    central: "{{ inventory_hostname in __common_central_hosts }}"
+    chassis: "{{ inventory_hostname in __common_chassis_hosts }}"
+    backup_folder: "{{ ovn_central_backup_dir }}"
+    backup_schedule: "{{ __common_backup_schedule | default(omit, true) }}"
+  check_mode: true
+  diff: false
+  changed_when: false
+  register: __metrics_status

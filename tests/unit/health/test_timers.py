@@ -1,0 +1,118 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Run the programs of the metrics and backup timers against real daemons. molecule/monitoring covers the systemd units."""
+
+from __future__ import annotations
+
+import calendar
+import shutil
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import RESTORE_MARKER
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.health.storage import next_elapse
+from ansible_collections.overlay.ovn.plugins.module_utils.metrics.exposition import render, sample
+from ansible_collections.overlay.ovn.plugins.module_utils.timers import backup, metrics, timer
+from ansible_collections.overlay.ovn.plugins.module_utils.timers.backup_job import create_backup
+
+from ...support.deployment import Deployment, appctl, metrics_command, program_command
+from ..cluster.conftest import params
+from .conftest import run
+
+needs_systemd = pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="systemd-analyze evaluates schedules")
+
+
+@pytest.fixture(autouse=True)
+def _private_units(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in ("UNITS", "PROGRAMS"):
+        monkeypatch.setattr(timer, name, tmp_path / name)
+
+
+def collect(folder: Path, root: Path, **settings: Any) -> dict[str, float]:
+    subprocess.run(metrics_command(folder, root, **settings), check=True)
+    lines = [line.rpartition(" ") for line in (folder / "ovn.prom").read_text().splitlines() if not line.startswith("#")]
+    return {series: float(value) for series, _space, value in lines}
+
+
+def failed_collectors(values: dict[str, float]) -> list[str]:
+    return [series.split('"')[1] for series, value in values.items() if series.startswith("ovn_metrics_collector_success") and not value]
+
+
+@pytest.mark.each_release
+def test_metrics_follow_the_daemons(site: Deployment, schema_root: Path) -> None:
+    def both() -> dict[str, float]:
+        return {**collect(site.folder, schema_root, central=True), **collect(site.chassis[0].folder, schema_root, chassis=True)}
+
+    site.nbctl("--wait=hv sync")
+    states = ['ovn_db_up{db_name="OVN_Northbound"}', "ovn_northd_status", "ovn_controller_southbound_database_connected"]
+    values = both()
+    assert not failed_collectors(values)
+    for series in (*states, "ovn_db_nb_cfg", 'ovn_db_chassis_nb_cfg{chassis="hv1"}', "ovn_controller_integration_bridge_geneve_ports",
+                   'ovn_controller_encap_ip{ipaddress="198.18.0.1"}'):
+        assert values[series] == 1, series
+    for series in ("ovn_controller_integration_bridge_openflow_total", "ovn_controller_flow_generation_total_samples", "ovn_northd_stream_open"):
+        assert values[series] > 0, series
+    assert "ovn_northd_ovn_northd_loop_95th_percentile" in values
+
+    appctl(site.chassis[0].folder, "ovn-controller", "exit")
+    site.northd.process.kill()
+    site.northbound.kill()
+    (site.chassis[0].folder / "db.sock").unlink()
+    values = both()
+    assert [values[series] for series in states] == [0, -1, 0]
+    assert failed_collectors(values) == ["switch"]
+
+
+def test_label_values_are_escaped() -> None:
+    assert render([sample("x", "Help.", 1798465000, name='a"b\\c\n')]).splitlines()[2] == r'ovn_x{name="a\"b\\c\n"} 1798465000'
+
+
+@pytest.mark.once
+def test_scheduled_backups_rotate_only_after_success(site: Deployment, schema_root: Path) -> None:
+    folder, places = site.folder / "backups", {"database_folder": site.folder, "run_folder": site.folder}
+    old = folder / "20200101T000000Z"
+    old.mkdir(parents=True)
+    command = program_command(create_backup, params(backup.SETTINGS, {"folder": folder, "keep": 1, **places}), site.folder, schema_root)
+    (site.folder / RESTORE_MARKER).touch()
+    assert subprocess.run(command, check=False).returncode == 1 and list(folder.iterdir()) == [old]
+    (site.folder / RESTORE_MARKER).unlink()
+    site.nbctl("ls-add saved")
+    subprocess.run(command, check=True)
+    (new,) = folder.iterdir()
+    run("database_restore", name="OVN_Northbound", src=new / "ovnnb_db.db", database_folder=folder, run_folder=folder, schema_folder=schema_root)
+    assert '"saved"' in (folder / "ovnnb_db.db").read_text()
+
+
+@needs_systemd
+@pytest.mark.parametrize("zone, hour", [("UTC", 12), ("CET-1", 11), ("GMT0", 12)])
+def test_schedules_use_the_time_zone_of_the_host(monkeypatch: pytest.MonkeyPatch, zone: str, hour: int) -> None:
+    monkeypatch.setenv("TZ", zone)
+    assert next_elapse("12:30", calendar.timegm((2026, 1, 1, 15, 0, 0))) == calendar.timegm((2026, 1, 2, hour, 30, 0))
+
+
+@needs_systemd
+@pytest.mark.parametrize("schedule, overdue", [("daily", True), ("2099-01-01", False)])
+def test_a_missed_backup_is_overdue(tmp_path: Path, schedule: str, overdue: bool) -> None:
+    (tmp_path / "20200101T000000Z").mkdir()
+    for file in ("ovnnb_db.db", "ovnsb_db.db"):
+        (tmp_path / "20200101T000000Z" / file).touch()
+    result = backup.run_backup_timer(params(backup.ARGUMENTS, {"folder": tmp_path, "schedule": schedule}), True)
+    assert ("backup-age" in [each["id"] for each in result["findings"]]) == overdue
+    assert result["changed"] and not timer.UNITS.exists()
+
+
+@needs_systemd
+@pytest.mark.parametrize("option, value", [
+    ("schedule", "0 2 * * *"), ("schedule", "2020-01-01"), ("schedule", "--help"), ("schedule", "daily\nUnit=other.service"), ("schedule", ""),
+    ("schedule", "750"), ("keep", 0), ("folder", "backups"), ("folder", __file__), ("interval", 0),
+])
+def test_invalid_options(option: str, value: Any) -> None:
+    arguments, work = (metrics.ARGUMENTS, metrics.run_metrics_timer) if option == "interval" else (backup.ARGUMENTS, backup.run_backup_timer)
+    with pytest.raises(InvalidInput) as error:
+        work(params(arguments, {option: value}), True)
+    assert [fault.path for fault in error.value.faults] == [option]
