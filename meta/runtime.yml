@@ -72,15 +72,18 @@ action_groups:
     - sampling_app
     - static_mac_binding
     - static_route
+    - sync_info
     - topology
     - topology_graph
     - topology_info
   # Modules that work on a central host: the files and servers of its databases.
   central:
+    - backup_timer
     - cluster_info
     - cluster_member
     - database_backup
     - database_restore
+    - metrics_timer
     - upgrade_info
     - upgrade_step
   # Modules for what the southbound database says of itself.
@@ -97,6 +100,7 @@ action_groups:
     - bridge_mapping
     - chassis
     - chassis_info
+    - health_info
     - ipsec_host
     - ipsec_info
     - external_ports
@@ -164,6 +168,7 @@ plugin_routing:
     sampling_app: {action_plugin: overlay.ovn.northbound}
     static_mac_binding: {action_plugin: overlay.ovn.northbound}
     static_route: {action_plugin: overlay.ovn.northbound}
+    sync_info: {action_plugin: overlay.ovn.northbound}
     topology: {action_plugin: overlay.ovn.northbound}
     topology_graph: {action_plugin: overlay.ovn.northbound}
     topology_info: {action_plugin: overlay.ovn.northbound}

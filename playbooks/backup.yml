@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Back up both databases on every central host, to a timestamped directory in /var/backups/ovn. The last 14 backups are kept.
-#   -e ovn_central_backup_name=NAME   create a named backup, which is never deleted automatically
-#   -e ovn_central_compact=true       compact the databases afterwards
+#   -e ovn_central_backup_name=NAME       create a named backup, which is never deleted automatically
+#   -e ovn_central_compact=true           compact the databases afterwards
+#   -e ovn_central_backup_fetch_dir=DIR   also copy the backup to this directory on the controller
 # To restore a backup, run central_restore.yml.
 - name: Validate the command-line options and inventory groups
   hosts: all:localhost

@@ -70,6 +70,10 @@ OPTIONAL_ROLES: dict[str, OptionalRole] = {
                                  while_evacuated=True, central=True),
     "lxd": OptionalRole(lambda host: host.is_in("ovn_lxd"), tags=("central", "chassis"), early=True, while_evacuated=True),
     "bgp": OptionalRole(lambda host: is_speaker(host.variables), tags=("uplinks", "networks", "nics"), while_evacuated=True),
+    "backup_schedule": OptionalRole(
+        lambda host: host.is_on("ovn_central_backup_schedule") and host.is_in("ovn_central"), while_evacuated=True, central=True),
+    "metrics": OptionalRole(
+        lambda host: host.is_on("ovn_metrics") and (host.is_in("ovn_central") or host.is_in("ovn_chassis")), while_evacuated=True, central=True),
 }
 
 

@@ -12,8 +12,8 @@ import time
 from . import bench_kit as kit
 
 SECTIONS = ("topology", "growth", "single", "loop", "leader", "networks", "entries", "shared", "documents", "questions")
-# They measure OVN and not the collection, and run when they are named.
-OF_OVN = ("sizing", "acl_flows", "recomputes")
+# These start the OVN daemons, and run only when they are named.
+OF_OVN = ("sizing", "acl_flows", "recomputes", "metrics")
 
 
 def main(names: list[str]) -> None:

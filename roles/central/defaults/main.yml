@@ -3,7 +3,7 @@
 ---
 # meta/argument_specs.yml describes every variable. Defaults that several roles share are in the common role.
 ovn_central_admitted: []  # noqa: var-naming[no-role-prefix]
-ovn_central_backup_dir: /var/backups/ovn  # noqa: var-naming[no-role-prefix]
+ovn_central_backup_fetch_dir: ""  # noqa: var-naming[no-role-prefix]
 ovn_central_confirm: false  # noqa: var-naming[no-role-prefix]
 ovn_central_firewall: true  # noqa: var-naming[no-role-prefix]
 ovn_central_inactivity_probe: 60000  # noqa: var-naming[no-role-prefix]

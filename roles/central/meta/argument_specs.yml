@@ -215,6 +215,12 @@ argument_specs:
         description:
           - Name to use for the database backup instead of a timestamp. A named backup is never deleted automatically.
         type: str
+      ovn_central_backup_fetch_dir:
+        description:
+          - Directory on the Ansible controller that receives a copy of the new backup, in a subdirectory named after the backup. By
+            default, no copy is fetched. Copies on the controller are never deleted automatically.
+        type: str
+        default: ""
       ovn_central_compact:
         description:
           - Whether to compact the database files after the backup, which discards their transaction logs. A RAFT leader transfers its

@@ -20,3 +20,7 @@
   ansible.builtin.debug:
     msg: >-
       {{ __central_backed.path }}{{ '' if __central_backed is changed else ' already exists and was not changed' }}
+
+- name: Fetch a copy of the backup to the controller
+  ansible.builtin.include_tasks: fetch_backup.yml
+  when: ovn_central_backup_fetch_dir | default('', true) != ''

@@ -16,6 +16,26 @@ argument_specs:
             string separated by commas or newlines.
         type: raw
         default: ""
+      ovn_status_json:
+        description:
+          - Path on the Ansible controller to which the C(status) playbook writes the results of the health checks as JSON.
+        type: str
+        default: ""
+      ovn_status_ignore:
+        description:
+          - IDs of the health checks whose findings do not fail the C(status) playbook. Give a list, or a string separated by commas.
+        type: raw
+        default: ""
+      ovn_status_wait:
+        description:
+          - Number of seconds that a daemon or tunnel gets to reconnect or catch up before the C(status) playbook reports it.
+        type: int
+        default: 10
+      ovn_status_backup_max_age:
+        description:
+          - Maximum age, in hours, of the newest database backup on each central host. V(0) sets no limit.
+        type: float
+        default: 0
   drift:
     short_description: Report configuration drift
     description:

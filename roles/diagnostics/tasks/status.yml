@@ -2,17 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Failures are collected here and reported together by report_status.yml.
-- name: Validate the time limits of the health checks
-  ansible.builtin.assert:
-    that:
-      - ovn_status_wait | string is match('[0-9]+$')
-      - ovn_status_backup_max_age | float(-1) >= 0
-    fail_msg: >-
-      ovn_status_wait ({{ ovn_status_wait }}) must be a whole number of seconds, and ovn_status_backup_max_age
-      ({{ ovn_status_backup_max_age }}) must be a number of hours. Use numbers of 0 or more, without a unit.
-    quiet: true
-  run_once: true
-
 - name: Gather network facts from the central hosts
   ansible.builtin.setup:
     gather_subset: ["!all", min, network]
