@@ -1,6 +1,14 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+ovn_acl_log_acls: ""  # noqa: var-naming[no-role-prefix]
+ovn_acl_log_instances: ""  # noqa: var-naming[no-role-prefix]
+ovn_acl_log_since: ""  # noqa: var-naming[no-role-prefix]
+ovn_acl_log_until: ""  # noqa: var-naming[no-role-prefix]
+ovn_acl_log_limit: 100  # noqa: var-naming[no-role-prefix]
+ovn_acl_log_format: table  # noqa: var-naming[no-role-prefix]
+ovn_acl_log_file: ""  # noqa: var-naming[no-role-prefix]
+ovn_acl_log_path: /var/log/ovn/ovn-controller.log  # noqa: var-naming[no-role-prefix]
 ovn_from: ""  # noqa: var-naming[no-role-prefix]
 ovn_to: ""  # noqa: var-naming[no-role-prefix]
 ovn_graph: ovn.html  # noqa: var-naming[no-role-prefix]
