@@ -227,8 +227,16 @@ class _NetworkReader:
                     each.checked(option, forms.within, each.get(option), allowed)
             for where, text in each.items("remote"):
                 each.checked(where, forms.address, text)
+            for option in ("port", "id", "group") if each.get("protocol") == "gre" else ():
+                each.warn_unless(option, _unset_for_gre, each.get(option))
             if each.get("protocol") == "gre" and not (each.get("local") and each.get("remote")):
                 each.fault("remote", "a GRE tunnel needs the options local and remote. Set them to the IP addresses of the tunnel endpoints.")
+
+
+def _unset_for_gre(value: object) -> None:
+    """Raise ValueError if a GRE tunnel has a value for a VXLAN option."""
+    if value is not None:
+        raise ValueError(f"{value} is ignored, because this option applies only to VXLAN. Remove it from the GRE tunnel.")
 
 
 def check_addresses(settings: Settings, reading: Reading) -> None:
