@@ -7,12 +7,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import contextmanager
 from dataclasses import dataclass
 from uuid import uuid4
 
 from lab import CHASSIS, PROJECT, Instance, Run, comes_true, host, playbook, rows
-from loss import Loss, pinging
+from loss import ANSWER, Loss, pinging
 
 SCENARIO = PROJECT / "molecule" / "upgrade"
 PACKAGES = ("ovn-central", "ovn-host", "ovn-common", "openvswitch-switch", "openvswitch-common")
@@ -47,9 +47,17 @@ class Site:
         """Run the upgrade playbook. The keyword NAME sets the variable ovn_upgrade_NAME."""
         return self.play("upgrade.yml", *options, *(f"--extra-vars=ovn_upgrade_{name}={value}" for name, value in variables.items()), status=status)
 
-    def pings(self, what: str) -> AbstractContextManager[Loss]:
+    @contextmanager
+    def pings(self, what: str) -> Iterator[Loss]:
         """Ping through a tunnel and through the gateway."""
-        return pinging(C1, {"c3": C3.address("inet"), "outside": OUTSIDE}, f"{self.release} to {self.target_release}, {what}")
+        with pinging(C1, {"c3": C3.address("inet"), "outside": OUTSIDE}, f"{self.release} to {self.target_release}, {what}") as loss:
+            yield loss
+        # The last requests may have been in flight when ping was stopped.
+        for target, sent in loss.sent.items():
+            text = host("host1").check_output(f"cat /run/ping-{target}")
+            last = max(map(int, ANSWER.findall(text)), default=0)
+            if sent - last <= 3:
+                loss.take(target, text.replace(f"{sent} packets", f"{last} packets"))
 
     def assert_runs(self, release: str) -> None:
         """Check that all daemons and schemas are the installed ones, and that nothing temporary is left."""

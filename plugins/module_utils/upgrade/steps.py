@@ -200,6 +200,8 @@ class Host:
     def northd(self) -> None:
         """Restart ovn-northd."""
         if self.params["central"] and self.daemons[NORTHD].needs_restart():
+            # A client that was connected during the conversion may still monitor only the columns of the previous schema.
+            self._do("Reconnect the southbound clients", partial(self.servers[1].ask, "ovsdb-server/reconnect"))
             self._do("Restart ovn-northd", partial(self._restart, NORTHD, NORTHD), "northd")
 
     def settings(self) -> None:
