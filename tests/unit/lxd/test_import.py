@@ -1,0 +1,149 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Conversion of an lxd_info result, recorded from Incus in molecule/incus, to inventory variables."""
+
+from __future__ import annotations
+
+import copy
+import json
+import sqlite3
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
+from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp_keys import without_bgp
+from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.deployment import Deployment, unique_names
+from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.files import lxd_import
+from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.release import _literal
+
+from ..document.conftest import Site
+
+pytestmark = pytest.mark.once
+BLUE, UPLINK, NETWORK = range(3)
+
+
+class Loader(yaml.SafeLoader):
+    """Reads Ansible's !unsafe tag."""
+
+
+Loader.add_constructor("!unsafe", lambda _loader, node: node.value)
+
+
+@pytest.fixture
+def info() -> Json:
+    return json.loads(Path(__file__).with_name("incus-6.0.4.json").read_text(encoding="utf-8"))
+
+
+def convert(*infos: Json, managed_bridges: bool = False) -> Json:
+    hostvars = {f"host{number}": {"__lxd_info": each} for number, each in enumerate(infos, 1)}
+    result = lxd_import({**hostvars, "other": {}}, list(hostvars), ["other"], managed_bridges)
+    return result | yaml.load(result["files"]["inventory.yml"], Loader)["all"] | {"keys": {each["key"] for each in result["unmapped"]}}
+
+
+def apply(site: Site, variables: Json) -> None:
+    document = {name.removeprefix("ovn_"): value for name, value in variables.items() if name.startswith("ovn_network")}
+    nics = instance_nics(variables["ovn_instances"], variables["ovn_networks"], {}, None, {})
+    site.apply({**document, "uplinks": list(map(without_bgp, variables["ovn_uplinks"])), "network_nics": [nic["options"] for nic in nics]})
+
+
+def test_variables_produce_the_names_and_addresses_of_the_daemon(info: Json, northbound: Any) -> None:
+    site, result = Site(northbound), convert(info)
+    apply(site, result["vars"])
+    web = info["instances"][-1]
+    port = site.row("Logical_Switch_Port", f"incus-net2-instance-{web['uuid']}-eth0")
+    assert port["_uuid"] in site.row("Port_Group", "incus_acl1")["ports"]
+    assert f"{web['volatile']['eth0']['hwaddr']} 10.1.1.10" in str(port["addresses"])
+    assert site.row("Logical_Router_Port", "incus-net3-lr-lrp-peer-net2")["mac"] == info["networks"][BLUE]["hwaddr"]
+    assert result["keys"] == {"name", "user.team", "boot.priority"}
+    assert result["vars"]["ovn_network_acls"][0]["ingress"][2]["source"] == ["@inet/blue-inet"]
+    assert result["hosts"]["other"] == {"ovn_uplink_parents": {"UPLINK": "none"}}
+    assert "!unsafe '{{ not a template }}'" in result["files"]["inventory.yml"]
+
+
+def test_grouped_keys_are_mapped_and_secrets_are_not_reported(info: Json, northbound: Any) -> None:
+    info["server"]["config"]["core.bgp_asn"] = "65000"
+    info["networks"][UPLINK]["config"] |= {"bgp.peers.r1.address": "198.18.1.1", "bgp.peers.r1.asn": "65001", "bgp.peers.r1.password": "secret",
+                                           "bgp.peers.r1.future": "secret", "vlan.tagged": "10,20-29", "mtu": "secret"}
+    info["networks"][NETWORK]["config"]["ipv4.dhcp.routes"] = "10.8.0.0/16,10.1.1.8,10.9.0.0/16,10.1.1.9"
+    info["instances"][0]["nics"]["eth0"] |= {"mtu": "1400", "connected": "false", "ipv4.gateway": "none"}
+    result = convert(info)
+    apply(Site(northbound), result["vars"])
+    uplink, nic = result["vars"]["ovn_uplinks"][0], result["vars"]["ovn_instances"][0]["nics"][0]
+    assert uplink["bgp_peers"] == [{"name": "r1", "address": "198.18.1.1", "asn": 65001, "password": "secret"}]
+    assert (result["vars"]["ovn_bgp_asn"], uplink["vlan_tagged"], nic["mtu"], nic["connected"]) == (65000, ["10", "20-29"], 1400, False)
+    assert result["vars"]["ovn_networks"][1]["ipv4_dhcp_routes"] == ["10.8.0.0/16,10.1.1.8", "10.9.0.0/16,10.1.1.9"]
+    assert {"bgp_peers[0].future", "mtu", "ipv4.gateway"} <= result["keys"]
+    assert "secret" not in str(result["report"])
+
+
+@pytest.mark.parametrize("managed", [False, True])
+def test_bridge_keys_are_mapped_only_for_a_managed_bridge(info: Json, northbound: Any, managed: bool) -> None:
+    info["networks"][UPLINK] |= {"type": "bridge", "config": {
+        "ipv4.address": "198.18.1.1/24", "ipv6.address": "fd42:18:1::1/64", "ipv4.nat": "true", "ipv4.routes": "198.18.1.208/28",
+        "ipv4.ovn.ranges": "198.18.1.100-198.18.1.199", "ipv4.dhcp.ranges": "198.18.1.10-198.18.1.99",
+    }}
+    info["chassis"]["mappings"]["UPLINK"]["ports"] = ["incusovn1b"]
+    result = convert(info, managed_bridges=managed)
+    apply(Site(northbound), result["vars"])
+    assert result["vars"]["ovn_uplinks"][0].get("ipv4_nat", False) == managed == ("ipv4.nat" not in result["keys"])
+    assert result["hosts"]["host1"]["ovn_uplink_parents"] == {"UPLINK": {"parent": "UPLINK", "force": True}}
+
+
+def test_pools_and_address_sets(info: Json, northbound: Any) -> None:
+    network = info["networks"][NETWORK]
+    network["load_balancer_pools"] = [{"name": "web", "config": {"target_port": "80", "healthcheck": "false"}, "instances": [{"name": "iweb"}]}]
+    network["load_balancers"][0]["ports"].append({"protocol": "tcp", "listen_port": "90", "target_pool": "web"})
+    info["address_sets"] = [{"name": "office", "project": "default", "id": 7, "addresses": ["10.7.0.0/16"]}]
+    site = Site(northbound)
+    apply(site, convert(info)["vars"])
+    assert site.row("Load_Balancer", "incus-net2-lb-198.18.1.211-tcp")["vips"]["198.18.1.211:90"] == "10.1.1.10:80"
+    assert list(site.row("Address_Set", "incus_set7_ip4")["addresses"]) == ["10.7.0.0/16"]
+
+
+@pytest.mark.parametrize(("version", "flavor"), [("6.0.5", "lxd"), ("6.0.6", "incus"), ("6.15", "lxd"), ("6.16", "incus"), ("7.0.2", "incus")])
+def test_acl_flavor_follows_the_incus_release(info: Json, version: str, flavor: str) -> None:
+    info["server"]["version"] = version
+    assert convert(info)["vars"]["ovn_network_acls"][0]["flavor"] == flavor
+
+
+def test_cluster_members(info: Json) -> None:
+    info["members"] = {"host1": [], "second": ["ovn-chassis"]}
+    for instance in info["instances"]:
+        instance["location"] = "second"
+    second = copy.deepcopy({key: info[key] for key in ("server", "chassis", "networks")})
+    second["server"]["name"] = "second"
+    second["networks"][UPLINK]["config"]["parent"] = "eth7"
+    result = convert(info, second)
+    assert {each["host"] for each in result["vars"]["ovn_instances"]} == {"host2"}
+    assert [result["hosts"][host]["ovn_uplink_parents"]["UPLINK"] for host in ("host1", "host2")] == ["none", {"parent": "eth7", "bridge": "incusovn1"}]
+    second["server"]["fingerprint"] = "another cluster"
+    for hosts in ({"host1": info}, {"host1": info, "host2": second}):
+        with pytest.raises(InvalidInput) as caught:
+            Deployment(hosts)
+        assert caught.value.faults[0].path == "ovn_hosts"
+
+
+def test_an_incomplete_acl_rule_prevents_the_release(info: Json) -> None:
+    info["acls"][0]["ingress"][0]["protocol"] = "sctp"
+    done = subprocess.run(["/bin/sh", "-c", convert(info)["files"]["release-host1.sh"]], env={"PATH": "/none"}, capture_output=True, text=True, check=False)
+    assert done.returncode == 1 and "default/iweb" in done.stderr
+
+
+def test_a_prefixed_name_does_not_collide() -> None:
+    keys = [("default", "web"), ("blue", "web"), ("default", "blue-web")]
+    assert list(unique_names([{"project": project, "name": name, "id": 4} for project, name in keys]).values()) == ["web", "blue-web-4", "blue-web"]
+
+
+@pytest.mark.parametrize("text", ["eth0", "it's; here", "two\nEND\nlines"])
+def test_sql_strings_stay_text(text: str) -> None:
+    database = sqlite3.connect(":memory:")
+    assert database.execute(f"SELECT {_literal(text)}").fetchone() == (text,)
+    database.close()
+    assert not set(";\n") & set(_literal(text))
