@@ -26,6 +26,7 @@
       ansible.builtin.shell: |
         set -e
         apt-get -qy install --no-install-recommends dnsmasq-base
+        sysctl -w net.ipv6.conf.all.forwarding=1
         ip address replace fd42:18::1/64 dev eth0 nodad
         systemctl is-active upstream || systemd-run --unit=upstream dnsmasq --keep-in-foreground --no-resolv --local=/example.com/ \
           --host-record=www.example.com,198.18.1.1,fd42:18:1::1 --enable-ra --dhcp-range=fd42:18::,ra-only

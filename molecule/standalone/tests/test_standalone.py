@@ -65,7 +65,8 @@ def source_address(instance: Instance, url: str = "-4 http://www.example.com") -
 def assert_both_bridges_work() -> None:
     assert comes_true(lambda: source_address(C1), 60) == "198.18.0.11"
     assert comes_true(lambda: source_address(C2)) == "198.18.0.11"
-    assert comes_true(lambda: source_address(C2, "-6 http://www.example.com")) in sh("ip -6 address show dev eth0")
+    source = comes_true(lambda: source_address(C2, "-6 http://www.example.com"))
+    assert source and source in sh("ip -6 address show dev eth0")
     assert "proto ra" in sh("ip -6 route show default")
 
 
