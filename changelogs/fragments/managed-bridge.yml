@@ -8,3 +8,5 @@ minor_changes:
   - >-
     instance_nic - create a network namespace with addresses, routes and DNS (``configure_netns`` in ``ovn_instances``, option
     ``guest_config`` of the ``nic`` and ``nics`` modules).
+bugfixes:
+  - uplink - an unused uplink can be deleted on a host that has seen few changes since ovn-controller started.

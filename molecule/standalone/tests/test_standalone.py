@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import subprocess
 from pathlib import Path
@@ -36,6 +37,7 @@ TWO_BRIDGES = {
 }
 C1, C2 = Instance("c1", "host1", "net1", "c1"), Instance("c2", "host1", "net2", "c2")
 ORIGINAL = STATE / "original-settings"
+LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="part of make test-long")
 
 
 def sh(command: str, name: str = "host1") -> str:
@@ -77,6 +79,7 @@ def test_overlapping_subnet_is_rejected_before_any_change() -> None:
     assert done.changed["host1"] == 0
 
 
+@LONG
 def test_check_mode_on_a_bare_host() -> None:
     assert "dnsmasq-base" in run("site", "--check", "--diff").text
     assert not host("host1").exists("ovs-vsctl")
@@ -102,6 +105,7 @@ def test_dns_is_not_served_to_the_physical_network() -> None:
     assert not answered
 
 
+@LONG
 def test_second_bridge_with_open_vswitch_and_ipv6() -> None:
     before = settings()
     assert "10.174.0.1/24" in run("site", "--check", "--diff", **TWO_BRIDGES).text
@@ -113,6 +117,7 @@ def test_second_bridge_with_open_vswitch_and_ipv6() -> None:
     assert run("site", **TWO_BRIDGES).changed["host1"] == 0
 
 
+@LONG
 def test_dhcp_for_a_machine_on_the_bridge() -> None:
     client = Instance("direct", "host1", "", "direct")
     sh("ip netns add direct && ip link add direct up master ovnbr0 type veth peer name eth0 netns direct")
@@ -127,17 +132,20 @@ def test_dhcp_for_a_machine_on_the_bridge() -> None:
 
 
 @pytest.mark.parametrize("command", ["enable --now nftables", "reload nftables", "stop nftables", "restart openvswitch-switch"])
+@LONG
 def test_service_restarts_keep_outbound_access(command: str) -> None:
     sh(f"systemctl {command}")
     assert_both_bridges_work()
 
 
-def test_reboot() -> None:
+@LONG
+def test_reboot_with_two_bridges() -> None:
     restart("host1")
     assert_both_bridges_work()
     assert run("site", **TWO_BRIDGES).changed["host1"] == 0
 
 
+@LONG
 def test_manual_changes_are_reported_and_repaired() -> None:
     sh("ip link delete ovnbr0 && ip address flush ovnbr1 scope global && nft flush ruleset && sysctl -w net.ipv4.ip_forward=0 && "
        "systemctl stop 'overlay-ovn-dnsmasq-*' && ip -n c1 address flush eth0 && rm /etc/netns/c2/resolv.conf")
@@ -147,6 +155,7 @@ def test_manual_changes_are_reported_and_repaired() -> None:
     assert_both_bridges_work()
 
 
+@LONG
 def test_pruning_one_bridge_keeps_the_other() -> None:
     run("site", ovn_prune=True, ovn_prune_max_deletes="100%", ovn_prune_allow_empty=True)
     assert "ovnbr1" not in sh("ip link; nft list ruleset; ovs-vsctl show")
@@ -169,6 +178,7 @@ def firewall_remedies() -> list[str]:
     pytest.param("nft 'table inet host { chain in { type filter hook input priority 0; policy drop; iif lo accept; "
                  "ct state vmap { established : accept }; }; chain through { type filter hook forward priority 0; reject; }; }'", id="nftables"),
 ])
+@LONG
 def test_firewall_remedy_restores_outbound_access(enable: str) -> None:
     sh(f"command -v ufw || apt-get -qy install --no-install-recommends ufw; {enable}")
     try:
@@ -180,6 +190,7 @@ def test_firewall_remedy_restores_outbound_access(enable: str) -> None:
         sh("ufw disable; systemctl restart nftables")
 
 
+@LONG
 def test_status_reports_a_firewall_and_a_stopped_dnsmasq() -> None:
     unit = sh("cd /etc/systemd/system && ls overlay-ovn-dnsmasq-*")
     sh(f"iptables -P FORWARD DROP && systemctl stop {unit}")
@@ -190,6 +201,12 @@ def test_status_reports_a_firewall_and_a_stopped_dnsmasq() -> None:
     assert "bridge-firewall" in report and "bridge-drift" in report
 
 
+def test_quick_start_survives_a_reboot() -> None:
+    """The reboot also puts ovn-controller into its startup delay, which the teardown must cope with."""
+    restart("host1")
+    assert comes_true(lambda: source_address(C1), 60) == "198.18.0.11"
+
+
 def test_teardown_restores_the_host() -> None:
     run("teardown")
     assert settings() == ORIGINAL.read_text(encoding="utf-8")
@@ -198,6 +215,7 @@ def test_teardown_restores_the_host() -> None:
     assert not any(host("host1").file(path).exists for path in ("/etc/netns/c1", "/etc/overlay-ovn/bridges", "/etc/overlay-ovn/netns"))
 
 
+@LONG
 def test_failover_changes_the_source_address(tmp_path: Path) -> None:
     second_host = tmp_path / "hosts.yml"
     second_host.write_text("ovn_chassis: {hosts: {host2: {}}}", encoding="utf-8")

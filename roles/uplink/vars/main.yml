@@ -11,7 +11,7 @@ __uplink_managed: "{{ __uplink_wishes | selectattr('managed_bridge', 'defined') 
 # Debian's package dnsmasq would also start a DNS server on all interfaces.
 __uplink_packages: >-
   {{ ['nftables', 'dnsmasq-base' if __common_known.package_manager == 'apt' else 'dnsmasq']
-     + (['ethtool'] if ovn_bridge_datapath_type | default('') == 'netdev' else []) }}
+     + (['ethtool'] if ovn_bridge_datapath_type == 'netdev' else []) }}
 
 # The uplinks that this run pruned from the northbound database.
 __uplink_pruned: >-

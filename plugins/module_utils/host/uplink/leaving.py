@@ -17,6 +17,7 @@ from ..ovs.bridges import ports_of
 from .record import find_link, restore_steps
 from .rows import CurrentWiring, is_mapped, read_wiring
 from .spec import Uplink
+from .startup_delay import end_startup_delay
 
 # ovn-controller's mark on both ends of the patch that binds a localnet port to its bridge.
 LOCALNET = "ovn-localnet-port"
@@ -53,6 +54,7 @@ def require_unused(session: Session, uplink: Uplink, patience: float) -> None:
     """Raises InvalidInput when networks still reach the uplink on this host. ovn-controller gets C(patience) seconds to let go of
     networks that have just been removed."""
     deadline = time.monotonic() + patience
+    delay_ended = False
     while users := _users(session, uplink):
         if time.monotonic() >= deadline:
             raise InvalidInput([Fault("name", (
@@ -60,6 +62,10 @@ def require_unused(session: Session, uplink: Uplink, patience: float) -> None:
                 "Delete the networks that use the uplink, or move them to another uplink. "
                 "To delete the uplink anyway (for example, when ovn-controller is stopped), set force: true."
             ))])
+        # Not at once: an ovn-controller that has only just started needs the time to read the southbound database.
+        if not delay_ended and time.monotonic() >= deadline - patience / 3:
+            end_startup_delay(session.current_endpoint())
+            delay_ended = True
         time.sleep(LOOK)
 
 
