@@ -18,7 +18,12 @@ from ..optional_roles import OPTIONAL_ROLES, Host
 ROLES = Path(__file__).parents[3] / "roles"
 # Roles with a tasks/status.yml that are not optional roles, and the hosts on which it runs.
 OTHER_ROLES: dict[str, Callable[[Host], bool]] = {
+    "uplink": lambda host: host.is_in("ovn_chassis") and _has_managed_bridge(host.get("ovn_uplinks")),
 }
+
+
+def _has_managed_bridge(uplinks: object) -> bool:
+    return isinstance(uplinks, list) and any(isinstance(uplink, Mapping) and uplink.get("managed") for uplink in uplinks)
 
 
 def status_roles(hostvars: Mapping[str, Mapping[str, Any]], name: str) -> list[str]:
