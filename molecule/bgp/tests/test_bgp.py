@@ -191,10 +191,11 @@ def test_gateway_failure_and_reboot() -> None:
         subprocess.run(["podman", "kill", f"{LAB}-host2"], check=True, capture_output=True)
         assert comes_true(lambda: active_gateway() == "host1")
         time.sleep(6)
-    assert "Cannot reach host2" in play(str(INVENTORY.parent / "refresh.yml")).text
+    assert "Cannot reach host2" in play("evacuate.yml", ovn_hosts="host2").text
     restart("host2")
     assert comes_true(lambda: "Established" in host("host2").run("vtysh -N overlay-ovn -c 'show bgp view 198.18.0.1 neighbors'").stdout, 90)
     assert_announced(expected())
+    play("return_to_service.yml", ovn_hosts="host2")
     loss.require_below(5)
 
 

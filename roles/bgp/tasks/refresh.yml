@@ -5,6 +5,12 @@
 - name: Read the prefixes to announce by BGP
   ansible.builtin.import_tasks: read.yml
 
+# With run_once or any_errors_fatal, an unreachable gateway would end the play in spite of ignore_unreachable.
+- name: Select the host that delegates the BGP updates
+  ansible.builtin.set_fact:
+    __bgp_delegator: "{{ inventory_hostname }}"
+  run_once: true
+
 - name: Update the BGP prefixes on the gateway hosts
   overlay.ovn.bgp_speaker:
     routes: "{{ {} if __common_system_ids[bgp_host] | default(bgp_host) in __bgp_evacuated else __bgp_routes }}"
@@ -12,7 +18,9 @@
   loop_control:
     loop_var: bgp_host
   delegate_to: "{{ bgp_host }}"
-  run_once: true
+  when: inventory_hostname == __bgp_delegator
+  run_once: false
+  any_errors_fatal: false
   ignore_unreachable: true
   register: __bgp_refreshed
 

@@ -1,8 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Read the prefixes to announce by BGP
-  ansible.builtin.import_tasks: read.yml
+# Not read.yml: with run_once, an unreachable database host would end the status playbook.
+- name: Read the prefixes that the host should announce by BGP
+  overlay.ovn.bgp_info:
+    nb_connection: "{{ __common_northbound }}"
+  register: __bgp_database
+  delegate_to: "{{ __common_northbound_host }}"
+  environment: "{{ __common_credentials }}"
 
 - name: Read the BGP sessions and compare the announced prefixes with the database
   overlay.ovn.bgp_speaker:
