@@ -131,3 +131,11 @@
       ansible.builtin.import_role:
         name: overlay.ovn.upgrade
         tasks_from: finish
+
+    # While an upgrade is interrupted, other playbooks withdraw the prefixes of the host that is still evacuated.
+    - name: Update the prefixes that the gateway hosts announce by BGP
+      ansible.builtin.include_role:
+        name: overlay.ovn.bgp
+        tasks_from: refresh
+      when: __common_bgp_hosts | length > 0
+      run_once: true
