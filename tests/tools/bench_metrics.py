@@ -21,6 +21,8 @@ from . import bench_cloud as cloud
 from . import bench_kit as kit
 
 NETWORKS = 250
+# The chassis has five NICs in every fifth network.
+LOCAL = [(network, nic) for network in range(0, NETWORKS, 5) for nic in range(5)]
 # A child inherits the peak memory of its parent, so a small process starts the collector.
 MEASURE = ("import os, sys; _, status, used = os.wait4(os.spawnvp(os.P_NOWAIT, sys.argv[1], sys.argv[1:]), 0); "
            "print(used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / 1e6); sys.exit(bool(status))")
@@ -40,13 +42,13 @@ def measure(command: list[str], daemons: list[int]) -> tuple[float, float, float
 
 def run(report: kit.Report) -> None:
     """Report the cost of a collection."""
-    report.head(f"Metrics, {NETWORKS * cloud.EACH} NICs, {NETWORKS} of them local", "collector CPU", "daemon CPU", "MB")
+    report.head(f"Metrics, {NETWORKS * cloud.EACH} NICs, {len(LOCAL)} of them local", "collector CPU", "daemon CPU", "MB")
     with cloud.server() as northbound, TemporaryDirectory(prefix="b") as name, ExitStack() as stack:
         folder, root = Path(name), schema_roots()[0]
         cloud.apply(northbound, cloud.document(NETWORKS))
         site = Deployment(northbound, folder, root, stack, chassis=1)
         chassis = site.chassis[0]
-        ports = {f"p{number}": f"overlay-n{number}-instance-c{number}-0-eth0" for number in range(NETWORKS)}
+        ports = {f"p{network}-{nic}": f"overlay-n{network}-instance-c{network}-{nic}-eth0" for network, nic in LOCAL}
         chassis.plug(ports)
         chassis.wait_installed(ports)
         for _round in range(2):

@@ -31,11 +31,11 @@ CHECKS = {
     "database-down": Check(ERROR, f"Read /var/log/ovn/ovsdb-server-*.log on the host, then start the server with {SITE}."),
     "raft-member": Check(ERROR, f"Check TCP ports 6643 and 6644 between the central hosts, then run {SITE}."),
     "database-unreadable": Check(ERROR, "Check that the database servers are running and reachable, and that the TLS certificates are valid."),
-    "schema-mismatch": Check(ERROR, "Complete the OVN upgrade on all central hosts."),
+    "schema-mismatch": Check(ERROR, "To complete an upgrade, run the overlay.ovn.upgrade playbook."),
     "northd-down": Check(ERROR, "Read /var/log/ovn/ovn-northd.log, then restart the ovn-northd service."),
     "vswitchd-down": Check(ERROR, "Read /var/log/openvswitch/ovs-vswitchd.log, then restart Open vSwitch on the host."),
     "controller-down": Check(ERROR, f"Read /var/log/ovn/ovn-controller.log, check access to the southbound database, and run {SITE}."),
-    "version-pinned": Check(ERROR, "Install the same OVN version on all hosts, or disable match_northd_version in ovn_chassis_settings."),
+    "version-pinned": Check(ERROR, "Run the overlay.ovn.upgrade playbook, or disable match_northd_version in ovn_chassis_settings."),
     "rbac-rejected": Check(ERROR, f"If the name in the chassis certificate is not the system ID, run {SITE}. If the host was renamed, "
                                   "delete its old record with ovn-sbctl chassis-del on a central host."),
     "transaction-rejected": Check(ERROR, "Search the daemon's log for 'transaction error'. Typical causes are a duplicate tunnel address or an old schema."),
@@ -56,7 +56,7 @@ CHECKS = {
     "firewall-missing": Check(ERROR, "Make sure that no other tool flushes the nftables rules of the host."),
     "certificate-expiring": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
     "backup-age": Check(ERROR, "Run the overlay.ovn.backup playbook, and check the job that should create the backups."),
-    "version-skew": Check(WARNING, "Upgrade all hosts to the same OVN release."),
+    "version-skew": Check(WARNING, "Upgrade all hosts to the same OVN release with the overlay.ovn.upgrade playbook."),
     "disk-low": Check(WARNING, "Free disk space, for example by deleting old logs or lowering ovn_central_backup_keep."),
     "address-range": Check(WARNING, "Enlarge the address range, or delete the resources that no longer need an address."),
 }

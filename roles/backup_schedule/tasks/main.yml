@@ -9,3 +9,4 @@
     state: "{{ ovn_state | default('present') }}"
   # The task may create a backup, which keeps the database servers of the host busy.
   throttle: 1
+  register: __backup_schedule_applied

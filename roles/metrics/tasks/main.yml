@@ -10,3 +10,4 @@
     backup_folder: "{{ ovn_central_backup_dir }}"
     backup_schedule: "{{ __common_backup_schedule | default(omit, true) }}"
     state: "{{ ovn_state | default('present') }}"
+  register: __metrics_applied

@@ -51,22 +51,27 @@ def test_version_skew_is_an_error_only_for_a_pinned_chassis(site: Deployment) ->
     expect(site, "error northd-down central", "error version-pinned hv0", "error northd-stalled", "error chassis-lag hv0", "warning version-skew hv1")
 
 
-def test_rbac_rejection(site: Deployment) -> None:
-    """A client without a certificate has no name, so the role denies every update of its chassis records."""
-    site.sbctl(f"set-connection role=ovn-controller punix:{site.folder}/rbac")
+def restrict(site: Deployment, restriction: str) -> None:
+    """Move hv1 to a restricted southbound connection, and give it a change to acknowledge."""
+    site.sbctl(f"set-connection {restriction} punix:{site.folder}/rbac")
     appctl(site.folder, "ovnsb_db", "ovsdb-server/add-remote", "db:OVN_Southbound,SB_Global,connections")
     site.chassis[1].vsctl(f"set Open_vSwitch . external_ids:ovn-remote=unix:{site.folder}/rbac")
     expect(site)
     site.nbctl("--wait=sb sync")
+
+
+def test_rbac_rejection(site: Deployment) -> None:
+    """A client without a certificate has no name, so the role denies every update of its chassis records."""
+    restrict(site, "role=ovn-controller")
     expect(site, "error rbac-rejected hv1", "error chassis-lag hv1")
     site.chassis[1].vsctl(f"set Open_vSwitch . external_ids:ovn-remote={site.southbound.endpoint}")
     expect(site, "warning rbac-rejected hv1")
 
 
 @pytest.mark.long
-def test_duplicate_tunnel_address(site: Deployment) -> None:
-    site.chassis[1].vsctl(f"set Open_vSwitch . external_ids:ovn-encap-ip={site.chassis[0].address}")
-    expect(site, "error transaction-rejected hv1")
+def test_read_only_connection(site: Deployment) -> None:
+    restrict(site, "read-only")
+    expect(site, "error transaction-rejected hv1", "error chassis-lag hv1")
 
 
 @pytest.mark.once
@@ -80,4 +85,4 @@ def test_cut_underlay_takes_bfd_down(site: Deployment) -> None:
     site.chassis[0].vsctl("wait-until Interface ovn-hv1-0 bfd_status:state=up")
     expect(site)
     site.chassis[1].vsctl("del-port wire")
-    expect(site, "error tunnel-down hv0", "error tunnel-down hv1")
+    expect(site, "error tunnel-down hv0", "error tunnel-down hv1", "error gateway-missing")

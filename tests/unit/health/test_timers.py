@@ -69,7 +69,7 @@ def test_metrics_follow_the_daemons(site: Deployment, schema_root: Path) -> None
 
 
 def test_label_values_are_escaped() -> None:
-    assert render([sample("x", "Help.", 1798465000, name='a"b\\c\n')]).splitlines()[2] == r'ovn_x{name="a\"b\\c\n"} 1798465000'
+    assert render([sample("x", "Help.", 1798465000, key='a"b\\c\n')]).splitlines()[2] == r'ovn_x{key="a\"b\\c\n"} 1798465000'
 
 
 @pytest.mark.once
