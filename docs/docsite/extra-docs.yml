@@ -32,6 +32,8 @@ sections:
       - guide_failover
       - guide_maintenance
       - guide_cluster
+      - guide_health
+      - guide_metrics
       - guide_backup
       - guide_upgrades
       - guide_security

@@ -93,6 +93,19 @@ ovn_awx_job_templates:
   - playbook: status
     description: Report the health of chassis, networks and NICs, and fail if there is a problem
     survey:
+      - variable: ovn_status_ignore
+        question_name: Health checks to ignore
+        question_description: Check IDs, such as tunnel-mtu, separated by commas or newlines.
+        type: textarea
+        min: 1
+        required: false
+      - variable: ovn_status_backup_max_age
+        question_name: Maximum age of the newest database backup, in hours
+        question_description: Leave empty to set no limit.
+        type: integer
+        min: 1
+        max: 8784
+        required: false
       - variable: ovn_status_outside
         question_name: External IP addresses that instances should be able to reach
         question_description: Separate the addresses with commas or newlines.
@@ -225,6 +238,12 @@ ovn_awx_job_templates:
       - variable: ovn_central_backup_name
         question_name: Backup name
         question_description: Named backups are never deleted automatically. Leave empty to use a timestamp.
+        type: text
+        min: 1
+        required: false
+      - variable: ovn_central_backup_fetch_dir
+        question_name: Directory that receives a copy of the backup files
+        question_description: A persistent volume in the execution environment. Leave empty to keep the backup only on the central hosts.
         type: text
         min: 1
         required: false

@@ -24,6 +24,8 @@ OTHERS = {
     "__interconnect_servers": "Interconnection: database servers changed for", "__interconnect_daemon": "Interconnection: ovn-ic configured on",
     "__interconnect_applied": "Interconnection: site registration or peerings changed on",
     "__lxd_connected": "LXD and Incus: connection to OVN configured on", "__lxd_disconnected": "LXD and Incus: disconnected from OVN on",
+    "__metrics_applied": "Metrics: timer configured on", "__metrics_removed": "Metrics: timer removed from",
+    "__backup_schedule_applied": "Backups: timer configured on", "__backup_schedule_removed": "Backups: timer removed from",
     "__pki_looked": "Certificates: host certificates or trusted CAs updated on", "__central_options": "Databases: service options changed on",
     "__central_joined": "Databases: new cluster members on", "__central_rules": "Databases: firewall rules changed on",
 }

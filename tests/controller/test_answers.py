@@ -18,6 +18,7 @@ TYPED = {
     "ovn_hosts": "h1\n", "ovn_only": "c0\nc1", "ovn_status_outside": "198.18.1.1\n198.18.1.2", "ovn_serial": "50%",
     "ovn_from": "c0", "ovn_to": "outside", "ovn_port": 80, "ovn_undo": "last", "ovn_graph": "ovn.svg", "ovn_support": "ovn.tar.gz",
     "ovn_central_backup_name": "before-the-upgrade", "ovn_restore": "before-the-upgrade",
+    "ovn_status_ignore": "tunnel-mtu\ndisk-low", "ovn_status_backup_max_age": 26, "ovn_central_backup_fetch_dir": "copies",
     "ovn_extra": "ovn_instances:\n  - {name: c9, host: h0, nics: [{network: net0, netns: c9}]}\n",
 }
 # What there is to say of one central host without TLS and without backups.

@@ -17,6 +17,10 @@
     __interconnect_applied: {}
     __lxd_connected: {}
     __lxd_disconnected: {}
+    __metrics_applied: {}
+    __metrics_removed: {}
+    __backup_schedule_applied: {}
+    __backup_schedule_removed: {}
     __uplink_left: {}
     __instance_nic_made: {}
     __instance_nic_rebound: {}
