@@ -79,7 +79,7 @@ class Timer:
             draft.write_bytes(program)
             draft.chmod(0o644)
             draft.replace(self.program)
-        outdated = [self.host.write(unit, template.format(**vars(self), python=sys.executable, options="\n".join(options)))
+        outdated = [self.host.write(unit, template.format(**vars(self), python=_interpreter(), options="\n".join(options)))
                     for unit, template, options in ((self.service, SERVICE, service), (self.timer, TIMER, timer))]
         if (any(outdated) or not self._is_active()) and self.host.announce(f"Enable and start {self.timer.name}."):
             self.host.run("systemctl", "enable", "--no-reload", self.timer.name)
@@ -119,6 +119,12 @@ class Timer:
     def _properties(self, unit: Path) -> dict[str, str]:
         output = self.host.run("systemctl", "show", "--property=ActiveState,UnitFileState,Result", unit.name) if unit.exists() else ""
         return dict(line.split("=", 1) for line in output.splitlines())
+
+
+def _interpreter() -> str:
+    """Return the running Python, if possible by its unversioned name, which survives an upgrade of the operating system."""
+    unversioned = Path(sys.executable).with_name("python3")
+    return str(unversioned) if unversioned.exists() and unversioned.samefile(sys.executable) else sys.executable
 
 
 def folder_faults(params: dict[str, Any]) -> list[Fault]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import calendar
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -66,6 +67,14 @@ def test_metrics_follow_the_daemons(site: Deployment, schema_root: Path) -> None
     values = both()
     assert [values[series] for series in states] == [0, -1, 0]
     assert failed_collectors(values) == ["switch"]
+
+
+def test_the_service_does_not_depend_on_the_python_version(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in ("python3", "python3.11"):
+        (tmp_path / name).symlink_to(sys.executable)
+    monkeypatch.setattr(sys, "executable", str(tmp_path / "python3.11"))
+    diff = metrics.run_metrics_timer(params(metrics.ARGUMENTS, {"folder": tmp_path}), True)["diff"]
+    assert any(f'ExecStart="{tmp_path}/python3" ' in each.get("after", "") for each in diff)
 
 
 def test_label_values_are_escaped() -> None:
