@@ -34,6 +34,7 @@ from .daemons import (
 )
 from .databases import conversion_problems, convert, database_problems, needs_conversion, transact, wait_for_propagation
 from .system import HOST_ARGUMENTS, Progress, run, wait_until_healthy
+from .tunnels import convert_tunnels
 
 STEPS = ["resume", "start", "install", "controllers", "databases", "schemas", "northd", "settings", "begin_maintenance", "switch",
          "end_maintenance", "verify", "finish"]
@@ -53,6 +54,8 @@ ARGUMENTS = {
 }
 RULES = {"required_if": [("step", "start", ("name",))]}
 SWITCH_SCHEMA = Path("/usr/share/openvswitch/vswitch.ovsschema")
+MANAGED_RESTORE = "ovn-managed-flow-restore-wait"
+END_RESTORE = ("remove", "Open_vSwitch", ".", "other_config", "flow-restore-wait")
 STOPPED = "The upgrade stopped here. Fix the cause and run the playbook again, or roll back with -e ovn_upgrade_rollback=true."
 # The packaged unit stops ovn-controller without --restart, which deletes the chassis, its port bindings and its tunnels.
 KEEP_CHASSIS = "[Service]\nExecStop=\nExecStop=/usr/share/ovn/scripts/ovn-ctl --restart stop_controller --no-monitor\n"
@@ -159,10 +162,14 @@ class Host:
             self._do(f"Install {', '.join(map(' '.join, wanted.items()))}", partial(packages.install, wanted, self.params["timeout"]), "install")
 
     def controllers(self) -> None:
-        """Restart ovn-controller, keeping its flows and its chassis record."""
+        """Restart ovn-controller, keeping its flows, its tunnels and its chassis record."""
         def restart() -> None:
             self._keep_chassis_on_stop(True)
-            self._restart(self.params["controller_service"], CONTROLLER)
+            run("systemctl", "stop", self.params["controller_service"])
+            try:
+                convert_tunnels()
+            finally:
+                self._restart(self.params["controller_service"], CONTROLLER)
             self._keep_chassis_on_stop(False)
 
         if not self.params["chassis"]:
@@ -171,6 +178,9 @@ class Host:
             self.switch()
         if self.daemons[CONTROLLER].needs_restart():
             self._do("Restart ovn-controller", restart, "controllers")
+        if self.progress.rollback and MANAGED_RESTORE in chassis_settings() and not self._controller_manages_flow_restore():
+            # An older ovn-controller never clears this key, so ovs-vswitchd would handle no packets after the next reboot.
+            self._do("Delete flow-restore-wait", partial(vsctl, *END_RESTORE, "--", "remove", "Open_vSwitch", ".", "external_ids", MANAGED_RESTORE))
 
     def databases(self) -> None:
         """Restart the database servers. A running RAFT member is stopped only while all other members are connected."""
@@ -250,8 +260,12 @@ class Host:
             # Unlike a restart, a reload restores the OpenFlow tables before the new daemon touches the datapath.
             run("systemctl", "reload", unit)
         self._wait(lambda: daemon_problems(*both) or [f"{daemon.name} still runs the previous program" for daemon in both if daemon.needs_restart()])
-        # A reload that was cut off leaves this key behind, and ovs-vswitchd then handles no packets.
-        vsctl("remove", "Open_vSwitch", ".", "other_config", "flow-restore-wait")
+        # A reload that was cut off leaves this key behind, and ovs-vswitchd then handles no packets. OVN 26.03 manages it on gateways.
+        if not self._controller_manages_flow_restore():
+            vsctl(*END_RESTORE)
+
+    def _controller_manages_flow_restore(self) -> bool:
+        return chassis_settings().get(MANAGED_RESTORE) == "true" and self.daemons[CONTROLLER].version() >= "26.03"
 
     def end_maintenance(self) -> None:
         """Record that the host is back in service."""

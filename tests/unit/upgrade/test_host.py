@@ -16,7 +16,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import Places, places
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import databases, packages, steps
+from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import databases, packages, steps, tunnels
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.daemons import Daemon
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.system import Progress
 
@@ -107,3 +107,14 @@ def test_rollback_versions_are_replaced_only_by_the_next_upgrade(tmp_path: Path)
     assert run("start", "1") == (False, "1")
     assert run("finish", "1") == run("start", "2", rollback=True) == run("start", "3") == run("finish", "3") == (True, "1")
     assert run("start", "4") == (True, "4")
+
+
+@pytest.mark.parametrize(("release", "tunnel_id", "options", "expected"), [
+    ((25, 3), "b@198.18.0.2", [], '-- set Interface t options:local_ip="198.18.0.1"'),
+    ((24, 3), "b@198.18.0.2", [], ""),
+    ((26, 3), "b@198.18.0.2%198.18.0.1", ["local_ip"], ""),
+    ((24, 3), "b@198.18.0.2%198.18.0.1", ["local_ip"], "-- remove Interface t options local_ip"),
+    ((23, 3), "b@198.18.0.2%198.18.0.1", ["local_ip", "remote_name"], '-- set Port t external_ids:ovn-chassis-id="b@198.18.0.2"'),
+])
+def test_tunnel_gets_the_format_of_the_release(release: tuple[int, int], tunnel_id: str, options: list[str], expected: str) -> None:
+    assert tunnels.tunnel_commands("t", tunnel_id, dict.fromkeys(options, ""), {"ovn-encap-ip": "198.18.0.1"}, release) == expected.split()
