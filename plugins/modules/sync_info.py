@@ -44,6 +44,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+ipsec:
+  description: Whether the tunnels between chassis must be encrypted.
+  returned: if the C(ipsec) role has enabled encryption
+  type: bool
 nb_cfg:
   description: The sequence number of the northbound configuration when the task started.
   returned: success

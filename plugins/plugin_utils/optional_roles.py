@@ -59,8 +59,8 @@ class OptionalRole:
 
 def _uses_ipsec(host: Host) -> bool:
     """Return whether IPsec is requested or in use. The role itself decides about disabling it, because that affects all chassis."""
-    stored = host.get("__common_membership", {}).get("ipsec", {})
-    return host.is_in("ovn_chassis") and (host.is_on("ovn_ipsec") or any(stored.values()) or "ovn_ipsec" in host.get("ansible_local", {}))
+    stored = any(host.get("__common_membership", {}).get("ipsec", {}).values()) or "ipsec" in host.get("__diagnostics_sync", {})
+    return host.is_in("ovn_chassis") and (host.is_on("ovn_ipsec") or stored or "ovn_ipsec" in host.get("ansible_local", {}))
 
 
 OPTIONAL_ROLES: dict[str, OptionalRole] = {

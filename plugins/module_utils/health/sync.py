@@ -26,20 +26,22 @@ def run_sync_info(params: dict[str, Any], connection: Connection) -> dict[str, A
     """Wait for the configuration that is current now, so that later changes on a busy site do not count as lag. Return the counters."""
     deadline = time.monotonic() + params["wait_timeout"]
     with connection.northbound() as northbound, connection.southbound() as southbound:
-        target = _global_row(northbound, "NB_Global")["nb_cfg"]
+        north = _global_row(northbound, "NB_Global")
+        target = north["nb_cfg"]
         while True:
             root = _global_row(southbound, "SB_Global")
             lagging = [each for each in _chassis(southbound)
                        if each["nb_cfg"] < min(target, root["nb_cfg"]) and (params["chassis"] is None or each["name"] in params["chassis"])]
             if (root["nb_cfg"] >= target and not lagging) or time.monotonic() >= deadline:
                 return {"changed": False, "nb_cfg": target, "sb_cfg": root["nb_cfg"], "lagging": lagging,
+                        **({"ipsec": True} if north.get("external_ids", {}).get("ovn_ipsec") == "enabled" else {}),
                         "northd_version": root["options"].get("northd_internal_version", "").partition("-")[0]}
             time.sleep(0.2)
 
 
 def _global_row(database: Database, table: str) -> dict[str, Any]:
     """Return the only row of a table, or its default values if ovn-northd has not created the row yet."""
-    return next(iter(database.read([op.select(table, [], ["nb_cfg", "options"])])[0]), {"nb_cfg": 0, "options": {}})
+    return next(iter(database.read([op.select(table, [], ["nb_cfg", "options", "external_ids"])])[0]), {"nb_cfg": 0, "options": {}})
 
 
 def _chassis(southbound: Database) -> list[dict[str, Any]]:

@@ -15,6 +15,8 @@ from .path_mtu import SMALL, Probe, answered
 
 # The bytes that encapsulation adds over IPv4. An IPv6 header is 20 bytes longer.
 OVERHEAD = {"geneve": 58, "vxlan": 50, "stt": 72}
+# Without up to 3 bytes of padding.
+ESP_OVERHEAD = 34
 Tunnel = dict[str, Any]
 
 
@@ -36,6 +38,7 @@ def _tunnels(database: Database) -> list[Tunnel]:
     peers = {port["name"]: port["external_ids"].get("ovn-chassis-id", "").rpartition("@")[0] for port in ports}
     return [{
         "chassis": peers[row["name"]], "type": row["type"], "error": row["error"],
+        **({"ipsec": True} if "remote_name" in row["options"] else {}),
         "local_ip": row["options"].get("local_ip", ""), "remote_ip": row["options"]["remote_ip"],
         "bfd": row["bfd_status"].get("state", "down") if row["bfd"].get("enable") == "true" else None,
     } for rows in by_type for row in sorted(rows, key=lambda row: row["name"])
@@ -55,4 +58,4 @@ def probe_paths(tunnels: list[Tunnel], mtus: Collection[int]) -> list[dict[str, 
 
 
 def _overhead(tunnel: Tunnel) -> int:
-    return OVERHEAD[tunnel["type"]] + (20 if ":" in tunnel["remote_ip"] else 0)
+    return OVERHEAD[tunnel["type"]] + (20 if ":" in tunnel["remote_ip"] else 0) + (ESP_OVERHEAD if tunnel.get("ipsec") else 0)

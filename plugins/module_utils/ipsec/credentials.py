@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ..errors import Refused
-from ..interconnect.service import Host, read
+from ..host_changes import Host, read
 from ..pki.generations import CERTIFICATE, CURRENT, KEY, TRUSTED, read_files
 from ..pki.openssl import certificates, openssl
 

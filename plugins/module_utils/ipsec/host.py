@@ -16,7 +16,7 @@ from typing import Any
 from ..arguments import OPEN_VSWITCH
 from ..errors import NotReached
 from ..host.ovs.apply import host_database, reconcile_host
-from ..interconnect.service import Host, read
+from ..host_changes import Host, read
 from ..model import open_vswitch as model
 from ..model.edits import Merge
 from ..model.rows import Want

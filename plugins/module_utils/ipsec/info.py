@@ -16,10 +16,11 @@ from ..arguments import OPEN_VSWITCH_CONNECTION
 from ..connect import Connection
 from ..errors import Fault, InvalidInput, NotReached, first_few
 from ..firewalld import firewalld_warnings
-from ..interconnect.service import read
+from ..host_changes import read
 from ..ovsdb import operations as op
 from ..pki.info import FINDING, WARNING
 from ..pki.openssl import read_certificate, spelt
+from ..probe import command_output
 from . import credentials, services, xfrm
 
 ARGUMENTS = {
@@ -67,6 +68,8 @@ def run_ipsec_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         if silent := _silent_peers(peers, params["check"] == "receiving", params["timeout"]):
             what = "received from" if params["check"] == "receiving" else "sent to"
             raise NotReached(f"No encrypted packet was {what} {first_few(silent)} within {params['timeout']} s. {FIREWALL}")
+        # ovs-monitor-ipsec closes all connections after each change, and answers only when it has finished.
+        command_output("ovs-appctl", "--target=ovs-monitor-ipsec", "version")
         return {"changed": False}
     switch = read_switch(Connection.of(params))
     if params["check"] == "health":

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ..interconnect.service import UNITS, Host
+from ..host_changes import Host
 from ..probe import command_output
 from . import xfrm
 
 IKE, MONITOR, BLOCK = "strongswan-starter.service", "openvswitch-ipsec.service", "overlay-ovn-ipsec-required.service"
+UNITS = Path("/etc/systemd/system")
 HEADER = "# Written by the role overlay.ovn.ipsec.\n"
 # ovs-monitor-ipsec overwrites these files.
 IPSEC_CONF, IPSEC_SECRETS = Path("/etc/ipsec.conf"), Path("/etc/ipsec.secrets")
@@ -56,7 +57,7 @@ ExecStartPost=-/bin/bash /etc/overlay-ovn/ipsec-connect
 Restart=always
 """,
     UNITS / f"{MONITOR}.d/overlay-ovn.conf": f"""\
-# strongSwan runs in its own service, so the security associations survive restarts of Open vSwitch and of this service.
+# strongSwan runs in its own service, so encrypted traffic continues while this service is stopped.
 [Unit]
 Wants={IKE}
 After={IKE}

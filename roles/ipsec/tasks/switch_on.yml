@@ -27,6 +27,15 @@
   failed_when: false
   when: not ansible_check_mode
 
+# A slower chassis may have renegotiated its connections meanwhile, which resets the packet counters.
+- name: Send encrypted test packets again now that all chassis have switched
+  overlay.ovn.ipsec_info:
+    check: sending
+    peers: "{{ __ipsec_peers }}"
+    timeout: "{{ ovn_ipsec_timeout }}"
+  failed_when: false
+  when: not ansible_check_mode and __ipsec_sending.msg is not defined
+
 - name: Wait until each chassis receives encrypted packets from all other chassis
   overlay.ovn.ipsec_info:
     check: receiving

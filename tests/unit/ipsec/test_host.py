@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.service import Host
+from ansible_collections.overlay.ovn.plugins.module_utils.host_changes import Host
 from ansible_collections.overlay.ovn.plugins.module_utils.ipsec import credentials
 from ansible_collections.overlay.ovn.plugins.module_utils.ipsec.info import Switch, switch_faults
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import authority, identity
