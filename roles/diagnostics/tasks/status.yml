@@ -11,7 +11,7 @@
 
 - name: Check the database servers
   ansible.builtin.include_tasks: members.yml
-  when: __common_manages_services and __diagnostics_reachable
+  when: __common_manages_services and not __diagnostics_contact.unreachable | default(false)
 
 - name: Read chassis, networks and NICs from the databases
   overlay.ovn.networks_info:

@@ -57,7 +57,7 @@ def read_elsewhere(task: dict) -> bool:
 
 
 # A skipped task must replace these results, so that those of an earlier play are never used.
-OVERWRITTEN = {"__survey_central", "__survey_host", "__common_history", "__common_history_copies", "__common_packages_seen"}
+OVERWRITTEN = {"__diagnostics_health", "__survey_central", "__survey_host", "__common_history", "__common_history_copies", "__common_packages_seen"}
 REGISTERED = [each for path in FILES for each in tasks(path, TRUNKS[path])]
 
 
