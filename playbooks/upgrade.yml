@@ -37,7 +37,7 @@
         tasks_from: start
 
 # The order of the next six phases depends on the procedure, so the plan assigns a phase to each play.
-- name: Upgrade phase 1 of 7
+- name: Upgrade phase 1 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
   vars:
     __upgrade_position: 0
   hosts: &hosts >-
@@ -51,7 +51,7 @@
         name: overlay.ovn.upgrade
         tasks_from: phase
 
-- name: Upgrade phase 2 of 7
+- name: Upgrade phase 2 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
   vars:
     __upgrade_position: 1
   hosts: *hosts
@@ -60,7 +60,7 @@
   any_errors_fatal: true
   tasks: *phase
 
-- name: Upgrade phase 3 of 7
+- name: Upgrade phase 3 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
   vars:
     __upgrade_position: 2
   hosts: *hosts
@@ -69,7 +69,7 @@
   any_errors_fatal: true
   tasks: *phase
 
-- name: Upgrade phase 4 of 7
+- name: Upgrade phase 4 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
   vars:
     __upgrade_position: 3
   hosts: *hosts
@@ -78,7 +78,7 @@
   any_errors_fatal: true
   tasks: *phase
 
-- name: Upgrade phase 5 of 7
+- name: Upgrade phase 5 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
   vars:
     __upgrade_position: 4
   hosts: *hosts
@@ -87,7 +87,7 @@
   any_errors_fatal: true
   tasks: *phase
 
-- name: Upgrade phase 6 of 7
+- name: Upgrade phase 6 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
   vars:
     __upgrade_position: 5
   hosts: *hosts
@@ -96,7 +96,7 @@
   any_errors_fatal: true
   tasks: *phase
 
-- name: Upgrade phase 7 of 7
+- name: Upgrade phase 7 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
   vars:
     __upgrade_position: 6
   hosts: *hosts

@@ -12,7 +12,7 @@ from typing import Any
 
 from ..module_utils.errors import Fault, first_few
 from ..module_utils.host.chassis.keys import KEYS
-from ..module_utils.host.chassis.release import STT_UNTIL, release
+from ..module_utils.host.chassis.release import PINNED_BY_UPGRADE, STT_UNTIL, release
 from ..module_utils.upgrade.daemons import CONTROLLER, DATABASE_SERVERS, NORTHD, PIN, SWITCH
 
 ROLLING, FAIL_SAFE, ROLLBACK = "rolling", "fail-safe", "rollback"
@@ -233,7 +233,8 @@ class Planner:
         if not current or not self._ovn_pending:
             return {}
         wait = release(self.target) <= WAIT_UNTIL and current.get(WAIT_BEFORE_CLEAR, "0") == "0"
-        return {**({} if self.procedure[0] == ROLLING else {PIN: "true"}), **({WAIT_BEFORE_CLEAR: WAIT_MILLISECONDS} if wait else {})}
+        pinning = {} if self.procedure[0] == ROLLING else {PIN: "true", PINNED_BY_UPGRADE: "true"}
+        return {**pinning, **({WAIT_BEFORE_CLEAR: WAIT_MILLISECONDS} if wait else {})}
 
     def _verified_chassis(self, step: str, batch: list[str]) -> list[str] | None:
         """Return the chassis that must apply a change after a batch, or None if not even ovn-northd is certain to work yet."""
@@ -256,7 +257,7 @@ class Planner:
         return {
             "step": step, "title": TITLES[step], "hosts": [host for batch in batches for host in batch], "serial": [*map(len, batches)] or [1],
             "verify": {batch[0]: self._verified_chassis(step, batch) for batch in batches},
-            "northd_version": self.target if step == "northd" else "",
+            "label": f"({step})", "northd_version": self.target if step == "northd" else "",
         }
 
     def _version_lines(self) -> Iterator[str]:
@@ -297,6 +298,8 @@ class Planner:
               for step, batches in phases.items() if batches),
             *self._notes(phases),
         ] if needed else ["All hosts already run the target versions."]
+        if self.options.tasks and (self.options.rollback or not needed):
+            summary.append("The tasks in ovn_upgrade_tasks are skipped, because they run only as part of an upgrade.")
         return {
             "errors": [], "name": name, "procedure": self.procedure[0], "summary": [*self._version_lines(), *summary],
             "hosts": list(self.states) if needed else [], "finish": list(self.states) if needed and not self.options.stop_after else [],

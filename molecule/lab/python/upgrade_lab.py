@@ -66,7 +66,7 @@ class Site:
             ovs = ask("ovsdb-tool --version").split()[-1]
             assert f" {release}." in ask("ovn-appctl -t ovn-controller version")
             assert ovs in ask("ovs-appctl version")
-            assert not re.search("match-northd|wait-before-clear", ask("ovs-vsctl get Open_vSwitch . external_ids"))
+            assert not re.search("overlay-ovn-upgrade|match-northd|wait-before-clear", ask("ovs-vsctl get Open_vSwitch . external_ids"))
             assert release >= "26.03" or "flow-restore-wait" not in ask("ovs-vsctl list Open_vSwitch")
             assert not ask("find /usr/sbin /run/systemd/system -name 'policy-rc.d*' -o -name overlay-ovn-upgrade.conf")
             for short in ("nb", "sb") if name in self.central else ():

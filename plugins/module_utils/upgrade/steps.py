@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
@@ -227,8 +228,17 @@ class Host:
         """Try the conversion of the Open vSwitch database, because ovs-ctl starts with an empty one if the conversion fails."""
         if self.params["chassis"] and self.daemons["ovsdb-server"].version():
             database = Places("Open_vSwitch", Path(), Path(), OVS_RUN / "db.sock", SWITCH_SCHEMA, self.params["timeout"])
+            if self.progress.rollback:
+                self._trim_prefixes(database)
             if needs_conversion(database) and (problems := conversion_problems(database)):
                 raise OvnError(f"Cannot restart Open vSwitch, because {problems[0]}.")
+
+    def _trim_prefixes(self, database: Places) -> None:
+        """Shorten the lookup hints that a newer ovn-controller has left behind. Open vSwitch before 3.5 allows three instead of four."""
+        limit = json.loads(database.schema.read_bytes())["tables"]["Flow_Table"]["columns"]["prefixes"]["type"]["max"]
+        for row in transact(database, op.select("Flow_Table", [], ["_uuid", "prefixes"])):
+            if isinstance(row["prefixes"], list) and (excess := row["prefixes"][1][limit:]):
+                self._do("Shorten the flow table prefixes", partial(vsctl, "remove", "Flow_Table", row["_uuid"][1], "prefixes", *excess))
 
     def begin_maintenance(self) -> None:
         """Record that the host is about to be evacuated, unless it needs no maintenance. A reboot then keeps its chassis record."""

@@ -43,7 +43,8 @@
            batch_size=ovn_upgrade_batch_size | int, stop_after=ovn_upgrade_stop_after, tasks=ovn_upgrade_tasks,
            ignore_chassis=ovn_upgrade_ignore_chassis | overlay.ovn.names) }}
   run_once: true
-  delegate_to: localhost
+  # The inventory may call the controller 127.0.0.1.
+  delegate_to: "{{ hostvars.localhost.inventory_hostname }}"
   delegate_facts: true
   vars:
     ansible_become: false

@@ -115,7 +115,7 @@ def test_settings_of_the_user_are_respected() -> None:
     states = site("24.03.0", "25.03.0")
     states["d"]["settings"].update({PIN: "true", WAIT_BEFORE_CLEAR: "30000"})
     plan = planner(states).plan("1")
-    assert (plan["procedure"], plan["overrides"]["d"]) == ("fail-safe", {PIN: "true"})
+    assert (plan["procedure"], plan["overrides"]["d"]) == ("fail-safe", {PIN: "true", "overlay-ovn-upgrade": "true"})
 
 
 def test_stop_after_postpones_the_later_phases() -> None:

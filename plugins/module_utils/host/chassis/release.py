@@ -22,6 +22,8 @@ VERSION = re.compile(rf"^{PROGRAM} (\d+\.\d+[\w.-]*)", re.MULTILINE)
 PATIENCE = 10
 # The tunnels that ovn-controller made up to this release.
 STT_UNTIL = "25.03"
+# The key in external_ids that exists while the upgrade playbook depends on version pinning.
+PINNED_BY_UPGRADE = "overlay-ovn-upgrade"
 
 
 def installed_version() -> str | None:
@@ -68,6 +70,14 @@ def release_faults(params: dict, version: str | None) -> list[Fault]:
         return []
     return [Fault("encap_type", f"OVN {STT_UNTIL} was the last release with stt tunnels, and this host's ovn-controller is {version}. "
                                 "Use geneve.")]
+
+
+def pinning_faults(current: dict[str, str], desired: dict[str, str]) -> list[Fault]:
+    """Return an error if the desired external_ids would disable version pinning in the middle of an upgrade."""
+    key = "ovn-match-northd-version"
+    if PINNED_BY_UPGRADE not in current or desired.get(key) in ("true", current.get(key)):
+        return []
+    return [Fault("match_northd_version", "version pinning cannot be disabled during an upgrade. Run the overlay.ovn.upgrade playbook to complete it.")]
 
 
 def shadow_warnings(params: dict, now: dict, name: str | None) -> list[str]:

@@ -14,7 +14,7 @@ from ...firewalld import firewalld_warnings
 from ...host.chassis import keys as chassis_keys
 from ...host.chassis.identity import file_steps, host_warnings, identity_faults, override_faults, rivals, stale_rows, was_chassis
 from ...host.chassis.integration import moving_faults
-from ...host.chassis.release import installed_version, release_faults, release_warnings, shadow_warnings
+from ...host.chassis.release import installed_version, pinning_faults, release_faults, release_warnings, shadow_warnings
 from ...host.chassis.southbound import (
     Known,
     at_a_glance,
@@ -87,6 +87,7 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
     faults = identity_faults(chassis, now, known) + override_faults(chassis)
     impossible = release_faults(params, version) + moving_faults(session, now, chassis.bridge)
     impossible += bridge_faults(session, "integration_bridge", chassis.bridge)
+    impossible += pinning_faults(now, Merge(chassis.external_ids).apply(now))
     if impossible or faults and not params["force"]:
         raise InvalidInput(impossible + faults)
     result = apply_host(
