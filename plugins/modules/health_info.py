@@ -58,6 +58,11 @@ options:
       - The directory that contains the OVN database files.
     type: path
     default: /var/lib/ovn
+  upgrade_progress_file:
+    description:
+      - The file in which the C(upgrade) playbook records its progress.
+    type: path
+    default: /var/lib/overlay-ovn/upgrade.json
   backup_folder:
     description:
       - The directory that contains the database backups.
@@ -127,6 +132,7 @@ backup:
 switch:
   description:
     - The tunnels in the Open vSwitch database, and whether the chassis is configured to use TLS and to require the version of ovn-northd.
+    - C(unfinished) is V(upgrade) or V(rollback) while one is in progress on the host.
   returned: if requested and readable
   type: dict
   sample:

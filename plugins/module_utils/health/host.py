@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -31,6 +32,7 @@ ARGUMENTS = {
     "ovs_run_folder": {"type": "path", "default": "/var/run/openvswitch"},
     "log_folder": {"type": "path", "default": "/var/log/ovn"},
     "database_folder": {"type": "path", "default": "/var/lib/ovn"},
+    "upgrade_progress_file": {"type": "path", "default": "/var/lib/overlay-ovn/upgrade.json"},
     "backup_folder": {"type": "path", "default": "/var/backups/ovn"},
 }
 # The commands that report whether a daemon is connected to each of its databases.
@@ -81,8 +83,15 @@ def _backup(folder: str) -> dict[str, Any] | None:
     return {"name": newest[1], "age": int(time.time() - newest[0])} if newest else None
 
 
+def _unfinished(file: Path) -> str:
+    """Return "upgrade" or "rollback" if one is in progress on this host, otherwise an empty string."""
+    progress = json.loads(file.read_bytes()) if file.exists() else {}
+    kind = "rollback" if progress.get("rollback") else "upgrade"
+    return kind if progress.get("active") else ""
+
+
 def _switch(params: dict[str, Any]) -> dict[str, Any]:
     with Connection.of(params).open_vswitch() as session:
         settings = {key: value for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0] for key, value in row["external_ids"].items()}
         return {"tls": "ssl:" in settings.get("ovn-remote", ""), "match_northd_version": settings.get("ovn-match-northd-version") == "true",
-                "tunnels": read_tunnels(session, params["wait_timeout"])}
+                "unfinished": _unfinished(Path(params["upgrade_progress_file"])), "tunnels": read_tunnels(session, params["wait_timeout"])}

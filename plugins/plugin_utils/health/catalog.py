@@ -56,6 +56,7 @@ CHECKS = {
     "firewall-missing": Check(ERROR, "Make sure that no other tool flushes the nftables rules of the host."),
     "certificate-expiring": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
     "backup-age": Check(ERROR, "Run the overlay.ovn.backup playbook, and check the job that should create the backups."),
+    "upgrade-unfinished": Check(WARNING, "Run the overlay.ovn.upgrade playbook again. For a rollback, add -e ovn_upgrade_rollback=true."),
     "version-skew": Check(WARNING, "Upgrade all hosts to the same OVN release with the overlay.ovn.upgrade playbook."),
     "disk-low": Check(WARNING, "Free disk space, for example by deleting old logs or lowering ovn_central_backup_keep."),
     "address-range": Check(WARNING, "Enlarge the address range, or delete the resources that no longer need an address."),

@@ -80,6 +80,8 @@ def progress(site: Site) -> Iterator[Finding]:
 
 def versions(site: Site) -> Iterator[Finding]:
     """Yield the daemons whose release differs from that of the active ovn-northd. A point release matters only to a pinned chassis."""
+    for kind in sorted({switch.get("unfinished", "") for switch in site.subsets("switch").values()} - {""}):
+        yield Finding("upgrade-unfinished", f"an OVN {kind} has started but is not complete")
     active = site.sync.get("northd_version")
     for subset in ("northd", "controller") if active else ():
         for host, daemon in site.subsets(subset).items():

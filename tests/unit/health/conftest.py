@@ -33,6 +33,7 @@ def run(module: str, **options: Any) -> dict[str, Any]:
 def inspect(folder: Path, *gather: str, **options: Any) -> dict[str, Any]:
     """Run health_info for the host whose files are all in one directory."""
     folders = {f"{name}_folder": folder for name in ("run", "ovs_run", "log", "database", "backup")}
+    options["upgrade_progress_file"] = folder / "upgrade.json"
     return run("health_info", gather=list(gather), ovs_connection=[f"unix:{folder}/db.sock"], wait_timeout=0, **folders, **options)
 
 

@@ -86,3 +86,9 @@ def test_cut_underlay_takes_bfd_down(site: Deployment) -> None:
     expect(site)
     site.chassis[1].vsctl("del-port wire")
     expect(site, "error tunnel-down hv0", "error tunnel-down hv1", "error gateway-missing")
+
+
+@pytest.mark.once
+def test_unfinished_upgrade_is_a_warning(site: Deployment) -> None:
+    (site.chassis[0].folder / "upgrade.json").write_text('{"active": true}')
+    expect(site, "warning upgrade-unfinished")

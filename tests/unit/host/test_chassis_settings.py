@@ -196,3 +196,12 @@ def test_offload_says_that_a_restart_is_needed(host, options):
     assert planned["restart_needed"] and done["restart_needed"] and not again["restart_needed"]
     assert done["warnings"] == ["hw-offload takes effect when ovs-vswitchd is restarted: systemctl restart openvswitch-switch "
                                 "(openvswitch on some distributions). The restart interrupts traffic on this host."]
+
+
+def test_version_pinning_of_an_upgrade_is_kept(host, options):
+    host.note(ovn_match_northd_version="true", overlay_ovn_upgrade="true")
+    host.run("chassis", **options)
+    with pytest.raises(InvalidInput) as error:
+        host.run("chassis", **options, match_northd_version=False)
+    assert [fault.path for fault in error.value.faults] == ["match_northd_version"]
+    assert host.external_ids["ovn-match-northd-version"] == "true"
