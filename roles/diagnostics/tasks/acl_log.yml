@@ -1,12 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Gather network facts from the central hosts
-  ansible.builtin.setup:
-    gather_subset: ["!all", min, network]
+- name: Find the reachable central hosts and their addresses
+  ansible.builtin.include_tasks: acl_log_central.yml
   when: inventory_hostname in __common_central_hosts
-  register: __diagnostics_contact
-  ignore_unreachable: true
 
 # Without the database, the entries are shown without names.
 - name: Read the ACLs and NICs from the northbound database
@@ -35,18 +32,9 @@
   when: __diagnostics_acl_query.error is defined
   run_once: true
 
-- name: Read the ACL log entries of the chassis
-  overlay.ovn.acl_log_info:
-    path: "{{ ovn_acl_log_path }}"
-    names: "{{ __diagnostics_acl_query.options.names }}"
-    endpoints: "{{ __diagnostics_acl_query.options.endpoints }}"
-    since: "{{ __diagnostics_acl_query.options.since }}"
-    until: "{{ __diagnostics_acl_query.options.until }}"
-    limit: "{{ __diagnostics_acl_query.options.limit }}"
+- name: Collect the ACL log entries of each chassis
+  ansible.builtin.include_tasks: acl_log_chassis.yml
   when: inventory_hostname in __common_chassis_hosts
-  register: __diagnostics_acl_log
-  failed_when: false
-  ignore_unreachable: true
 
 - name: Report the ACL log entries
   run_once: true
