@@ -16,9 +16,8 @@ description:
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
-  - overlay.ovn.attributes
-  - overlay.ovn.attributes.central_group
   - overlay.ovn.attributes.info
+  - overlay.ovn.attributes.central_group
   - overlay.ovn.central
   - overlay.ovn.upgrade
 options:
