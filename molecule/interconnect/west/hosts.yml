@@ -5,14 +5,19 @@
 all:
   children:
     ovn_central:
-      hosts: {host2: , host3: , outside: }
+      hosts:
+        host2:
+        host3:
+        outside:
     ovn_chassis:
       hosts:
         host2: {ansible_host: 198.18.0.12}
         host3: {ansible_host: 198.18.0.13}
         outside:
     ovn_interconnect_gateways:
-      hosts: {host2: , host3: }
+      hosts:
+        host2:
+        host3:
     ovn_interconnect:
       hosts:
         outside: {ansible_host: 198.18.0.1}
