@@ -29,7 +29,7 @@ options:
     description:
       - The path of the daemon's Unix socket. By default, the module looks in the standard locations of Incus, LXD and the LXD snap.
     type: path
-  nb_connection:
+  endpoints:
     description:
       - The northbound database endpoints for the daemon, such as V(ssl:198.18.0.11:6641). Required with O(state=present).
     type: list
@@ -75,7 +75,7 @@ seealso:
 EXAMPLES = r"""
 - name: Connect Incus to the northbound database
   overlay.ovn.lxd_connection:
-    nb_connection: ["ssl:198.18.0.11:6641"]
+    endpoints: ["ssl:198.18.0.11:6641"]
     certificate_dir: /etc/ovn/pki/central/current
 """
 

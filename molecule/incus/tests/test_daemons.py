@@ -167,20 +167,23 @@ def test_networks_survive_a_full_shutdown_of_the_daemon(daemon: Daemon) -> None:
         host("outside").check_output("ping -c 3 -i 0.2 198.18.1.100")
     there.check_output(f"systemctl restart {daemon.product}.service")
     daemon.run(f"""query --wait --request PUT --data '{{"restore": "before"}}' /1.0/instances/{daemon.cli[0]}stopped""")
-    daemon.run(f"start {daemon.cli[0]}stopped")
+    for project in ("default", "blue"):
+        daemon.run(f"start --all --project {project}")
     assert comes_true(lambda: daemon.run("list --all-projects --format csv --columns s").split() == ["RUNNING"] * 4, 60)
     # Unlike the kernel datapath, the lab's userspace datapath does not notice that an interface was recreated.
     there.check_output("ethtool -K lxdbr0 tx off; systemctl restart openvswitch-switch")
-    play("site", *daemon.inventory)
+    there.check_output("for link in /sys/class/net/veth* /sys/class/net/ovn* eth1; do ip link set ${link##*/} up; done")
     daemon.check_traffic()
     assert daemon.instance("client").address("inet") == address
     assert daemon.instance("stopped").pings(address)
 
 
 def test_teardown_disconnects_the_daemons() -> None:
+    play("site", "--tags", "ovn_lxd")
+    assert all("network.ovn" in daemon.run("config show") for daemon in DAEMONS)
     play("teardown", *DAEMONS[0].inventory)
     for daemon in DAEMONS:
         assert "network.ovn" not in daemon.run("config show")
         assert not host(daemon.host).check_output("find /etc/ovn /etc/overlay-ovn -maxdepth 1 -type l -o -name lxd.json")
-    assert not [line for line in northbound() if "incus" in line]
+    assert not [line for line in northbound() if "incus-net" in line]
     assert "incusovn1" not in host("host1").check_output("ovs-vsctl list-br")

@@ -18,7 +18,7 @@ from .client import Client, Json, existing_sockets, feature_project, find_socket
 
 ARGUMENTS = {
     "socket": {"type": "path"},
-    "nb_connection": {"type": "list", "elements": "str"},
+    "endpoints": {"type": "list", "elements": "str"},
     "integration_bridge": {"type": "str", "default": "br-int"},
     "certificate_dir": {"type": "path"},
     "restart": {"type": "bool", "default": True},
@@ -26,7 +26,7 @@ ARGUMENTS = {
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "timeout": {"type": "int", "default": 360},
 }
-RULES = {"required_if": [("state", "present", ["nb_connection"])]}
+RULES = {"required_if": [("state", "present", ["endpoints"])]}
 CONNECTION, BRIDGE = "network.ovn.northbound_connection", "network.ovn.integration_bridge"
 # These keys take precedence over the files.
 INLINE_TLS = ("network.ovn.ca_cert", "network.ovn.client_cert", "network.ovn.client_key")
@@ -112,7 +112,7 @@ def _disconnect(params: Json, record: Json, check_mode: bool) -> Json:
 
 
 def _wanted(params: Json, record: Json) -> Settings:
-    endpoints = ",".join(map(str, parse_endpoints(params["nb_connection"], "nb_connection")))
+    endpoints = ",".join(map(str, parse_endpoints(params["endpoints"], "endpoints")))
     # The daemons do not store a key that has its default value.
     config = {CONNECTION: endpoints, BRIDGE: "" if params["integration_bridge"] == "br-int" else params["integration_bridge"]}
     if not params["certificate_dir"]:
@@ -153,7 +153,7 @@ def _other_database_faults(client: Client, current: Settings, wanted: Settings, 
     old_servers, new_servers = ({endpoint.partition(":")[2] for endpoint in text.split(",")} for text in (old, new))
     if old_servers & new_servers or old == record.get("connection") or not (networks := _ovn_networks(client)):
         return []
-    return [Fault("nb_connection", (
+    return [Fault("endpoints", (
         f"LXD or Incus stores the OVN networks {first_few(networks)} in the database at {old or 'the local socket'}, not at {new}. "
         f"Use the daemon's current endpoints. If both lead to the same database, {FORCE}."
     ))]

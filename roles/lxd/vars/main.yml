@@ -5,7 +5,7 @@
 __lxd_arguments: >-
   {{ {
     'socket': ovn_lxd_socket or none,
-    'nb_connection': __common_northbound,
+    'endpoints': __common_northbound,
     'integration_bridge': ovn_integration_bridge | default(none),
     'certificate_dir': __common_central_files if __common_tls else none,
     'restart': ovn_lxd_restart,

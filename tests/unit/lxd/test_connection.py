@@ -50,7 +50,7 @@ class Daemon(UnixStreamServer):
 
     def run(self, check: bool = False, **options: Any) -> Json:
         params = {name: spec.get("default") for name, spec in TASK.argument_spec.items()}
-        return perform(TASK, params | {"socket": self.server_address, "nb_connection": [NEW], "certificate_dir": str(self.directory)} | options, check)
+        return perform(TASK, params | {"socket": self.server_address, "endpoints": [NEW], "certificate_dir": str(self.directory)} | options, check)
 
     def state(self) -> tuple[Json, list[Path]]:
         return dict(self.config), sorted(self.directory.iterdir())
@@ -106,9 +106,9 @@ def test_certificates_from_another_source_are_kept(daemon: Daemon) -> None:
 
 def test_networks_protect_the_connection(daemon: Daemon) -> None:
     daemon.networks = [{"name": "net1", "type": "ovn"}]
-    assert daemon.rejected() == ["nb_connection"]
+    assert daemon.rejected() == ["endpoints"]
     daemon.run(force=True)
-    assert daemon.run(nb_connection=["ssl:198.18.0.12:6641"])["changed"]
+    assert daemon.run(endpoints=["ssl:198.18.0.12:6641"])["changed"]
     assert daemon.rejected(state="absent") == ["state"]
 
 
@@ -121,4 +121,4 @@ def test_a_cluster_keeps_its_shared_configuration(daemon: Daemon) -> None:
 
 def test_invalid_input(daemon: Daemon) -> None:
     assert daemon.rejected(socket=str(daemon.directory / "missing")) == ["socket"]
-    assert daemon.rejected(nb_connection=["ftp:198.18.0.11"])[0].startswith("nb_connection")
+    assert daemon.rejected(endpoints=["ftp:198.18.0.11"])[0].startswith("endpoints")
