@@ -17,7 +17,7 @@
   ansible.builtin.include_tasks: database.yml
   vars:
     ipsec_enabled: false
-  when: ovn_state | default('present') == 'absent' and __uplink_decommissioned is not defined
+  when: ovn_state | default('present') == 'absent' and __uplink_decommissioned is not defined and not __common_northbound_missing
 
 - name: Remove IPsec from the host
   ansible.builtin.import_tasks: remove.yml

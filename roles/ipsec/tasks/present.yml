@@ -5,7 +5,9 @@
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: membership
-  when: __common_optional_role is not defined and not __common_northbound_missing
+  when:
+    - __common_optional_role is not defined or __common_membership.chassis is not defined
+    - not __common_northbound_missing
 
 # The site playbook has validated the hosts already, but the databases may have been started since.
 - name: Validate the IPsec settings

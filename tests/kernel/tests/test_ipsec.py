@@ -123,7 +123,8 @@ def test_switch_on() -> None:
 
 
 def test_run_without_the_variable_changes_nothing() -> None:
-    assert not changed(play("site"))
+    log = play("site")
+    assert not changed(log), log
 
 
 def test_limited_run_cannot_disable_encryption() -> None:
@@ -166,15 +167,22 @@ def test_rotate(what: str) -> None:
     assert (cas in output("host2", commands[1])) == (what == "certificates")
 
 
+def test_switch_off() -> None:
+    with interruption("disable"):
+        play("site", OFF)
+    assert (traffic(), mtu()) == ({"geneve"}, 1442)
+    assert [leftovers(host) for host in BOTH] == ["", ""]
+
+
 def test_new_chassis_joins_with_a_limited_run() -> None:
+    play("site", ON)
     play("site", NEW_CHASSIS, "--limit=host3")
     assert play("status", NEW_CHASSIS).count("2 of 2 tunnels") >= 3
 
 
 def test_disable_while_a_chassis_is_evacuated() -> None:
     play("evacuate", NEW_CHASSIS, "-eovn_hosts=host3")
-    with interruption("disable"):
-        play("site", NEW_CHASSIS, OFF, "--limit=host1,host2")
+    play("site", NEW_CHASSIS, OFF, "--limit=host1,host2")
     assert (traffic(), mtu()) == ({"geneve"}, 1442)
     assert [leftovers(host) for host in BOTH] == ["", ""]
     play("return_to_service", NEW_CHASSIS, "-eovn_hosts=host3")
