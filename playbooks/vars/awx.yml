@@ -335,6 +335,7 @@ ovn_awx_job_templates:
         question_name: LXD or Incus hosts to read
         question_description: One standalone host, or all members of one cluster. Leave empty to read the group ovn_lxd.
         type: textarea
+        min: 1
         required: false
   - playbook: support
     description: Collect a redacted support bundle
