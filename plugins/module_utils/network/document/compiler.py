@@ -19,7 +19,7 @@ from ...model.marks import CONFIG_MARK, FORMAT, FORMAT_KINDS, KIND_MARK, MARKED,
 from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
 from ..acl.members import outdated_acls
-from ..acl.rows import check_anchors
+from ..acl.rows import check_anchors, known_acls
 from ..acl.takeover import superseded
 from ..base.addresses import Address as IpAddress
 from ..base.memory import Remembered, text
@@ -274,6 +274,8 @@ class _Compiler:
 
     def _rests_on(self, address: Address, faulty: set[Address], document: Document) -> bool:
         seen, left = set(), [address]
+        if faulty and address[0] == "networks":  # A network also writes the rules of its NICs' ACLs.
+            left += [("network_acls", (name,)) for name in known_acls(document.networks[address[1][0]], document)]
         while left and not faulty & set(left):
             seen.update(left)
             left = [need for each in left for need in needs(each, document, KINDS) if need in self.readings and need not in seen]
