@@ -33,8 +33,10 @@ def test_own_dhcp_options_follow_the_uplink_and_are_deleted(site, four_steps):
     site.apply(SITE)
     assert site.rows() == before
     site.apply({"network_nics": [nic("c1", 11, ipv4_gateway="none")]})
-    assert offer(site, "c1")[1] is None
-    site.apply({"networks": [network(state="absent")], "uplinks": [{**UPLINK, "state": "absent"}]}, force=True)
+    other = {**UPLINK, "name": "OTHER", "dns_nameservers": ["198.18.1.54"]}
+    site.apply({"networks": [network(network="OTHER")], "uplinks": [other, {**UPLINK, "state": "absent"}]})
+    assert offer(site, "c1") == ("1442", None, "{198.18.1.54}")
+    site.apply({"networks": [network(state="absent")], "uplinks": [{**other, "state": "absent"}]}, force=True)
     assert not any(site.rows().values())
 
 

@@ -26,7 +26,7 @@ SITE = {
     "network_peers": [{"network": "net1", "target_network": "net2"}],
     "network_nics": [
         nic("c1", 11, security_acls=["web"], ipv4_address_external=HEARD), nic("c1", 12, name="eth1", nested="eth0", vlan=5),
-        nic("c3", 13, ipv4_address_external=ALSO),
+        nic("c3", 13, ipv4_address_external=ALSO, mtu=1300),
     ],
     "network_forwards": [{"network": "net1", "listen_address": HEARD}],
     "network_load_balancers": [{"network": "net1", "listen_address": ALSO}],
@@ -41,6 +41,7 @@ CASES = {
     ("network_forwards", "networks"): ({"name": "net1"}, f"forward {HEARD} of network net1"),
     ("network_load_balancers", "networks"): ({"name": "net1"}, f"load balancer {ALSO} of network net1"),
     ("network_peers", "networks"): ({"name": "net2"}, "network net2 is in use by the peering of net1 and net2."),
+    ("network_nics", "uplinks"): ({"name": "UPLINK"}, "uplink UPLINK is in use by network net1"),
     ("network_nics", "networks"): ({"name": "net1"}, "NIC c1 eth0 of network net1"),
     ("network_nics", "network_acls"): ({"name": "web"}, "ACL web is in use by NIC c1 eth0 of network net1."),
     ("network_nics", "network_nics"): ({"network": "net1", "instance": "c1"}, "NIC net1 c1 eth0 is in use by NIC c1 eth1 of network net1."),
@@ -95,3 +96,9 @@ def test_what_went_in_spite_of_that_is_a_finding_and_the_rest_is_told(site):
     assert [each for each in info["findings"] if "NIC net1 c1 eth0" in each and f"{HEARD} is not the listen address" in each]
     assert {each["name"] for each in info["networks"]} == {"net1", "net2"} and len(info["nics"]) == 3
     assert site.apply({"network_nics": [nic("c9", 9, "net2")]})["changed"]
+
+
+def test_a_deleted_acl_that_the_acl_of_a_nic_references_is_a_finding(site):
+    site.apply(SITE)
+    site.write([op.delete("Port_Group", [["name", "==", "overlay_acl_other"]])])
+    assert any("ingress[0].source" in each and "'other'" in each for each in site.info()["findings"])

@@ -32,6 +32,8 @@ def users_of(
 def _using(address: Address, document: Document) -> list[Address]:
     """The entries that may need another: those that speak of it, and those of its network that may draw on it."""
     name, identity = address
+    if name == "uplinks":  # A NIC references an uplink only through its network, which may be moving to another uplink.
+        return [("networks", each) for each in document.using("networks", address)]
     found = []
     for kind in KINDS.values():
         if name in kind.references:
