@@ -44,7 +44,8 @@ def test_networks_have_the_modules_options(role):
 def test_uplinks_have_the_modules_options(role):
     theirs = documented(role, "ovn_uplinks")
     assert theirs.pop("state")["choices"] == ["present", "absent"]
-    assert plain(theirs) == plain(UPLINK_OPTIONS)
+    # Only the bgp role reads the BGP options.
+    assert plain({name: each for name, each in theirs.items() if not name.startswith("bgp_")}) == plain(UPLINK_OPTIONS)
 
 
 def test_what_is_checked_first_knows_every_option_of_a_nic():
