@@ -8,13 +8,12 @@ from __future__ import annotations
 import json
 import os
 import re
-import subprocess
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
-from lab import LAB, PROJECT, STATE, Instance, Run, comes_true, host, restart, run_playbook_command
+from lab import PROJECT, STATE, Instance, Run, comes_true, host, restart, run_playbook_command
 
 INVENTORY = Path(__file__).parents[1] / "inventory"
 QUICK_START = yaml.safe_load((INVENTORY / "quick_start.yml").read_text(encoding="utf-8"))["all"]["vars"]
@@ -224,5 +223,6 @@ def test_failover_changes_the_source_address(tmp_path: Path) -> None:
         sh("ip route replace default via 198.18.0.1 && rm /etc/resolv.conf && echo nameserver 198.18.0.1 > /etc/resolv.conf", name)
     run("site", "-i", str(second_host), ovn_networks=[{**NETWORK, "chassis_order": ["host2", "host1"]}])
     assert comes_true(lambda: source_address(C1) == "198.18.0.12", 60)
-    subprocess.run(["podman", "kill", f"{LAB}-host2"], check=True, capture_output=True)
+    # Failover after a crash would need a third chassis.
+    sh("systemctl stop ovn-controller", "host2")
     assert comes_true(lambda: source_address(C1) == "198.18.0.11", 60)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Validate the managed bridges unless the site playbook has done so
-  ansible.builtin.include_tasks: validate_bridges.yml
+  ansible.builtin.include_tasks: bridge_conflicts.yml
   when: __uplink_bridges_validated is not defined
 
 - name: Install nftables and dnsmasq for the managed bridges
