@@ -113,9 +113,8 @@ class Planner:
         if self.options.batch_size < 1:
             yield Fault("ovn_upgrade_batch_size", f"{self.options.batch_size} is not a valid number of hosts. Use 1 or more.")
         yield from self._direction_errors()
-        yield from self._database_errors()
-        for host in self.states:
-            yield from (Fault(host, message) for message in self._host_errors(host))
+        # Wrong package sources also cause conversion errors, whose remedy would mislead.
+        yield from [Fault(host, message) for host in self.states for message in self._host_errors(host)] or self._database_errors()
 
     def _direction_errors(self) -> Iterator[Fault]:
         if self.options.rollback and not any(state["progress"]["name"] for state in self.states.values()):

@@ -5,10 +5,14 @@
 
 from __future__ import annotations
 
+import fcntl
 import filecmp
 import json
 import os
 import re
+import socket
+import struct
+from array import array
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -22,6 +26,7 @@ IPSEC_MONITOR = Path("/usr/share/openvswitch/scripts/ovs-monitor-ipsec")
 CONTROLLER, NORTHD = "ovn-controller", "ovn-northd"
 DATABASE_SERVERS = ("ovnnb_db", "ovnsb_db")
 SWITCH = ("ovsdb-server", "ovs-vswitchd")
+SIOCETHTOOL, ETHTOOL_STXCSUM = 0x8946, 0x17
 PIN = "ovn-match-northd-version"
 
 
@@ -45,8 +50,8 @@ class Daemon:
     def ask(self, command: str) -> str:
         """Return the answer to an ovs-appctl command, or an empty string if the daemon does not respond."""
         try:
-            socket = f"{self.name}.ctl" if self.name in DATABASE_SERVERS else f"{self.name}.{self._pid()}.ctl"
-            return (ask(self.directory / socket, self.timeout, command) or "").strip()
+            control = f"{self.name}.ctl" if self.name in DATABASE_SERVERS else f"{self.name}.{self._pid()}.ctl"
+            return (ask(self.directory / control, self.timeout, command) or "").strip()
         except (FileNotFoundError, *TIMEOUTS):
             return ""
 
@@ -106,3 +111,15 @@ def write_chassis_settings(settings: dict[str, str | None]) -> None:
             vsctl("remove", "Open_vSwitch", ".", "external_ids", key)
         else:
             vsctl("set", "Open_vSwitch", ".", f"external_ids:{key}={json.dumps(value)}")
+
+
+def disable_tap_checksum_offload() -> None:
+    """Make the kernel compute checksums on the internal ports of the userspace datapath.
+
+    These TAP devices keep the offload that a newer Open vSwitch has enabled, and Open vSwitch 3.1 then forwards invalid TCP and UDP packets.
+    """
+    for name in vsctl("--bare", "--columns=name", "find", "Interface", "type=internal").split():
+        if Path("/sys/class/net", name, "tun_flags").exists():
+            request = array("I", [ETHTOOL_STXCSUM, 0])
+            with socket.socket(type=socket.SOCK_DGRAM) as handle:
+                fcntl.ioctl(handle, SIOCETHTOOL, struct.pack("16sP16x", name.encode(), request.buffer_info()[0]))

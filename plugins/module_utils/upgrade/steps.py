@@ -29,6 +29,7 @@ from .daemons import (
     chassis_settings,
     daemon_problems,
     daemons,
+    disable_tap_checksum_offload,
     ipsec_needs_restart,
     vsctl,
     write_chassis_settings,
@@ -238,7 +239,9 @@ class Host:
         limit = json.loads(database.schema.read_bytes())["tables"]["Flow_Table"]["columns"]["prefixes"]["type"]["max"]
         for row in transact(database, op.select("Flow_Table", [], ["_uuid", "prefixes"])):
             if isinstance(row["prefixes"], list) and (excess := row["prefixes"][1][limit:]):
-                self._do("Shorten the flow table prefixes", partial(vsctl, "remove", "Flow_Table", row["_uuid"][1], "prefixes", *excess))
+                # The older ovs-vsctl cannot parse this value.
+                change = op.mutate("Flow_Table", [op.by_uuid(row["_uuid"][1])], [["prefixes", "delete", ["set", excess]]])
+                self._do("Shorten the flow table prefixes", partial(transact, database, change))
 
     def begin_maintenance(self) -> None:
         """Record that the host is about to be evacuated, unless it needs no maintenance. A reboot then keeps its chassis record."""
@@ -267,6 +270,8 @@ class Host:
         if daemon_problems(*both):
             run("systemctl", "restart", unit)
         elif any(daemon.needs_restart() for daemon in both):
+            if self.progress.rollback:
+                disable_tap_checksum_offload()
             # Unlike a restart, a reload restores the OpenFlow tables before the new daemon touches the datapath.
             run("systemctl", "reload", unit)
         self._wait(lambda: daemon_problems(*both) or [f"{daemon.name} still runs the previous program" for daemon in both if daemon.needs_restart()])
