@@ -148,7 +148,7 @@ def test_a_backup_is_fetched_to_the_controller(tmp_path: Path) -> None:
 def test_disabling_and_teardown_remove_the_timers_but_keep_the_backups() -> None:
     play("site.yml", "--tags", "ovn_metrics", "--limit", "host2", ovn_metrics=False)
     assert not existing("host2", f"{FILES.format('metrics')} {TEXTFILE}") and existing("host2", FILES.format("backup"))
-    play("teardown.yml")
+    play("teardown.yml", ovn_teardown_central=True)
     for name in CHASSIS:
         assert not existing(name, f"{FILES.format('metrics')} {FILES.format('backup')} {TEXTFILE}")
         assert not host(name).check_output("systemctl list-units --all --no-legend 'overlay-ovn-metrics*' 'overlay-ovn-backup*'")
