@@ -170,6 +170,8 @@ def test_networks_survive_a_full_shutdown_of_the_daemon(daemon: Daemon) -> None:
     for project in ("default", "blue"):
         daemon.run(f"start --all --project {project}")
     assert comes_true(lambda: daemon.run("list --all-projects --format csv --columns s").split() == ["RUNNING"] * 4, 60)
+    if daemon.product == "lxd":  # LXD has recreated its bridge, without the uplink's veth pair.
+        there.check_output("cd /etc/systemd/system && systemctl restart overlay-ovn-uplink-*.service")
     # Unlike the kernel datapath, the lab's userspace datapath does not notice that an interface was recreated.
     there.check_output("ethtool -K lxdbr0 tx off; systemctl restart openvswitch-switch")
     there.check_output("for link in /sys/class/net/veth* /sys/class/net/ovn* eth1; do ip link set ${link##*/} up; done")
