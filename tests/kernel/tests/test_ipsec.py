@@ -92,6 +92,9 @@ def test_site_starts_unencrypted() -> None:
     for host in BOTH:
         output(host, f"systemctl start instance@c{host[-1]}")
     play("site")
+    for host in BOTH:
+        # The DHCP client's route keeps the previous MTU until the lease is renewed.
+        output(host, f"ip -n c{host[-1]} route replace 10.10.1.0/25 dev eth0")
     assert (traffic(), mtu()) == ({"geneve"}, 1442)
 
 
