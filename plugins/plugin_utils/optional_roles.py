@@ -13,12 +13,16 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from ansible.errors import AnsibleFilterError
 from ansible.module_utils.parsing.convert_bool import BOOLEANS_FALSE
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
 
 from .bgp_keys import is_speaker
 from .survey import HostVars
+
+# The variables that enable a role. Reading a broken template in one of them as "off" would remove the role.
+SWITCHES = ("ovn_central_backup_schedule", "ovn_interconnect_site", "ovn_ipsec", "ovn_metrics")
 
 
 @dataclass(frozen=True)
@@ -34,6 +38,10 @@ class Host:
         """Return whether a variable is set and not false. An invalid value counts as on, so that the role's validation rejects it."""
         value = self.get(name)
         return bool(value) and not (isinstance(value, str) and value.strip().lower() in BOOLEANS_FALSE)
+
+    def is_unresolved(self, name: str) -> bool:
+        """Return whether a variable is a template that references an undefined variable."""
+        return self.get(name) == "" and not (isinstance(value := self.variables.get(name), str) and not value)
 
     def is_in(self, group: str) -> bool:
         """Return whether the host is in a group such as ovn_chassis, which the variable ovn_chassis_group can rename."""
@@ -80,6 +88,10 @@ OPTIONAL_ROLES: dict[str, OptionalRole] = {
 def enabled_hosts(hostvars: HostVars, hosts: Iterable[str], tags: Collection[str]) -> dict[str, list[str]]:
     """Return, for each role that the tags select, the hosts for which the inventory enables it."""
     inventory = {name: Host(hostvars[name]) for name in hosts}
+    for host, its in inventory.items():
+        if (variable := next(filter(its.is_unresolved, SWITCHES), None)) and (its.is_in("ovn_central") or its.is_in("ovn_chassis")):
+            raise AnsibleFilterError(f"{variable}: the value for {host} references an undefined variable. Define that variable in the inventory, "
+                                     "or correct its name. Nothing was changed.")
     return {name: [host for host, its in inventory.items() if role.enabled(its)]
             for name, role in OPTIONAL_ROLES.items() if {f"ovn_{name}", *role.tags} & set(tags)}
 
@@ -106,7 +118,8 @@ def role_runs(
 
 def role_removals(hostvars: HostVars, hosts: Iterable[str], keep_central: bool) -> list[dict[str, Any]]:
     """Return the runs that remove the recorded roles from hosts that stop being chassis, in reverse order of application."""
-    removals: dict[str, list[str]] = {name: [] for name in reversed(OPTIONAL_ROLES)}
+    # The lxd role comes first, because it stops the playbook if LXD or Incus still has OVN networks.
+    removals: dict[str, list[str]] = {name: [] for name in ("lxd", *reversed(OPTIONAL_ROLES))}
     for name in hosts:
         host = Host(hostvars[name])
         for role in host.get("__common_recorded", {}).get("optional_roles", ()):
