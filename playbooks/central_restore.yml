@@ -59,7 +59,7 @@
       vars:
         ipsec_enabled: >-
           {{ __common_chassis_hosts | map('extract', hostvars, ['ansible_local', 'ovn_ipsec', 'verified']) | map('default', false) is any }}
-      when: not ansible_check_mode and (ipsec_enabled or not ovn_ipsec | default(true) | bool)
+      when: not ansible_check_mode and (ipsec_enabled or ovn_ipsec | default(none) is not none and not ovn_ipsec | bool)
 
     - name: Update the prefixes that the gateway hosts announce by BGP
       ansible.builtin.include_role:
