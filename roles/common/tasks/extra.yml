@@ -6,7 +6,7 @@
   ansible.builtin.set_fact:
     __common_extra: "{{ hostvars | overlay.ovn.extra_lists(__common_some_chassis, ovn_extra) }}"
   # Uplinks can contain BGP passwords.
-  no_log: "{{ ovn_extra.ovn_uplinks is defined }}"
+  no_log: "{{ 'ovn_uplinks' in ovn_extra | string }}"
 
 - name: Validate the additional resources defined in the variable ovn_extra
   ansible.builtin.assert:
@@ -21,7 +21,7 @@
   loop: "{{ ansible_play_hosts_all | product(__common_extra.lists | default([]) | reject('eq', 'ovn_instances')) | list }}"
   delegate_to: "{{ item[0] }}"
   delegate_facts: true
-  no_log: "{{ ovn_extra.ovn_uplinks is defined }}"
+  no_log: "{{ 'ovn_uplinks' in ovn_extra | string }}"
 
 # The name is that of the roles' list. One host reads it for all: a copy for each would cost hosts times instances.
 - name: Add the instances from the variable ovn_extra to ovn_instances
