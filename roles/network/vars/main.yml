@@ -71,7 +71,8 @@ __network_dry: "{{ ansible_check_mode or not ovn_decommission_confirm | bool }}"
 __network_underlay: >-
   {%- set stored = __common_membership.ipsec | default({}) -%}
   {%- set ipsec = ovn_ipsec | bool if ovn_ipsec | default(none) is not none else stored.requested | default(none) -%}
-  {%- set stays = stored.enabled | default(false) and __common_run_tags is subset(['central', 'uplinks', 'networks', 'nics']) -%}
+  {%- set stays = stored.enabled | default(false) and __common_run_tags is subset([
+        'central', 'uplinks', 'networks', 'nics', 'ovn_backup_schedule', 'ovn_bgp', 'ovn_interconnect', 'ovn_lxd', 'ovn_metrics']) -%}
   {{ hostvars | overlay.ovn.tunnel_underlay(__common_chassis_hosts) | combine({} if ipsec is none else {'encap_ipsec': ipsec or stays}) }}
 
 # The uplinks that the inventory's networks are on; others are the business of hosts alone.
