@@ -53,7 +53,7 @@ def _external_ports(host: str, result: Mapping) -> Iterator[str]:
     """Yield the differences in the check mode result of the external_ports module."""
     if _would_change(result):
         yield f"{host}: the external interfaces or tunnels differ from the inventory. {result['plan']['text']}"
-    elif result.get("faults"):
+    elif "msg" in result and not result.get("unreachable"):
         yield f"{host}: the external interfaces or tunnels cannot be configured: {result['msg']}"
 
 
