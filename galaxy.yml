@@ -21,6 +21,9 @@ tags:
   - sdn
   - geneve
   - lxd
+  - incus
+  - bgp
+  - ipsec
 dependencies: {}
 repository: https://github.com/overlay-ovn/overlay.ovn
 issues: https://github.com/overlay-ovn/overlay.ovn/issues

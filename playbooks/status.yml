@@ -30,7 +30,7 @@
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) + groups[ovn_dns_group | default('ovn_dns')] | default([]) }}
   gather_facts: false
   tasks:
-    - name: Inspect the host
+    - name: Collect the health data of the host
       ansible.builtin.import_role:
         name: overlay.ovn.diagnostics
         tasks_from: inspect_host

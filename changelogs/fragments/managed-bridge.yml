@@ -9,4 +9,4 @@ minor_changes:
     instance_nic - create a network namespace with addresses, routes and DNS (``configure_netns`` in ``ovn_instances``, option
     ``guest_config`` of the ``nic`` and ``nics`` modules).
 bugfixes:
-  - uplink - an unused uplink can be deleted on a host that has seen few changes since ovn-controller started.
+  - uplink - deleting an unused uplink no longer fails while ovn-controller is still in its startup delay.

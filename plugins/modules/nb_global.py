@@ -34,8 +34,8 @@ options:
     type: bool
   options:
     description:
-      - The global OVN settings in the C(options) column of C(NB_Global). Unless stated otherwise, each key is a boolean that defaults to
-        V(false).
+      - The global OVN settings in the C(options) column of C(NB_Global). Keys that switch a feature on or off default to V(false)
+        unless another default is given below.
       - V(mac_prefix) sets the first three octets of the MAC addresses that OVN assigns, such as V(00:16:3e). By default, OVN generates a
         prefix.
       - V(northd_probe_interval), V(ic_probe_interval) and V(nbctl_probe_interval) set the inactivity probe interval, in milliseconds, for

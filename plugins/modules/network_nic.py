@@ -77,7 +77,7 @@ options:
     default: true
   connected:
     description:
-      - Whether the NIC passes traffic. If omitted, it does.
+      - Whether the NIC can send and receive packets. NICs are connected by default.
       - With V(false), OVN drops all packets of the NIC. The instance keeps its interface, addresses and DNS record.
     type: bool
   mtu:

@@ -60,7 +60,7 @@ options:
       - The expected type of the parent interface. The task fails if the parent has a different type.
       - V(auto) detects the type.
       - V(native_bridge) is a Linux bridge.
-      - V(ovs_bridge) is an Open vSwitch bridge that is used without O(vlan).
+      - V(ovs_bridge) is an Open vSwitch bridge. This type applies only if O(vlan) is not set.
       - V(physical) is any other interface. If O(vlan) is set, V(physical) also accepts a bridge, and OVN uses a VLAN interface on top of
         that bridge.
     type: str

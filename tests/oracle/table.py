@@ -92,7 +92,7 @@ BESIDE = [
     ("Logical_Switch", "A network can refer to a DNS zone that does not exist yet, because zones are stored on the name servers instead "
      "of in OVN. LXD and Incus require the zone to exist."),
     ("Logical_Router_Port", "A bridge uplink can have `ipv4_ovn_ranges` without `ipv4_dhcp_ranges`, because the collection, unlike LXD, "
-     "runs no DHCP server on the bridge. If you set both `ipv4_ovn_ranges` and `ipv4_dhcp_ranges`, the ranges must not overlap, as in "
+     "then serves no DHCPv4 on the bridge. If you set both `ipv4_ovn_ranges` and `ipv4_dhcp_ranges`, the ranges must not overlap, as in "
      "LXD."),
     ("Static_MAC_Binding", "A bridge uplink accepts `ovn_ingress_mode`, `dns_nameservers` and the gateway's MAC address. LXD supports "
      "those settings only on physical uplinks."),

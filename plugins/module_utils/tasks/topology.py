@@ -101,7 +101,8 @@ def owned(owner: str) -> list[Scope]:
 def _require_rows(want: Want, params: dict) -> None:
     if not want.rows and not params["allow_empty"]:
         raise InvalidInput([Fault("topology", (
-            f"the topology is empty, so state: overridden would delete every row of owner {params['owner']!r}. Set allow_empty: true to confirm."
+            f"the topology is empty, so state: overridden would delete all OVN objects owned by {params['owner']!r}. "
+            "Set allow_empty: true to confirm."
         ))])
 
 

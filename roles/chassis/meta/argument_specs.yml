@@ -603,8 +603,8 @@ argument_specs:
         description:
           - Whether the role starts and stops the Open vSwitch and OVN services on the host. Set it to V(false) if another tool manages
             these services.
-          - With V(false), the role does not reconfigure the OVN databases. Chassis settings are still applied, but they stay on the host
-            when you remove the chassis.
+          - With V(false), the role does not reconfigure the OVN databases. The C(chassis) role still writes its settings to
+            Open vSwitch, but does not delete them when you remove the chassis.
         type: bool
         default: true
       ovn_service_user:

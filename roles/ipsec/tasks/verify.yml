@@ -11,7 +11,7 @@
   failed_when: false
 
 # A slower chassis may have renegotiated its connections meanwhile, which resets the packet counters.
-- name: Send encrypted test packets again now that all chassis have switched
+- name: Send encrypted test packets again after all chassis have enabled IPsec
   overlay.ovn.ipsec_info:
     check: sending
     peers: "{{ __ipsec_peers }}"

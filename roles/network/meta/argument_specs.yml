@@ -510,9 +510,8 @@ argument_specs:
                 choices: [gre, vxlan]
               chassis:
                 description:
-                  - The system ID of the chassis on which the tunnel ends.
-                  - The default is the chassis that has the address C(local), or the first gateway host of the inventory if C(local) is not
-                    set.
+                  - The system ID of the chassis on which to create the tunnel interface.
+                  - Defaults to the chassis that has the tunnel's C(local) IP address. Without C(local), defaults to the first gateway host.
                 type: str
               local:
                 description:

@@ -552,9 +552,8 @@ argument_specs:
                 choices: [gre, vxlan]
               chassis:
                 description:
-                  - The system ID of the chassis on which the tunnel ends.
-                  - The default is the chassis that has the address C(local), or the first gateway host of the inventory if C(local) is not
-                    set.
+                  - The system ID of the chassis on which to create the tunnel interface.
+                  - Defaults to the chassis that has the tunnel's C(local) IP address. Without C(local), defaults to the first gateway host.
                 type: str
               local:
                 description:
@@ -871,7 +870,7 @@ argument_specs:
                 type: bool
               connected:
                 description:
-                  - Whether the NIC passes traffic. If omitted, it does.
+                  - Whether the NIC can send and receive packets. NICs are connected by default.
                   - With V(false), OVN drops all packets of the NIC. The instance keeps its interface, addresses and DNS record.
                 type: bool
               mtu:

@@ -23,7 +23,7 @@
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"
 
-- name: Run the tasks in the file ovn_upgrade_tasks
+- name: Run the custom task file set in ovn_upgrade_tasks
   ansible.builtin.include_tasks: "{{ __upgrade_tasks_file }}"
   when: __upgrade_result.maintenance and __upgrade_has_tasks
 
@@ -33,7 +33,7 @@
     __upgrade_step: switch
     __upgrade_title: Restart Open vSwitch if it is outdated, keeping its flows
 
-- name: Check the health of the site before the gateways return
+- name: Check the health of OVN before the host becomes a gateway again
   ansible.builtin.import_tasks: verify.yml
   vars:
     __upgrade_verified: "{{ __upgrade_phase.verify[ansible_play_batch | first] }}"

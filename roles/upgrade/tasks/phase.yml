@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Run the step of this upgrade phase
+- name: Apply the current upgrade phase to the host
   ansible.builtin.import_tasks: step.yml
   vars:
     __upgrade_step: "{{ __upgrade_phase.step }}"

@@ -58,7 +58,7 @@ def release_warnings(params: dict, version: str | None) -> list[str]:
                 "The setting is stored but has no effect until ovn-controller is upgraded."
             )
         if key.until and here > release(key.until):
-            warnings.append(f"{key.option}: {key.key} has no effect. OVN {key.until} was the last release to read it, and this host's "
+            warnings.append(f"{key.option}: {key.key} has no effect. OVN releases after {key.until} ignore this setting, and this host's "
                             f"ovn-controller is {version}: {key.instead}.")
     return warnings
 

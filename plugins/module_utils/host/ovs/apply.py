@@ -151,7 +151,7 @@ def _close(session: Session, params: dict, interfaces: list[str]) -> None:
     late = _lateness(session, params, _written(session, params, closed_want(interfaces), NEXT_CFG)) if interfaces else None
     if late:
         raise HalfDone(
-            f"{late} The interfaces were created, but their ports {', '.join(interfaces)} are not active. "
+            f"{late} The host interfaces exist, but these Open vSwitch ports are not active: {', '.join(interfaces)}. "
             "Run the task again to activate them."
         )
 

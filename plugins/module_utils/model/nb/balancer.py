@@ -52,7 +52,7 @@ def protocol_applies(balancer: dict) -> tuple[str, str] | None:
     by_port = {"tp_src", "tp_dst"} & set(balancer["selection_fields"])
     if protocol in (None, "tcp") or not vips or by_port or any(has_port(key) for key in vips):
         return None
-    return "protocol", f"the protocol {protocol} has no effect because no VIP has a port. Add ports to the VIPs, or use tcp."
+    return "protocol", f"the protocol {protocol} has no effect because no VIP has a port. Write VIPs as IP:PORT, or set protocol: tcp."
 
 
 def mappings_are_read(balancer: dict) -> tuple[str, str] | None:

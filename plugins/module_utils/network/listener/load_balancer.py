@@ -220,7 +220,7 @@ def _check_instances(balancer: LoadBalancer, document: Document, reading: Readin
             if pool.probe and probe != pool.probe:
                 reading.fault(f"{member.where}.name", (
                     f"{pool.protocol} port {member.port} of instance {member.instance} has a different health check in {title}, but OVN "
-                    "supports only one health check per port. Use the same healthcheck settings in both places."
+                    "supports only one health check per port. Use the same healthcheck settings wherever this port is a backend."
                 ))
 
 
