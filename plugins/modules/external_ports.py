@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Adds physical interfaces, VLAN interfaces, and GRE or VXLAN tunnels to the integration bridge of a chassis. A systemd unit sets up each
     interface again at boot.
-  - The two lists are exclusive. Ports that the same O(owner) attached earlier and that are no longer listed are detached. Interfaces that
+  - Both lists must be complete. Ports that the same O(owner) attached earlier and that are no longer listed are detached. Interfaces that
     the module created are then deleted, and other interfaces get their original settings back.
   - The network options C(bridge_external_interfaces) and C(tunnels) of M(overlay.ovn.network) create the logical switch ports. They are
     named C(BASE-external-CHASSIS-INTERFACE), C(BASE-tunnel-NAME) for VXLAN and C(BASE-tunnel-NAME-REMOTE) for GRE, where BASE is the

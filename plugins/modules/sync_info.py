@@ -29,7 +29,7 @@ options:
     elements: str
   wait_timeout:
     description:
-      - The number of seconds that ovn-northd and the chassis get to catch up. The task does not fail when this time expires.
+      - The number of seconds to wait for ovn-northd and the chassis to catch up. The task does not fail when this time expires.
     type: int
     default: 10
 seealso:
