@@ -16,7 +16,7 @@ from ..host_changes import Host
 from .backup_job import create_backup
 from .timer import Timer, folder_faults
 
-SETTINGS = {name: spec for name, spec in BACKUP.items() if name not in ("name", "compact")}
+SETTINGS = {name: spec for name, spec in BACKUP.items() if name not in ("name", "compact", "interconnect")}
 ARGUMENTS = {
     **SETTINGS,
     "schedule": {"type": "str", "default": "daily"},
