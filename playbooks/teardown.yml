@@ -56,13 +56,18 @@
         tasks_from: remove_optional_roles
       vars:
         common_removed_later: [ipsec]
+        common_origin: "{{ '' if ovn_teardown_central | default(false) | bool else ovn_origin | default('inventory', true) }}"
         common_keep_central: "{{ not ovn_teardown_central | default(false) | bool }}"
 
     - name: Disconnect from other sites even though the central services are kept
       ansible.builtin.include_role:
         name: overlay.ovn.interconnect
         tasks_from: absent
-      when: "'interconnect' in __common_recorded.optional_roles and not ovn_teardown_central | default(false) | bool"
+      when:
+        - not ovn_teardown_central | default(false) | bool
+        - >-
+          hostvars | overlay.ovn._role_removals([inventory_hostname], false, ovn_origin | default('inventory', true))
+          | selectattr('name', 'eq', 'interconnect') | selectattr('remove') | length > 0
 
 - name: Delete instance NICs, networks and uplinks
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"

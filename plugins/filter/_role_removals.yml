@@ -9,7 +9,7 @@ DOCUMENTATION:
     - This filter is internal to the roles of this collection and may change without notice.
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: hosts, keep_central
+  positional: hosts, keep_central, origin
   options:
     _input:
       description:
@@ -27,6 +27,10 @@ DOCUMENTATION:
         - Whether the central hosts continue to run the OVN databases.
       type: bool
       required: true
+    origin:
+      description:
+        - The C(ovn_origin) of the inventory whose roles are removed. By default, the roles of all inventories are removed.
+      type: str
 
 EXAMPLES: |
   - name: Select the optional roles to remove from hosts

@@ -103,7 +103,9 @@ checks:
       description: The return values of the check. C(failed) and C(msg) describe an error, and C(skipped) marks a check that did not run.
       type: dict
 optional_roles:
-  description: The names of the optional roles, such as V(bgp) or V(metrics), that the C(site) playbook has applied to the host.
+  description:
+    - The names of the optional roles, such as V(bgp) or V(metrics), that the C(site) playbook has applied to the host.
+    - If the inventory sets C(ovn_origin), the name is followed by C(@) and the URL-encoded origin.
   returned: success
   type: list
   elements: str

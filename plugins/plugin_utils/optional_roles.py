@@ -4,7 +4,8 @@
 """The roles that the site playbook runs only on hosts for which the inventory enables them.
 
 Each role has the task files validate.yml, main.yml and absent.yml, and the tag ovn_ROLE. A host records the roles that were applied to
-it, so that a role is removed once the inventory no longer enables it.
+it, so that a role is removed once the inventory no longer enables it. The record names the inventory's ovn_origin, and a role that
+several inventories recorded is removed with the last record.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
+from urllib.parse import quote
 
 from ansible.errors import AnsibleFilterError
 from ansible.module_utils.parsing.convert_bool import BOOLEANS_FALSE
@@ -23,6 +25,7 @@ from .survey import HostVars
 
 # The variables that enable a role. Reading a broken template in one of them as "off" would remove the role.
 SWITCHES = ("ovn_central_backup_schedule", "ovn_interconnect_site", "ovn_ipsec", "ovn_metrics")
+DEFAULT_ORIGIN = "inventory"
 
 
 @dataclass(frozen=True)
@@ -96,33 +99,50 @@ def enabled_hosts(hostvars: HostVars, hosts: Iterable[str], tags: Collection[str
             for name, role in OPTIONAL_ROLES.items() if {f"ovn_{name}", *role.tags} & set(tags)}
 
 
+def _record_line(role: str, origin: str) -> str:
+    """Return the line that records a role on a host. IPsec is a setting of the whole site, so it belongs to no inventory."""
+    return role if origin == DEFAULT_ORIGIN or role == "ipsec" else f"{role}@{quote(str(origin))}"
+
+
+def _lines_of(role: str, record: Iterable[str]) -> set[str]:
+    """Return the lines that any inventory recorded for a role."""
+    return {line for line in record if line.partition("@")[0] == role}
+
+
 def role_runs(
-    enabled: Mapping[str, list[str]], states: Mapping[str, Mapping[str, Any]], evacuated: Collection[str], survey_is_valid: bool,
+    enabled: Mapping[str, list[str]], states: Mapping[str, Mapping[str, Any]], evacuated: Collection[str], survey_is_valid: bool, origin: str,
 ) -> list[dict[str, Any]]:
-    """Return each role that has work, with the hosts on which to C(apply), to C(record) and to C(remove) it."""
+    """Return each role that has work, with the hosts on which to C(apply), to C(record) and to C(remove) it, and to C(unrecord) its C(line)."""
     runs = []
     for name, hosts in enabled.items():
         role = OPTIONAL_ROLES[name]
         available = [host for host in states if role.while_evacuated or host not in evacuated]
         wanted = [host for host in available if host in hosts]
-        recorded = [host for host in available if name in states[host]["optional_roles"]]
+        line = _record_line(name, origin)
+        recorded = [host for host in available if line in states[host]["optional_roles"]]
         work = {
             "apply": [host for host in wanted if not (survey_is_valid and name in states[host]["converged"])],
             "record": [host for host in wanted if host not in recorded],
-            "remove": [host for host in recorded if host not in wanted],
+            "remove": [host for host in recorded if host not in wanted and _lines_of(name, states[host]["optional_roles"]) == {line}],
+            "unrecord": [host for host in recorded if host not in wanted],
         }
         if any(work.values()):
-            runs.append({"name": name, "early": role.early, **work})
+            runs.append({"name": name, "line": line, "early": role.early, **work})
     return runs
 
 
-def role_removals(hostvars: HostVars, hosts: Iterable[str], keep_central: bool) -> list[dict[str, Any]]:
-    """Return the runs that remove the recorded roles from hosts that stop being chassis, in reverse order of application."""
-    # The lxd role comes first, because it stops the playbook if LXD or Incus still has OVN networks.
-    removals: dict[str, list[str]] = {name: [] for name in ("lxd", *reversed(OPTIONAL_ROLES))}
-    for name in hosts:
-        host = Host(hostvars[name])
-        for role in host.get("__common_recorded", {}).get("optional_roles", ()):
-            if role in removals and not (keep_central and OPTIONAL_ROLES[role].central and host.is_in("ovn_central")):
-                removals[role].append(name)
-    return [{"name": role, "apply": [], "record": [], "remove": names} for role, names in removals.items() if names]
+def role_removals(hostvars: HostVars, hosts: Iterable[str], keep_central: bool, origin: str = "") -> list[dict[str, Any]]:
+    """Return the runs that remove the roles of one origin, or of all, from hosts that stop being chassis, in reverse order of application."""
+    inventory = {name: Host(hostvars[name]) for name in hosts}
+    records = {name: host.get("__common_recorded", {}).get("optional_roles", ()) for name, host in inventory.items()}
+    runs = []
+    # The lxd role comes first, whatever its origin, because it stops the playbook if LXD or Incus still has OVN networks.
+    for role in dict.fromkeys(("lxd", *reversed(OPTIONAL_ROLES))):
+        line = _record_line(role, origin) if origin and role != "lxd" else ""
+        found = {name: _lines_of(role, record) for name, record in records.items()}
+        unrecord = [name for name, lines in found.items() if (line in lines if line else lines)
+                    and not (keep_central and OPTIONAL_ROLES[role].central and inventory[name].is_in("ovn_central"))]
+        if unrecord:
+            runs.append({"name": role, "line": line, "apply": [], "record": [], "unrecord": unrecord,
+                         "remove": [name for name in unrecord if not line or found[name] == {line}]})
+    return runs

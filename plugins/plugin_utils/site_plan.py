@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics, uplinks
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told
 
-from .optional_roles import OPTIONAL_ROLES, enabled_hosts, role_runs
+from .optional_roles import DEFAULT_ORIGIN, OPTIONAL_ROLES, enabled_hosts, role_runs
 from .survey import HostVars, host_state
 
 # The tags of the site playbook that select each stage, in the order in which the stages run.
@@ -49,6 +49,7 @@ class Site:
     members: Sequence[Mapping[str, Any]]
     firewall: bool
     northbound_read: bool
+    origin: str = DEFAULT_ORIGIN
 
     @property
     def selected_tags(self) -> set[str]:
@@ -111,7 +112,7 @@ def survey_scope(hostvars: HostVars, state: Mapping[str, Any]) -> dict[str, Any]
     for role, of_role in optional.items():
         for host in of_role if OPTIONAL_ROLES[role].surveyed and not central_pending else ():
             stages[host].append(role)
-    return {"hosts": hosts, "stages": stages, "optional": optional, "northbound_read": site.northbound_read,
+    return {"hosts": hosts, "stages": stages, "optional": optional, "northbound_read": site.northbound_read, "origin": site.origin,
             "networks_selected": bool({"all", "networks"} & set(site.tags)) and bool(hosts["instance_nic"]),
             "evacuated": [host for host in site.hosts if host in site.evacuated]}
 
@@ -148,7 +149,7 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
     network_work = networks.differ or networks.required or gateways != networks.assumed_gateways
     stray_uplinks = any((its.get("__chassis_registered") or {}).get("uplinks") for host, its in variables.items()
                         if host not in networks.gateway_hosts)
-    optional = role_runs(scope["optional"], states, scope["evacuated"], survey_is_valid=not work["central"])
+    optional = role_runs(scope["optional"], states, scope["evacuated"], survey_is_valid=not work["central"], origin=scope["origin"])
     runs = {
         **{stage: bool(work[stage]) for stage in ("pki", "central", "chassis", "uplink")},
         "membership": bool(work["central"]) or not scope["northbound_read"],

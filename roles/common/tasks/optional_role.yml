@@ -6,7 +6,7 @@
 - name: Record that the host uses the role {{ __common_optional_role.name }}
   ansible.builtin.lineinfile:
     path: /etc/overlay-ovn/optional-roles
-    line: "{{ __common_optional_role.name }}"
+    line: "{{ __common_optional_role.line }}"
     create: true
     mode: "0644"
   when: inventory_hostname in __common_optional_role.record
@@ -25,6 +25,7 @@
 - name: Record that the host no longer uses the role {{ __common_optional_role.name }}
   ansible.builtin.lineinfile:
     path: /etc/overlay-ovn/optional-roles
-    line: "{{ __common_optional_role.name }}"
+    # An empty line selects the records of all inventories.
+    regexp: "^{{ __common_optional_role.line | regex_escape or __common_optional_role.name ~ '(@.*)?' }}$"
     state: absent
-  when: inventory_hostname in __common_optional_role.remove
+  when: inventory_hostname in __common_optional_role.unrecord

@@ -9,7 +9,7 @@ import pytest
 from ansible.errors import AnsibleFilterError
 from jinja2 import StrictUndefined
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import SWITCHES, enabled_hosts, role_removals
+from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import SWITCHES, enabled_hosts, role_removals, role_runs
 
 
 @pytest.mark.parametrize("variable", SWITCHES)
@@ -27,3 +27,18 @@ def test_empty_or_false_value_disables_the_role(value: object) -> None:
 def test_lxd_can_stop_a_teardown_before_other_roles_are_removed() -> None:
     hostvars = {"host1": {"__common_recorded": {"optional_roles": ["bgp", "lxd", "metrics"]}}}
     assert [run["name"] for run in role_removals(hostvars, ["host1"], False)] == ["lxd", "metrics", "bgp"]
+
+
+@pytest.mark.parametrize(("origin", "record", "expected"), [
+    ("team b", ["bgp"], []),
+    ("inventory", ["bgp@team%20b"], []),
+    ("inventory", ["bgp"], [("bgp", ["host1"])]),
+    ("team b", ["bgp@team%20b"], [("bgp@team%20b", ["host1"])]),
+    ("team b", ["bgp", "bgp@team%20b"], [("bgp@team%20b", [])]),
+])
+def test_role_of_another_inventory_is_kept(origin: str, record: list[str], expected: list[tuple[str, list[str]]]) -> None:
+    state = {"optional_roles": record}
+    hostvars = {"host1": {"__common_recorded": state}}
+    for runs in (role_runs({"bgp": []}, {"host1": state}, [], True, origin), role_removals(hostvars, ["host1"], True, origin)):
+        assert [(run["line"], run["remove"]) for run in runs] == expected
+    assert [(run["line"], run["remove"]) for run in role_removals(hostvars, ["host1"], True)] == [("", ["host1"])]

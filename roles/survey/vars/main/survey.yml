@@ -12,6 +12,7 @@ __survey_control: "{{ hostvars[__survey_planning_host].__survey_control_plane }}
 __survey_site:
   tags: "{{ __common_run_tags }}"
   hosts: "{{ ansible_play_hosts }}"
+  origin: "{{ ovn_origin | default('inventory', true) }}"
   central: >-
     {{ __common_central_hosts
        if __common_central_hosts | map('extract', hostvars) | map(attribute='ovn_manage_services', default=true) | map('bool') is any
