@@ -99,6 +99,14 @@ def enabled_hosts(hostvars: HostVars, hosts: Iterable[str], tags: Collection[str
             for name, role in OPTIONAL_ROLES.items() if {f"ovn_{name}", *role.tags} & set(tags)}
 
 
+def reject_play_switches(variables: Mapping[str, Any], in_play: Mapping[str, Any]) -> None:
+    """Fail if a play variable turns a role on or off, because roles are selected by host variables alone."""
+    for name, value in in_play.items():
+        if value is not None and Host(in_play).is_on(name) != Host(variables).is_on(name):
+            raise AnsibleFilterError(f"{name}: the value {value!r} is a play variable, such as one in the vars of import_playbook, and cannot enable "
+                                     "or disable a feature. Set it in the inventory, in group_vars or with --extra-vars. Nothing was changed.")
+
+
 def _record_line(role: str, origin: str) -> str:
     """Return the line that records a role on a host. IPsec is a setting of the whole site, so it belongs to no inventory."""
     return role if origin == DEFAULT_ORIGIN or role == "ipsec" else f"{role}@{quote(str(origin))}"

@@ -9,14 +9,14 @@ Only this run's survey can exempt a host from a stage. A host that was not surve
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics, uplinks
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told
 
-from .optional_roles import DEFAULT_ORIGIN, OPTIONAL_ROLES, enabled_hosts, role_runs
+from .optional_roles import DEFAULT_ORIGIN, OPTIONAL_ROLES, enabled_hosts, reject_play_switches, role_runs
 from .survey import HostVars, host_state
 
 # The tags of the site playbook that select each stage, in the order in which the stages run.
@@ -50,6 +50,9 @@ class Site:
     firewall: bool
     northbound_read: bool
     origin: str = DEFAULT_ORIGIN
+    # The variables that enable optional roles, as the play sees them on one host.
+    switches: Mapping[str, Any] = field(default_factory=dict)
+    switches_host: str = ""
 
     @property
     def selected_tags(self) -> set[str]:
@@ -109,6 +112,8 @@ def survey_scope(hostvars: HostVars, state: Mapping[str, Any]) -> dict[str, Any]
         for host in of_stage if worthwhile.get(stage, site.northbound_read and not central_pending) else ():
             stages[host].append(stage)
     optional = enabled_hosts(hostvars, site.hosts, site.selected_tags)
+    if site.switches_host:
+        reject_play_switches(hostvars[site.switches_host], site.switches)
     for role, of_role in optional.items():
         for host in of_role if OPTIONAL_ROLES[role].surveyed and not central_pending else ():
             stages[host].append(role)

@@ -9,7 +9,7 @@ import pytest
 from ansible.errors import AnsibleFilterError
 from jinja2 import StrictUndefined
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import SWITCHES, enabled_hosts, role_removals, role_runs
+from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import SWITCHES, enabled_hosts, reject_play_switches, role_removals, role_runs
 
 
 @pytest.mark.parametrize("variable", SWITCHES)
@@ -42,3 +42,11 @@ def test_role_of_another_inventory_is_kept(origin: str, record: list[str], expec
     for runs in (role_runs({"bgp": []}, {"host1": state}, [], True, origin), role_removals(hostvars, ["host1"], True, origin)):
         assert [(run["line"], run["remove"]) for run in runs] == expected
     assert [(run["line"], run["remove"]) for run in role_removals(hostvars, ["host1"], True)] == [("", ["host1"])]
+
+
+@pytest.mark.parametrize("variable", SWITCHES)
+def test_switch_in_play_variables_is_rejected(variable: str) -> None:
+    reject_play_switches({variable: "yes"}, {variable: True})
+    reject_play_switches({}, {variable: False})
+    with pytest.raises(AnsibleFilterError, match=f"{variable}: .*True"):
+        reject_play_switches({}, {variable: True})

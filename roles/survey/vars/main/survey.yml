@@ -20,6 +20,12 @@ __survey_site:
   chassis: "{{ __common_chassis_hosts }}"
   evacuated: "{{ __common_evacuated_hosts }}"
   northbound_read: "{{ __common_remembered.membership is defined and __network_validated.network_nics is defined }}"
+  switches_host: "{{ inventory_hostname }}"
+  switches:
+    ovn_central_backup_schedule: "{{ ovn_central_backup_schedule | default(none) }}"
+    ovn_interconnect_site: "{{ ovn_interconnect_site | default(none) }}"
+    ovn_ipsec: "{{ ovn_ipsec | default(none) }}"
+    ovn_metrics: "{{ ovn_metrics | default(none) }}"
 
 # The stages that are surveyed on this host.
 __survey_stages: "{{ __survey_scope.stages[inventory_hostname] if ovn_state | default('present') == 'present' else [] }}"
