@@ -30,3 +30,17 @@
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: remove
+
+    - name: Remove the backup timer from the removed hosts
+      ansible.builtin.include_role:
+        name: overlay.ovn.common
+        tasks_from: optional_role
+      when: inventory_hostname in __central_removal.answering
+      vars:
+        __common_optional_role:
+          name: backup_schedule
+          line: ""
+          apply: []
+          record: []
+          remove: "{{ __central_removal.answering }}"
+          unrecord: "{{ __central_removal.answering }}"

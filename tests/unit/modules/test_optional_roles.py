@@ -5,11 +5,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from pathlib import Path
+
 import pytest
+import yaml
 from ansible.errors import AnsibleFilterError
 from jinja2 import StrictUndefined
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import SWITCHES, enabled_hosts, reject_play_switches, role_removals, role_runs
+
+from ...support.cloud import PLACE, Cloud
 
 
 @pytest.mark.parametrize("variable", SWITCHES)
@@ -50,3 +56,17 @@ def test_switch_in_play_variables_is_rejected(variable: str) -> None:
     reject_play_switches({}, {variable: False})
     with pytest.raises(AnsibleFilterError, match=f"{variable}: .*True"):
         reject_play_switches({}, {variable: True})
+
+
+@pytest.fixture(scope="module")
+def cloud(tmp_path_factory: pytest.TempPathFactory, schema_root: Path) -> Iterator[Cloud]:
+    created = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=0, networks=1)
+    yield created
+    created.stop()
+
+
+@pytest.mark.once
+def test_central_remove_deletes_the_timer_of_removed_hosts_only(cloud: Cloud) -> None:
+    play = yaml.safe_load((PLACE / "playbooks/central_remove.yml").read_text())[-1]
+    run = cloud.play([{**play, "hosts": "all", "tasks": play["tasks"][1:], "vars": {"__central_removal": {"answering": ["h1"]}}}])
+    assert (run.status, run.on("backup_timer"), run.on("lineinfile")) == (0, ["h1"], ["h1"]), run.text
