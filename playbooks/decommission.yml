@@ -35,6 +35,26 @@
   gather_facts: true
   gather_subset: ["!all", min, network]
 
+- name: Verify that LXD and Incus no longer need the hosts
+  hosts: ovn_chosen
+  gather_facts: false
+  tasks:
+    - name: Read which optional features are configured on the host
+      overlay.ovn.survey:
+        checks: []
+      register: __common_recorded
+      ignore_unreachable: true
+
+    - name: Verify that LXD or Incus can be disconnected from OVN
+      overlay.ovn.lxd_connection:
+        force: "{{ ovn_lxd_force | default(false) }}"
+        state: absent
+      check_mode: true
+      diff: false
+      changed_when: false
+      any_errors_fatal: true
+      when: __common_recorded.optional_roles | default([]) | select('match', 'lxd(@|$)') | length > 0
+
 - name: Move the gateways off the hosts that are being decommissioned
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false

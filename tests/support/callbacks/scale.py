@@ -102,7 +102,10 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
             database["remotes"] = []
             database["connections"] = [{**LISTENERS[database["name"]], "inactivity_probe": 60000, "owner": "overlay.ovn.central"}]
     if name.endswith(".survey"):
-        return survey(given["checks"], task_vars["inventory_hostname"] in task_vars.get("scale_converged", []))
+        return {**survey(given["checks"], task_vars["inventory_hostname"] in task_vars.get("scale_converged", [])),
+                "optional_roles": task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], [])}
+    if name == (task_vars or {}).get("scale_failing"):
+        return {"failed": True, "msg": "Simulated failure."}
     return answer(name, given)
 
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -70,3 +71,11 @@ def test_central_remove_deletes_the_timer_of_removed_hosts_only(cloud: Cloud) ->
     play = yaml.safe_load((PLACE / "playbooks/central_remove.yml").read_text())[-1]
     run = cloud.play([{**play, "hosts": "all", "tasks": play["tasks"][1:], "vars": {"__central_removal": {"answering": ["h1"]}}}])
     assert (run.status, run.on("backup_timer"), run.on("lineinfile")) == (0, ["h1"], ["h1"]), run.text
+
+
+@pytest.mark.once
+def test_lxd_stops_decommission_before_gateways_move(cloud: Cloud) -> None:
+    variables = {"ovn_hosts": "h0,h1", "scale_optional_roles": {"h1": ["lxd@other"]}, "scale_failing": "overlay.ovn.lxd_connection"}
+    run = cloud.play("decommission.yml", "-e", json.dumps(variables))
+    assert run.status != 0 and run.on("lxd_connection") == ["h1"], run.text
+    assert not [task for task in run.tasks if task["task"].startswith("overlay.ovn.network")], run.text
