@@ -49,6 +49,7 @@ ANSWERS = {
     "pki_info": {"authorities": {name: {"certificate": pem, "written": 0, "given": False} for name, pem in AUTHORITIES.items()},
                  "trusted": {name: [pem] for name, pem in AUTHORITIES.items()}, "retired": [], "findings": []},
     "pki_certificate": {"request": None, "differs": False, "usable": True, "reason": "", "common_name": ""},
+    "interconnect_database_info": {"databases": [], "installed": True, "ca_cert": AUTHORITIES["central"]},
     "health_info": {"errors": {}},
     "chassis_info": {"ports": [], "tunnels": [], "bridge_mappings": []},
     "chassis": {"diff": [], "replaced": [], "stale": [], "registered": True},

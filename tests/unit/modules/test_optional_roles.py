@@ -79,3 +79,12 @@ def test_lxd_stops_decommission_before_gateways_move(cloud: Cloud) -> None:
     run = cloud.play("decommission.yml", "-e", json.dumps(variables))
     assert run.status != 0 and run.on("lxd_connection") == ["h1"], run.text
     assert not [task for task in run.tasks if task["task"].startswith("overlay.ovn.network")], run.text
+
+
+@pytest.mark.once
+def test_failed_backup_prevents_conversion_of_interconnection_databases(cloud: Cloud) -> None:
+    variables = {"ovn_interconnect_group": "ovn_central", "scale_failing": "overlay.ovn.database_backup"}
+    task = {"ansible.builtin.include_role": {"name": "overlay.ovn.interconnect", "tasks_from": "upgrade"}}
+    run = cloud.play([{"hosts": "central", "gather_facts": False, "vars": variables, "tasks": [task]}])
+    assert (run.on("database_backup"), run.on("interconnect_database")) == (["central"], []), run.text
+    assert run.status != 0 and run.modules[-1]["args"]["interconnect"]
