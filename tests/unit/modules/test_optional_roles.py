@@ -14,7 +14,13 @@ import yaml
 from ansible.errors import AnsibleFilterError
 from jinja2 import StrictUndefined
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import SWITCHES, enabled_hosts, reject_play_switches, role_removals, role_runs
+from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import (
+    SWITCHES,
+    enabled_hosts,
+    reject_play_switches,
+    role_removals,
+    role_runs,
+)
 
 from ...support.cloud import PLACE, Cloud
 
