@@ -23,10 +23,10 @@ from ...support.steps import four_steps
 from .conftest import Site, column, eventually
 
 
-def rejected(site: Site, module: str, /, **options: Any) -> set[str]:
+def rejected(local: Site, module: str, /, **options: Any) -> set[str]:
     """Return the option paths of the validation errors."""
     with pytest.raises(InvalidInput) as caught:
-        site.run(module, **options)
+        local.run(module, **options)
     return {fault.path for fault in caught.value.faults}
 
 
