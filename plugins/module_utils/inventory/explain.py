@@ -144,7 +144,7 @@ def _changes(hostvars: Mapping[str, Mapping], central: Iterable[str]) -> Iterato
         kept = json.loads(base64.b64decode(files[name]))
         entries = [_called(kind, entry) for kind, some in kept["document"].items() if isinstance(some, list) for entry in some]
         more = f" and {len(entries) - MOST_ENTRIES} more" if entries[MOST_ENTRIES:] else ""
-        yield f"{name} {kept['comment'] or 'by an unknown user'}: {', '.join(entries[:MOST_ENTRIES])}{more}"
+        yield f"{name} {kept['comment'] or 'by an unknown user'}: {', '.join(entries[:MOST_ENTRIES]) or 'database rows only'}{more}"
 
 
 def _called(kind: str, entry: dict) -> str:
