@@ -34,7 +34,8 @@ def make_settings(name: str, acls=(), **defaults):
     """C(defaults) are (action, logged) by direction."""
     chosen = {**dict.fromkeys(("ingress", "egress"), ("reject", False)), **defaults}
     found = {direction: SimpleNamespace(action=action, logged=logged) for direction, (action, logged) in chosen.items()}
-    return SimpleNamespace(name=name, names=Names(f"overlay-{name}"), uplink=None, sides={}, options={}, acls=tuple(acls), defaults=found)
+    return SimpleNamespace(name=name, names=Names(f"overlay-{name}"), uplink=None, sides={}, options={}, acls=tuple(acls), defaults=found,
+                           log_rate=None)
 
 
 def make_nic(instance: str, acls=(), network: str = "net1", **options):
