@@ -55,6 +55,7 @@ def test_settings_are_those_of_the_module():
     arguments = yaml.safe_load((ROLE / "vars" / "main.yml").read_text())["__chassis_arguments"]
     given = {*passed("chassis"), *re.findall(r"'(\w+)':", arguments)}
     assert OWN - {"hostname"} <= given
+    given.remove("is_interconn")  # The role overrides this setting only on the gateways of ovn_interconnect_site.
     assert not settings.keys() & given, "who uses the role could not set these"
 
 
