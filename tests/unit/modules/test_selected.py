@@ -62,7 +62,7 @@ def test_a_host_that_nobody_knows(cloud, playbook):
 def test_tags_that_are_skipped(cloud):
     """The play that finds evacuated hosts would be skipped with any of the parts that it is for."""
     told = refused(cloud, PARTIAL, "--skip-tags", "notest,networks,nics")
-    assert "--tags central,chassis,uplinks. Nothing was changed." in told
+    assert "--tags central,chassis,uplinks,ovn_" in told and "Nothing was changed." in told
 
 
 @pytest.mark.parametrize("playbook", [each for each in PLAYBOOKS if each != PARTIAL])
