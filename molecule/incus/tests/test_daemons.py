@@ -38,7 +38,7 @@ class Daemon:
 
     @property
     def inventory(self) -> tuple[str, ...]:
-        return "--inventory", str(self.imported / "inventory.yml"), "--extra-vars", f"ovn_origin={self.product}"
+        return "--inventory", str(self.imported / "inventory.yml")
 
     def run(self, arguments: str) -> str:
         return host(self.host).check_output(f"timeout 120 {self.cli} {arguments} < /dev/null")
@@ -61,7 +61,9 @@ class Daemon:
         assert client.output(f"{curl} {address}:80").strip() == web.name
         assert blue.output(f"{curl} {address}:81").strip() == web.name
         assert client.run(f"{curl} {address}:81").rc != 0
-        assert client.output(f"dig +short +noedns @198.18.{self.number}.1 {web.name}.{self.product}").strip() == address
+        dig = f"dig +short +noedns @198.18.{self.number}.1 {web.name}.{self.product}"
+        assert comes_true(lambda: client.run(dig).stdout.strip() == address), host("host1").check_output(
+            "ovn-nbctl list DNS; ovn-nbctl --columns=name,dns_records list Logical_Switch")
         for last in (210, 211) if self.product == "incus" else (210,):
             assert host(self.upstream).check_output(f"{curl} 198.18.{self.number}.{last}:8080") == web.name
 
