@@ -120,7 +120,8 @@ def test_daemons_work_after_a_ca_rotation() -> None:
         play("rotate", ovn_rotate="authorities")
     for daemon, authority, loss in zip(DAEMONS, before, losses):
         assert authority not in host(daemon.host).check_output("cat /etc/ovn/ovn-central.crt")
-        daemon.run(f"restart --force {daemon.cli[0]}web")
+        # Incus 6.0.4 loses the DNS name of a restarted instance (https://github.com/lxc/incus/pull/2511), so the server keeps running.
+        daemon.run(f"restart --force {daemon.cli[0]}client")
         daemon.check_traffic()
         loss.require_below(3)
 
