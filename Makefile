@@ -29,7 +29,7 @@ demo: ## build an OVN cluster on three containers and pass packets
 demo-down: ## delete the demo's containers, networks and images
 	@$(T)/demo down
 
-test: ## run linters, unit tests and the short molecule scenarios (about 40 minutes)
+test: ## run linters, unit tests and the short molecule scenarios (about an hour)
 	@$(T)/run-tests
 
 test-long: setup ## run the long scenarios and the extended property tests (several hours)
