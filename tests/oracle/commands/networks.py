@@ -50,7 +50,7 @@ class Networks(Document):
         self.numbers[new] = self.numbers.pop(old)
         self.wishes = {tuple(new if name == old else name for name in wish) for wish in self.wishes}
         for (kind, identity), entry in list(self.entries.items()):
-            places = [place for place in PLACES.get(kind, ()) if entry.get(place) == old]
+            places = [place for place in {"networks": ("name",), **PLACES}.get(kind, ()) if entry.get(place) == old]
             if places:
                 del self.entries[kind, identity]
                 self.put(kind, **{**entry, **dict.fromkeys(places, new), **({OPTION: old} if kind == "networks" else {})})
