@@ -22,7 +22,8 @@ STEPS = re.split(r"^\d\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), 
 LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2}]}"
 # What is said to commands that the tutorial's site has nothing for.
 REFUSED = {
-    "import_lxd": "ovn_lxd",
+    "import_lxd": "ovn_lxd", "upgrade -e ovn_upgrade_tasks=os-upgrade.yml": "os-upgrade.yml does not exist",
+    **dict.fromkeys(("upgrade -e ovn_upgrade_rollback=true --check", "upgrade -e ovn_upgrade_rollback=true"), "roll back"),
     "central_recover": "there is nothing to recover", "central_remove -e ovn_hosts=host3": "host3 is neither",
     "central_restore -e ovn_restore_backup=last": "-e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "no change is selected",
     "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is not a known", "instances -e ovn_only=web": "ovn_instances: web",
@@ -33,7 +34,7 @@ ON_BARE_HOSTS = {
                     "cannot reach the OVN_"),
     "backup": "OVN_Northbound server is not running", "central_recover": "nothing to recover", "central_remove": "host2 is neither",
     "central_restore": "ovn_restore_backup:", "dns": "ovn_dns", "evacuate": "Install python3-ovsdbapp", "rotate": "Run the playbook site first",
-    "undo": "the undo history in", "import_lxd": "ovn_lxd",
+    "undo": "the undo history in", "import_lxd": "ovn_lxd", "acl_log": "ovn_acl_log_path", "upgrade": "ovn-nbctl is not installed",
 }
 LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="some twenty runs: make test-long")
 PLAY = "$ ansible-playbook -i inventory.yml overlay.ovn."
