@@ -9,6 +9,7 @@ import calendar
 import shutil
 import subprocess
 import sys
+import time
 from pathlib import Path
 from typing import Any
 
@@ -51,7 +52,10 @@ def test_metrics_follow_the_daemons(site: Deployment, schema_root: Path) -> None
 
     site.nbctl("--wait=hv sync")
     states = ['ovn_db_up{db_name="OVN_Northbound"}', "ovn_northd_status", "ovn_controller_southbound_database_connected"]
-    values = both()
+    # A daemon publishes its coverage counters at most once a second, so they are 0 just after it starts.
+    deadline = time.monotonic() + 40
+    while not (values := both()).get("ovn_northd_stream_open") and time.monotonic() < deadline:
+        time.sleep(0.5)
     assert not failed_collectors(values)
     for series in (*states, "ovn_db_nb_cfg", 'ovn_db_chassis_nb_cfg{chassis="hv1"}', "ovn_controller_integration_bridge_geneve_ports",
                    'ovn_controller_encap_ip{ipaddress="198.18.0.1"}'):

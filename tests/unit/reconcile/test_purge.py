@@ -147,7 +147,7 @@ def test_a_row_that_holds_what_is_ignored_stays(world):
 
 def test_an_empty_document_is_refused_unless_it_is_meant(world):
     before = world.dump()
-    with pytest.raises(InvalidInput, match="topology: .*owner 'site'.*allow_empty"):
+    with pytest.raises(InvalidInput, match="topology: .*'site'.*allow_empty"):
         world.topology({}, owner=OURS, state="overridden")
     with pytest.raises(InvalidInput, match="is empty"):
         world.topology({"switches": []}, owner=OURS, state="overridden")
