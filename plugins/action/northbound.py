@@ -71,7 +71,7 @@ class ActionModule(normal.ActionModule):
             except MissingLibrary:  # nothing is written yet, and the module's Python may have the library
                 obstacle = f"ovs or ovsdbapp is not installed for the controller's Python ({sys.executable})"
         if self._connection.transport == "local" and obstacle:
-            self._display.v(f"{self._task.action} runs as a module, which takes longer: {obstacle}.")
+            self._display.v(f"{self._task.action} runs as a module in a separate process, which takes longer, because {obstacle}.")
         # Packing a module parses 300 files, and garbage collection would take almost half of that time.
         return (uncollected(super().run) if HAS_ALL else super().run)(tmp, task_vars)
 

@@ -46,7 +46,7 @@ def _entry(each: dict) -> str:
     if not each["before"] and each["after"].keys() & KNOWN_BY:
         return f"{name} is in the inventory but not in the database."
     if not each["after"] and each["before"].keys() & KNOWN_BY:
-        return f"{name} is in the database but not in the inventory. To delete it, list it with state: absent, or see ovn_prune."
+        return f"{name} is in the database but not in the inventory. To delete it, list it with state: absent, or use ovn_prune."
     known = {option: value for option, value in each["before"].items() if option not in OF_HOSTS or each["after"].get(option)}
     values = _values({**each, "before": known}, "{name} is {before} in the database, {after} in the inventory")
     return values and f"{name}: {values}."
@@ -58,7 +58,7 @@ def _row(each: dict) -> str:
     if not each["before"]:
         return f"{name} is missing from the database."
     if not each["after"]:
-        return f"{name} is not part of any configured resource."
+        return f"{name} is in the database but is not part of any configured resource."
     return f"{name} was changed: {_values(each, '{name}: expected {after}, found {before}')}."
 
 

@@ -22,9 +22,8 @@ from .normalize import normalize
 from .report import limit, report
 from .sendable import refuse_unsendable
 
-# Those of galaxy.yml.
+# The version in galaxy.yml.
 VERSION = "0.1.0"
-ISSUES = "https://github.com/overlay-ovn/overlay.ovn/issues"
 # An environment variable with which an exception that was not foreseen goes on as it is: for tests.
 RAISE = "OVN_TEST_RAISE"
 BECOME = "This task requires root privileges: use --become (-b), become: true or ansible_become: true."
@@ -101,8 +100,9 @@ def _report(exc: Exception) -> str:
     where = f" in {frames[-1].filename.rpartition(OURS)[2]}:{frames[-1].lineno} ({frames[-1].name})" if frames else ""
     what = " ".join(f"{type(exc).__name__}: {exc}".split())
     return (
-        f"Internal error in overlay.ovn: {what[:EXCERPT]}{where}. This is a bug in the collection. Please report it at "
-        f"{ISSUES} with this message and the task: overlay.ovn {VERSION}, ansible-core {CORE_VERSION}, Python {platform.python_version()}. "
+        f"Internal error in overlay.ovn: {what[:EXCERPT]}{where}. This is a bug in the collection. Please report it to the "
+        "collection's maintainers, and include this message and the failing task. "
+        f"Versions: overlay.ovn {VERSION}, ansible-core {CORE_VERSION}, Python {platform.python_version()}. "
         "The task may have made partial changes. Run it in check mode to see what remains."
     )
 

@@ -34,10 +34,10 @@ MOST_HOSTS = 20
 MOST_ORPHANS = 20
 # Why a resource that is not in the inventory was kept, by its status.
 KEPT = {
-    "reported": "To delete them, run with -e ovn_prune=true.",
+    "reported": "To delete these resources, run the playbook with -e ovn_prune=true.",
     "unknown_origin": (
-        "These resources are never pruned, because it is not recorded whether this inventory created them. "
-        "List them with state: absent to delete them, or in ovn_prune_ignore to hide them."
+        "These resources are never pruned, because there is no record of which inventory created them. "
+        "To delete them, list them with state: absent. To hide them from this report, list them in ovn_prune_ignore."
     ),
     "in_use": "These resources were not pruned, because other resources depend on them.",
     "type_excluded": (

@@ -12,7 +12,7 @@ from ..module_utils.errors import first_few
 
 PLAIN_TCP = (
     "The OVN databases use plain TCP, so anyone who can reach ports 6641 and 6642 controls the networks. To switch to TLS, set "
-    "ovn_tls: true and run the playbook overlay.ovn.site for all hosts. To keep TCP and silence this warning, set ovn_tls: false."
+    "ovn_tls: true and run the overlay.ovn.site playbook for all hosts. To keep TCP and silence this warning, set ovn_tls: false."
 )
 
 

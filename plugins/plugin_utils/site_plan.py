@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics, uplinks
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told
 
-from .optional_roles import DEFAULT_ORIGIN, OPTIONAL_ROLES, enabled_hosts, reject_play_switches, role_runs
+from .optional_roles import DEFAULT_ORIGIN, OPTIONAL_ROLES, enabled_hosts, reject_play_switches, role_runs, validation_runs
 from .survey import HostVars, host_state
 
 # The tags of the site playbook that select each stage, in the order in which the stages run.
@@ -118,6 +118,7 @@ def survey_scope(hostvars: HostVars, state: Mapping[str, Any]) -> dict[str, Any]
         for host in of_role if OPTIONAL_ROLES[role].surveyed and not central_pending else ():
             stages[host].append(role)
     return {"hosts": hosts, "stages": stages, "optional": optional, "northbound_read": site.northbound_read, "origin": site.origin,
+            "validate_only": validation_runs(hostvars, site.hosts, site.selected_tags),
             "networks_selected": bool({"all", "networks"} & set(site.tags)) and bool(hosts["instance_nic"]),
             "evacuated": [host for host in site.hosts if host in site.evacuated]}
 
@@ -163,7 +164,7 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
         "instance_nic": nic_work or network_work and not scope["networks_selected"],
         "removal": host_work or networks.removals or networks.prunes or stray_uplinks,
         "expectations": networks.expectations,
-        "optional": bool(optional),
+        "optional": bool(optional or scope["validate_only"]),
         "early_optional": any(run["early"] for run in optional),
         "late_optional": not all(run["early"] for run in optional),
     }
@@ -171,6 +172,7 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
         "all": list(variables),
         "hosts": work,
         "optional": optional,
+        "validated": [*scope["validate_only"], *optional],
         "idle": {play: not needed for play, needed in runs.items()},
         "networks_unchanged": scope["networks_selected"] and not runs["network"],
         "lines": [*map(EVACUATED.format, scope["evacuated"]),
@@ -180,6 +182,6 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
 
 def _lines(work: Mapping[str, list[str]], states: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
     yield from [f"{host}: {state['reason']}." for host, state in states.items() if state["reason"]][:MOST_REASONS]
-    yield from (f"The {stage} role must check or update {first_few(hosts)}." for stage, hosts in work.items() if hosts)
+    yield from (f"The {stage} role must check or update these hosts: {first_few(hosts)}." for stage, hosts in work.items() if hosts)
     if not any(work.values()):
         yield "The configuration of all checked hosts matches the inventory."

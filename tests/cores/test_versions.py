@@ -61,7 +61,7 @@ def test_tasks_run_as_modules_with_the_pythons_that_hosts_have(northbound, tmp_p
 def test_a_task_that_has_to_be_a_module_says_why(northbound, tmp_path):
     said = ansible(tmp_path, "ansible", "localhost", "-v", "-B", "60", "-P", "1", "-m", "overlay.ovn.logical_switch", "-a",
                    f"name=sw0 nb_connection={northbound.endpoint}")
-    assert "overlay.ovn.logical_switch runs as a module, which takes longer: the task uses async." in said
+    assert "overlay.ovn.logical_switch runs as a module" in said and "the task uses async." in said
 
 
 def test_the_documentation_is_read(tmp_path):

@@ -33,7 +33,7 @@ ON_BARE_HOSTS = {
     **dict.fromkeys(("decommission", "drift", "explain", "graph", "instances", "restore", "return_to_service", "status"),
                     "cannot reach the OVN_"),
     "backup": "OVN_Northbound server is not running", "central_recover": "nothing to recover", "central_remove": "host2 is neither",
-    "central_restore": "ovn_restore_backup:", "dns": "ovn_dns", "evacuate": "Install python3-ovsdbapp", "rotate": "Run the playbook site first",
+    "central_restore": "ovn_restore_backup:", "dns": "ovn_dns", "evacuate": "Install python3-ovsdbapp", "rotate": "Run the site playbook first",
     "undo": "the undo history in", "import_lxd": "ovn_lxd", "acl_log": "ovn_acl_log_path", "upgrade": "ovn-nbctl is not installed",
 }
 LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="some twenty runs: make test-long")

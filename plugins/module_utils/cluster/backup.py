@@ -197,7 +197,7 @@ def _require_schema(place: Places, source: Path, convert: bool) -> None:
         raise Refused(f"The schema file {place.schema} does not exist. Install the package ovn-central.")
     if has != installed and not convert:
         raise Refused(
-            f"{source} has the schema {has}, but the packages on this host have {installed}. "
+            f"The backup {source} has the schema {has}, but the packages on this host have {installed}. "
             "To convert the backup to the installed schema, set convert: true (for the playbook, -e ovn_restore_convert=true). "
             "Conversion drops any table or column that is not in the installed schema."
         )

@@ -126,7 +126,7 @@ def _of_tls(site: Site) -> Iterator[str]:
         )
     elif new and left_out and scheme(site.addresses[new[0]]) == "ssl":
         yield (
-            f"{_and(new)} cannot join: the firewalls of {_and(left_out)} must be updated, but this run excludes those hosts. "
+            f"{_and(new)} cannot join the cluster: the firewalls of {_and(left_out)} must be updated, but this run excludes those hosts. "
             "Run the playbook without --limit."
         )
 

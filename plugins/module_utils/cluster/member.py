@@ -68,7 +68,7 @@ def _present(place: Places, params: dict, check_mode: bool) -> dict:
         with draft(place) as new:
             (_join if remotes else _found)(place, new, params)
             exchange(place, new, backup)
-    return result(f"{place.database} {'joins the' if remotes else 'bootstraps a'} cluster as {params['address']}.", backup)
+    return result(f"{place.database} {'joins the' if remotes else 'bootstraps a'} cluster with the RAFT address {params['address']}.", backup)
 
 
 def _join(place: Places, new: Path, params: dict) -> None:

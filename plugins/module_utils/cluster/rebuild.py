@@ -76,8 +76,8 @@ def _of_logs(site: Site) -> Iterator[str]:
         yield "no host has a readable database file of the cluster. Restore a backup with the overlay.ovn.central_restore playbook."
     if len({site.members[host]["cluster_id"] for host in _ends(site)}) + len(site.filled) > 1:
         yield (
-            f"{', '.join([*_ends(site), *site.filled])} do not all belong to the same cluster. Decide which hosts have the correct data. "
-            "On the others, stop ovn-central and move the database file away."
+            f"the databases on {', '.join([*_ends(site), *site.filled])} do not all belong to the same cluster. "
+            "Decide which hosts have the correct data. On the other hosts, stop ovn-central and move the database file away."
         )
 
 

@@ -96,8 +96,8 @@ def _of_port(port: dict, host: str, said: Mapping) -> str:
     if link["error"]:
         return f"{host} cannot use interface {link['interface']}: {link['error']}. {remedy}"
     if link["link_state"] != "up":
-        return f"Interface {link['interface']} on {host} is down. Bring it up, along with its peer in the instance."
-    return "" if link["installed"] else f"{host} has no flows for interface {link['interface']}. Check ovn-controller and its log there."
+        return f"Interface {link['interface']} on {host} is down. Bring up this interface and its peer in the instance."
+    return "" if link["installed"] else f"{host} has no flows for interface {link['interface']}. Check ovn-controller and its log on that host."
 
 
 def _of_tunnel(host: str, other: str, tunnel: dict | None) -> str:

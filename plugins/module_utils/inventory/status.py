@@ -150,8 +150,8 @@ def _table(title: str, head: tuple, body: Iterable[tuple]) -> list[str]:
 
 
 def unknown_chassis(info: dict, chassis: list[str]) -> Iterator[str]:
-    yield from (f"{each['name']} is not in this inventory. If the host is permanently gone, remove it with decommission.yml "
-                f"-e ovn_hosts={each['name']}." for each in info["chassis"] if each["name"] not in chassis)
+    yield from (f"{each['name']} is not in this inventory. If the host is permanently gone, run overlay.ovn.decommission "
+                f"with -e ovn_hosts={each['name']}." for each in info["chassis"] if each["name"] not in chassis)
 
 
 def missing_chassis(info: dict, chassis: Iterable[str]) -> Iterator[str]:
@@ -164,7 +164,7 @@ def _wrong(info: dict) -> Iterator[Finding]:
     yield from (Finding("configuration-invalid", text) for text in info["findings"])
     if info["drift"]:
         rows = ", ".join(each["after_header"] for each in info["drift"][:5])
-        yield Finding("configuration-drift", f"{len(info['drift'])} row(s) differ from the stored configuration ({rows}).")
+        yield Finding("configuration-drift", f"{len(info['drift'])} database row(s) differ from the stored configuration ({rows}).")
     for network in info["networks"]:
         if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:
             yield Finding("gateway-missing", f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.")

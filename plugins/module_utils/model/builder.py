@@ -228,7 +228,7 @@ class WantBuilder:
             columns.pop(column, None)
         elif str(given) != str(wanted):
             self._fault(path_to(path, column), (
-                f"{given} differs from {source} ({wanted}), and OVN overwrites this option with that value. Set only one of the two."
+                f"{given} differs from {source} ({wanted}). OVN overwrites this option with the value of {source}. Set only one of the two options."
             ))
 
     def _wanted(self, option: Option, value, path: str):

@@ -245,7 +245,7 @@ def overlap(port: dict, other: dict) -> tuple[str, str] | None:
     for mine in _networks(port):
         for theirs in _networks(other):
             if mine.version == theirs.version and mine.overlaps(theirs) and not mine.is_link_local:
-                return "networks", f"{mine} overlaps {theirs} of port {other['name']} on the same router. Choose another subnet."
+                return "networks", f"{mine} overlaps the subnet {theirs} of port {other['name']} on the same router. Choose another subnet."
     return None
 
 

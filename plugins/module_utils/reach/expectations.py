@@ -147,7 +147,7 @@ def finding(expectation: Expectation, verdicts: dict[Pair, Verdict]) -> Finding:
         return Finding(expectation, broken, kept)
     example = in_words(replace(uncovered, via=(uncovered.pair.via.label,)), with_service=True)
     return Finding(expectation, broken, kept, f"The expectation '{expectation.text}' checks only ping, but {example}. "
-                                              "Set port to check that connection, or set protocol: icmp to silence this warning.")
+                   "Set the port option to check that connection, or set protocol: icmp to silence this warning.")
 
 
 def _exposed(indirect: Iterable[Pair], verdicts: dict[Pair, Verdict]) -> dict[Pair, Verdict]:

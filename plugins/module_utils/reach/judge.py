@@ -136,7 +136,7 @@ class Judge:
             gateway = self.placement.host(door)
             if gateway is None or any(self.placement.place(stop) != gateway.name for stop in stops):
                 return Obstacle(f"router {door.router.name} translates this address only on its gateway chassis, which the packet does not cross",
-                                "Connect to the target NIC directly, or use a listen address on the uplink.")
+                                "Connect to the target NIC directly, or use a forward or load balancer that listens on an uplink address.")
         return None
 
     def _with_reply(self, verdict: Verdict, tracer: Tracer) -> Verdict:
@@ -208,7 +208,7 @@ class Judge:
 def _other_port(pair: Pair, trace: Trace) -> Obstacle | None:
     """Detect an indirect path that ends on another port, as when a port mapping overrides the default target of a forward."""
     if pair.via and trace.targets and not {address_and_port(each)[1] for each in trace.targets} & {None, pair.service.port}:
-        return Obstacle("the packet is forwarded to another port", "Check the port mappings of the listen address.")
+        return Obstacle("the packet is forwarded to another port", "Check the port mappings of the forward or load balancer.")
     return None
 
 

@@ -53,7 +53,7 @@ class Placement:
         for one, other in zip(hosts, hosts[1:]):
             if one.zones != other.zones and not one.zones & other.zones:
                 yield Obstacle(f"there is no tunnel between {one.name} and {other.name}: they have no transport zone in common",
-                               "Add a common zone to transport_zones of both chassis.")
+                               "Add the same zone to the transport_zones setting of both chassis.")
 
     def _of_port(self, port: Port) -> Iterator[Obstacle]:
         """Yield an obstacle if the port is down. ovn-controller marks a port up once its flows are installed."""
@@ -66,7 +66,7 @@ class Placement:
             yield Obstacle(f"no chassis is the gateway of router {door.router.name}",
                            "Run the site playbook to assign gateway chassis and start ovn-controller on them.")
         elif host and uplink not in host.uplinks:
-            yield Obstacle(f"the gateway {host.name} has no bridge mapping for uplink {uplink}", "Run the site playbook for that host.")
+            yield Obstacle(f"the gateway {host.name} has no bridge mapping for uplink {uplink}", "Run the site playbook for the gateway host.")
 
 
 def placement(tables: Mapping[str, list[dict]]) -> Placement:

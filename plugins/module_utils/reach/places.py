@@ -97,7 +97,7 @@ class Places:
             )
         if len({tuple(ports) for ports in meant.values()}) > 1:
             choice = " or ".join(repr(f"{kind} {word}") for kind in meant)
-            raise ValueError(f"{word!r} is ambiguous. Write {choice}.")
+            raise ValueError(f"{word!r} is ambiguous. Add the resource type before the name: {choice}.")
         return next(iter(meant.values()))
 
     def _nearest(self, word: str) -> str:

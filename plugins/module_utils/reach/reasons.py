@@ -18,15 +18,16 @@ from .wiring import LOCALNET, REMOTE, Wiring
 # ovn-northd adds this offset to an ACL's priority in logical flows (OVN_ACL_PRI_OFFSET).
 OFFSET = 1000
 REFUSED = {"drop": "drops", "reject": "rejects"}
-NOBODY = ("no port in the network has the destination address", "Check that a NIC has this address.")
+NOBODY = ("no port in the network has the destination address", "Check that the destination address is assigned to a NIC.")
 # The drop reason and remedy for each pipeline stage, by stage name suffix (ovn-northd(8), Logical Flow Table Structure).
 STAGES = {
-    ("port_sec",): ("port security does not allow the source or destination address", "Configure the NIC with the address that it uses."),
+    ("port_sec",): ("port security does not allow the source or destination address", "Set the address that the instance uses in the NIC's options."),
     ("ip_routing", "ip_routing_ecmp"): ("the router has no route to the destination", "Add an uplink, a peering or a route to the network."),
     ("policy", "policy_ecmp"): ("a router policy drops the packet", "List the policies with ovn-nbctl lr-policy-list ROUTER."),
-    ("arp_resolve",): ("the router cannot resolve the destination MAC address", "Check that a NIC has this address."),
+    ("arp_resolve",): ("the router cannot resolve the destination MAC address", "Check that the destination IP address is assigned to a NIC."),
     ("l2_lkup", "l2_unknown"): NOBODY,
-    ("admission", "ip_input"): ("the router does not accept the packet", "Check that a forward or a load balancer has this address and port."),
+    ("admission", "ip_input"): ("the router does not accept the packet",
+                                "Check that a forward or a load balancer listens on the destination address and port."),
 }
 NO_WAY = "Peer the networks, or expose the target with a forward or a load balancer."
 UNFORESEEN = "Run the drift playbook to check for manual changes to the database."
@@ -95,5 +96,5 @@ class Reasons:
                             f"Add an {direction} allow rule to an ACL of {owner}.")
         if marks.get(ACL_MARK) in self.wiring.acls:
             return Obstacle(f"ACL {self.wiring.acls[marks[ACL_MARK]]} {does} the packet: {row['match']}",
-                            "Narrow that rule, because it takes precedence over the allow rules.")
-        return Obstacle(f"an ACL {does} the packet: {row['name'] or row['match']}", "Change that ACL row, or add an allow rule with a higher priority.")
+                            "Make the blocking ACL rule more specific, because it takes precedence over the allow rules.")
+        return Obstacle(f"an ACL {does} the packet: {row['name'] or row['match']}", "Change the blocking ACL, or add an allow rule with a higher priority.")

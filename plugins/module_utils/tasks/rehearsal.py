@@ -66,5 +66,7 @@ def _make(make: Callable[[TaskOptions], dict], options: TaskOptions, copies: Con
 def _without(before: Finding) -> str:
     """Return a sentence that says whether the change caused the expectation to fail."""
     if not before.expectation.wanted:
-        return "The source or the target does not exist before this change."
-    return "This change breaks the expectation." if before.is_met else "The expectation is not met before this change either."
+        return "The source or the target of this reachability expectation does not exist until the planned change is applied."
+    if before.is_met:
+        return "The planned change would break this reachability expectation."
+    return "This reachability expectation already fails without the planned change."

@@ -25,8 +25,8 @@
 - name: Ask the user to set ovn_tls if the previous TLS setting cannot be detected
   ansible.builtin.fail:
     msg: >-
-      ovn_tls: no central host is configured, and the backup was created without TLS listeners. Set ovn_tls: false if the chassis still
-      use plain TCP, or ovn_tls: true to use TLS. Nothing was changed.
+      ovn_tls: cannot determine whether to use TLS, because no central host is configured yet and the backup was created without TLS
+      listeners. Set ovn_tls: false if the chassis still use plain TCP, or ovn_tls: true to use TLS. Nothing was changed.
   when:
     - ovn_tls | default(none) is none and __common_tls and not __common_site.host | default('')
     - __central_previewed.results | default([]) | rejectattr('tls') | length > 0

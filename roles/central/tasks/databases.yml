@@ -87,8 +87,8 @@
   ansible.builtin.debug:
     msg: >-
       ovn_central_options disables the default listener of a database. Create a listener with overlay.ovn.nb_connection or
-      overlay.ovn.sb_connection over the Unix socket on {{ inventory_hostname }}, and set its endpoint in ovn_northbound_connection or
-      ovn_southbound_connection.
+      overlay.ovn.sb_connection over the Unix socket on {{ inventory_hostname }}, and set the endpoint of that listener in
+      ovn_northbound_connection or ovn_southbound_connection.
   when: __central_listeners | length < 2
 
 - name: Wait until the databases accept connections
@@ -97,8 +97,8 @@
     port: "{{ item.port }}"
     timeout: 60
     msg: >-
-      After 60 s the {{ item.name }} database does not listen on {{ __central_address }} port {{ item.port }}.
-      See: journalctl -u {{ item.unit }}
+      After 60 s the {{ item.name }} database does not listen on {{ __central_address }} port {{ item.port }}. For its log, run: journalctl
+      -u {{ item.unit }}
   loop: "{{ __central_listeners }}"
   loop_control:
     label: "{{ item.name }}"

@@ -11,9 +11,9 @@
     that: __central_left | length == 0 or ovn_central_force | bool
     fail_msg: >-
       The southbound database would stop listening on {{ __central_lost | join(', ') }}, but this run would not reconfigure these chassis:
-      {{ __central_left | join(', ') }}. They would no longer receive network changes. Run the playbook site without --tags and --limit
-      when all hosts are reachable. To continue anyway, add -e ovn_central_force=true, and reconnect the chassis later with site (or with
-      return_to_service if they are evacuated). Nothing was changed.
+      {{ __central_left | join(', ') }}. They would no longer receive network changes. Run the site playbook without --tags and --limit when
+      all hosts are reachable. To continue anyway, add -e ovn_central_force=true, and reconnect the chassis later with the site playbook
+      (for evacuated chassis, the return_to_service playbook). Nothing was changed.
     quiet: true
   vars:
     __central_tells: "{{ 'chassis' in __common_run_tags or 'central' not in __common_run_tags }}"

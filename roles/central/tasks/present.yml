@@ -16,8 +16,8 @@
 - name: Warn about an even number of central hosts
   ansible.builtin.debug:
     msg: >-
-      A cluster of {{ __common_central_hosts | length }} central hosts needs {{ __common_central_hosts | length // 2 + 1 }} for a quorum.
-      A cluster with one host fewer tolerates the same number of failures.
+      A cluster of {{ __common_central_hosts | length }} central hosts needs {{ __common_central_hosts | length // 2 + 1 }} running hosts
+      for a quorum. A cluster with one host fewer tolerates the same number of failures, so an odd number of hosts is recommended.
   when: __common_central_hosts | length is even
   run_once: true
 

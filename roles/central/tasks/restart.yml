@@ -5,8 +5,8 @@
   ansible.builtin.assert:
     that: ansible_check_mode or __central_plan.failing | length == 0
     fail_msg: >-
-      The central services on {{ __central_plan.restarts | map(attribute='host') | join(', ') }} must restart, but these members are
-      already down: {{ __central_plan.failing | join(', ') }}. Start them, or remove them with the playbook central_remove, and run this
+      The central services on {{ __central_plan.restarts | map(attribute='host') | join(', ') }} must restart, but these RAFT members are
+      already down: {{ __central_plan.failing | join(', ') }}. Start them, or remove them with the central_remove playbook, and run this
       playbook again. The new options were written, but the services still use the old ones.
     quiet: true
   run_once: true

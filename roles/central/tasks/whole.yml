@@ -11,6 +11,6 @@
     fail_msg: >-
       {{ 'TLS is not enabled (ovn_tls), so there is nothing to rotate' if not __common_tls
          else 'These RAFT members are down: ' ~ __central_plan.failing | join(', ') ~ '. Start them first' if __central_plan.failing
-         else 'The databases do not match the inventory. Run the playbook site first' }}. Nothing was changed.
+         else 'The databases do not match the inventory. Run the site playbook first' }}. Nothing was changed.
     quiet: true
   run_once: true

@@ -32,6 +32,8 @@
 - name: Fail if --extra-vars overrides resources defined in the variable ovn_extra
   ansible.builtin.assert:
     that: hostvars[__common_some_chassis][item] == __common_extra.lists[item]
-    fail_msg: "{{ item }} is set with -e, which overrides its items in ovn_extra. Set it in only one of the two. Nothing was changed."
+    fail_msg: >-
+      The variable {{ item }} is set with -e and also in ovn_extra, so its items in ovn_extra would be ignored. Set the variable in only
+      one of these places. Nothing was changed.
     quiet: true
   loop: "{{ __common_extra.lists | default([]) | list }}"

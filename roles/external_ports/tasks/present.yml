@@ -21,8 +21,8 @@
 - name: Warn about external interfaces and tunnels that belong to no host
   ansible.builtin.debug:
     msg: >-
-      WARNING: no host of this inventory has the chassis name or the local address of
-      {{ __external_ports_unattached | map('extract', __external_ports_all.ports) | unique | join(', ') }}.
-      Correct the option chassis or local, unless another inventory manages that host.
+      WARNING: no host of this inventory matches the chassis name or the local address of these external ports:
+      {{ __external_ports_unattached | map('extract', __external_ports_all.ports) | unique | join(', ') }}. Correct the option chassis or
+      local of each port, unless another inventory manages its host.
   when: __external_ports_unattached | length > 0
   run_once: true

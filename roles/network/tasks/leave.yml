@@ -61,9 +61,10 @@
   ansible.builtin.assert:
     that: item.member_of | length == 0
     fail_msg: >-
-      Chassis {{ item.name }} is still a gateway in {{ item.member_of | join(', ') }}, which this collection did not create. Remove it
-      there, or list the groups in ovn_evacuate_ha_chassis_groups and the router ports in ovn_evacuate_router_ports, then run the playbook
-      again. The chassis was removed from its other HA chassis groups; nothing else was changed.
+      Chassis {{ item.name }} is still a gateway in {{ item.member_of | join(', ') }}, which this collection did not create. Remove the
+      chassis from these objects yourself, or list the HA chassis groups in ovn_evacuate_ha_chassis_groups and the router ports in
+      ovn_evacuate_router_ports. Then run the playbook again. The chassis was removed from its other HA chassis groups; nothing else was
+      changed.
     quiet: true
   loop: "{{ __network_rest.chassis | default([]) | selectattr('name', 'in', __network_chosen) }}"
   loop_control:

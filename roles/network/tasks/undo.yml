@@ -11,9 +11,9 @@
   ansible.builtin.assert:
     that: ovn_undo | default('') != 'last' or ovn_northbound_host is defined or __network_silent | length == 0
     fail_msg: >-
-      Cannot determine the last change, because {{ __network_silent | join(', ') }} is unreachable and may have recorded a later one.
-      Select the change by name instead. The latest on the reachable hosts: -e ovn_undo={{ __network_history | last | default('NAME') }}
-      Nothing was changed.
+      Cannot determine the last change to roll back, because host {{ __network_silent | join(', ') }} is unreachable and may have recorded a
+      later one. Select the change by name instead. Nothing was changed. To select the latest change on the reachable hosts, use -e
+      ovn_undo={{ __network_history | last | default('NAME') }}
     quiet: true
   run_once: true
   vars:
@@ -30,8 +30,8 @@
   ansible.builtin.assert:
     that: __network_unreplicated | select('gt', ovn_undo | basename) | length == 0
     fail_msg: >-
-      {{ inventory_hostname }} has undo records later than {{ ovn_undo }} that are missing on {{ __network_keeper }}. Roll the changes back
-      one by one, without ovn_undo_since. Nothing was changed.
+      The undo history on host {{ __network_keeper }} is incomplete: host {{ inventory_hostname }} has additional records of changes made
+      after {{ ovn_undo }}. Roll the changes back one by one, without ovn_undo_since. Nothing was changed.
     quiet: true
   any_errors_fatal: true
   when:

@@ -6,8 +6,8 @@
     that: __pki_plan.keeper | length > 0 or __pki_looked.results | selectattr('reason') | length == 0
     fail_msg: >-
       {{ inventory_hostname }} needs a certificate, but the CA host ({{ __pki_plan.dead | join(' or ') }}) is unreachable. Start the CA
-      host. If it is permanently lost, run the playbook central_remove for it and delete it from ovn_central and ovn_pki_host; the next
-      run of site then creates new CAs. Nothing was changed.
+      host. If it is permanently lost, run the central_remove playbook for it and delete it from ovn_central and ovn_pki_host. The next run
+      of the site playbook then creates new CAs. Nothing was changed.
     quiet: true
 
 # With the certificate of a name that the role chassis then refuses, ovn-controller could write nothing.
@@ -15,9 +15,9 @@
   ansible.builtin.assert:
     that: former | length == 0 or ovn_chassis_force | default(false) | bool
     fail_msg: >-
-      ovn_system_id: this host already has a certificate for the chassis {{ former | join }}. Revert to that system ID, remove the chassis
-      with the playbook decommission, or replace it with {{ __common_system_id }} by adding -e ovn_chassis_force=true. Nothing was
-      changed.
+      ovn_system_id: this host already has a certificate for the chassis {{ former | join }}. Revert to that system ID, or remove the
+      chassis with the decommission playbook. To replace that chassis with {{ __common_system_id }}, add -e ovn_chassis_force=true. Nothing
+      was changed.
     quiet: true
   vars:
     former: >-

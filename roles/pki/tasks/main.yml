@@ -22,8 +22,8 @@
 - name: Report that the hosts still trust CAs that were replaced
   ansible.builtin.debug:
     msg: >-
-      The CAs on {{ __pki_plan.keeper }} now issue certificates, but the databases still accept certificates from the previous CAs. To
-      retire those CAs, run the playbook rotate with -e ovn_rotate=authorities.
+      The certificate authorities (CAs) on {{ __pki_plan.keeper }} now issue certificates, but the databases still accept certificates from
+      the previous CAs. To retire the previous CAs, run the rotate playbook with -e ovn_rotate=authorities.
   when:
     - __pki_plan.keeper | length > 0
     - __pki_plan.trusted != __pki_plan.signing

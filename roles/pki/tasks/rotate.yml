@@ -6,8 +6,9 @@
   ansible.builtin.assert:
     that: __pki_missed | length == 0 or __pki_force or ovn_rotate | default('') != 'authorities'
     fail_msg: >-
-      Cannot reach {{ __pki_missed | join(', ') }}, whose certificates would become invalid. Run the playbook when all hosts are
-      reachable. To lock these hosts out until the playbook site reaches them, add -e ovn_central_force=true. Nothing was changed.
+      Cannot reach {{ __pki_missed | join(', ') }}. The rotation would invalidate the certificates of these hosts without replacing them.
+      Run the playbook when all hosts are reachable. To rotate anyway, add -e ovn_central_force=true. These hosts then cannot connect to OVN
+      until you run the site playbook on them. Nothing was changed.
     quiet: true
   run_once: true
 
@@ -18,7 +19,8 @@
   ansible.builtin.assert:
     that: __pki_plan.keeper | length > 0 and not __pki_plan.missing
     fail_msg: >-
-      No reachable host stores the CAs. Run the playbook site first, which creates them or reports the cause. Nothing was changed.
+      No reachable host stores the certificate authorities (CAs). Run the site playbook first. It creates the CAs or reports why it cannot.
+      Nothing was changed.
     quiet: true
   run_once: true
 
@@ -26,8 +28,9 @@
   ansible.builtin.assert:
     that: ovn_rotate | default('') != 'authorities' or not __pki_plan.given or __pki_plan.trusted != __pki_plan.signing
     fail_msg: >-
-      The {{ __pki_plan.given | join(' and ') }} CA is user-provided and cannot be replaced automatically, so its certificates would
-      remain valid. Put a new CA into {{ __common_authorities }} on {{ __pki_plan.keeper }} first. Nothing was changed.
+      The {{ __pki_plan.given | join(' and ') }} CA is user-provided and cannot be replaced automatically, so the certificates that it
+      issued would remain valid after the rotation. Put a new CA into {{ __common_authorities }} on {{ __pki_plan.keeper }} first. Nothing
+      was changed.
     quiet: true
   run_once: true
 

@@ -35,7 +35,7 @@ def test_each_difference_is_told_and_nothing_is_written(site):
     assert sorted(site.drift(document=meant)["differences"]) == [
         "Logical_Switch_Port probe is attached to Logical_Switch overlay-net1-ls-int and is unmanaged.",
         "NIC net1 c9 eth0 is in the inventory but not in the database.",
-        "forward net1 198.18.2.10 is in the database but not in the inventory. To delete it, list it with state: absent, or see ovn_prune.",
+        "forward net1 198.18.2.10 is in the database but not in the inventory. To delete it, list it with state: absent, or use ovn_prune.",
         "network net2: dns_domain is unset in the database, example in the inventory.",
     ]
     assert len(site.drift()["differences"]) == 1 and site.rows() == before

@@ -184,7 +184,7 @@ def test_what_moves_within_a_task_is_still_guarded(site, meanwhile):
 def test_an_address_that_a_nic_came_to_publish_gets_no_forward(site, meanwhile, before, instance):
     site.apply({**SITE, "network_nics": [*SITE["network_nics"], *before]})
     meanwhile(lambda: site.apply({"network_nics": [{**instance, "ipv4_routes_external": ["198.18.2.8/30"]}]}))
-    with pytest.raises(InvalidInput, match=f"198.18.2.9 is in use on uplink UPLINK, by NIC {instance['instance']}"):
+    with pytest.raises(InvalidInput, match=f"198.18.2.9 is in use on uplink UPLINK by NIC {instance['instance']}"):
         site.apply({"network_forwards": [{"network": "net3", "listen_address": "198.18.2.9"}]})
 
 

@@ -114,7 +114,7 @@ def test_a_mapping_is_moved_only_when_told(host):
     with pytest.raises(InvalidInput, match="physnet1 is already mapped to the bridge br-foreign"):
         host.run("mapping", network="physnet1", bridge="br-a")
     result = host.run("mapping", network="physnet1", bridge="br-a", force=True)
-    assert result["warnings"] == ["physnet1 is mapped to the bridge br-a, which does not exist (yet)."]
+    assert result["warnings"] == ["The physical network physnet1 is mapped to the bridge br-a, which does not exist (yet)."]
     assert not host.run("mapping", network="physnet1", bridge="br-other", state="absent")["changed"]
     host.run("mapping", network="physnet1", bridge="br-a", state="absent")
     assert host.external_ids == {}

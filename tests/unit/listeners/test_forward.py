@@ -133,12 +133,12 @@ def test_a_port_that_is_wrong_is_refused(port, option, words):
     ({"address": "198.18.1.1"}, "listen_address", "198.18.1.1 is not in ipv4_routes"),
     ({"address": "198.18.1.150"}, "listen_address", "198.18.1.150 is in 198.18.1.100-198.18.1.199 of ipv4_ovn_ranges "
                                                     "(reserved for routers) of uplink UPLINK"),
-    ({"address": "198.18.3.65"}, "listen_address", "198.18.3.65 is in use on uplink UPLINK, by NIC www2 eth0 of network net1"),
-    ({"address": "10.10.2.77"}, "listen_address", "10.10.2.77 is in use on uplink UPLINK, by the subnet of network net2"),
-    ({"address": "10.10.1.1"}, "listen_address", "10.10.1.1 is in use in network net1, by the router"),
-    ({"address": "10.10.1.11"}, "listen_address", "10.10.1.11 is in use in network net1, by NIC www1 eth0"),
-    ({"address": "10.10.1.0"}, "listen_address", "10.10.1.0 is in use in network net1, by the network address"),
-    ({"address": "10.10.1.255"}, "listen_address", "10.10.1.255 is in use in network net1, by the broadcast address"),
+    ({"address": "198.18.3.65"}, "listen_address", "198.18.3.65 is in use on uplink UPLINK by NIC www2 eth0 of network net1"),
+    ({"address": "10.10.2.77"}, "listen_address", "10.10.2.77 is in use on uplink UPLINK by the subnet of network net2"),
+    ({"address": "10.10.1.1"}, "listen_address", "10.10.1.1 is in use by the router in network net1"),
+    ({"address": "10.10.1.11"}, "listen_address", "10.10.1.11 is in use by NIC www1 eth0 in network net1"),
+    ({"address": "10.10.1.0"}, "listen_address", "10.10.1.0 is in use by the network address in network net1"),
+    ({"address": "10.10.1.255"}, "listen_address", "10.10.1.255 is in use by the broadcast address in network net1"),
     ({"network": "nope"}, "network", "there is no network nope"),
     ({"network": "net2", "address": "fd42:18:2::10"}, "listen_address", "network net2 has no IPv6 subnet"),
     ({"network": "alone"}, "listen_address", f"{ADDRESS} is outside 10.10.3.0/24, and network alone has no uplink"),
@@ -175,7 +175,7 @@ def test_two_listeners_of_an_uplink_cannot_have_one_address():
     other = {"network_forwards": [{"network": "net2", "listen_address": ADDRESS}]}
     found = faults(SITE, forward(), other)
     assert found["network_forwards[0].listen_address"].startswith(
-        f"{ADDRESS} is in use on uplink UPLINK, by forward {ADDRESS} of network net2. Choose another address.")
+        f"{ADDRESS} is in use on uplink UPLINK by forward {ADDRESS} of network net2. Choose another address.")
     assert "of network net1" in found["network_forwards[1].listen_address"]
     balancer = {"network_load_balancers": [{"network": "net1", "listen_address": ADDRESS}]}
     assert f"by load balancer {ADDRESS} of network net1" in faults(SITE, forward(), balancer)["network_forwards[0].listen_address"]
@@ -194,7 +194,7 @@ def test_another_networks_router_cannot_be_listened_at():
 def test_the_gateway_cannot_be_listened_at():
     site = {**SITE, "uplinks": [{**UPLINK, "ipv4_routes": [*UPLINK["ipv4_routes"], "198.18.1.0/27"]}]}
     found = faults(site, forward("198.18.1.1"))
-    assert "198.18.1.1 is in use on uplink UPLINK, by the gateway" in found["network_forwards[0].listen_address"]
+    assert "198.18.1.1 is in use on uplink UPLINK by the gateway" in found["network_forwards[0].listen_address"]
     assert compiled(site, forward("198.18.1.2"))
 
 

@@ -107,7 +107,7 @@ def test_two_hosts_are_evacuated_one_after_the_other(cluster):
 def test_the_last_gateway_stays(cluster):
     cluster.network("single", "host1")
     before = cluster.members()
-    with pytest.raises(InvalidInput, match="name: host1 is the last gateway of network single: .*, so network single would lose its "
+    with pytest.raises(InvalidInput, match="name: host1 is the last gateway of network single: .* network single would lose its "
                                            "uplink. .* force: true.*Nothing was changed"):
         cluster.run("membership", name="host1", state="evacuated")
     assert cluster.members() == before and cluster.notes() == {}
@@ -151,8 +151,9 @@ def test_what_others_made_is_left_when_it_is_named(cluster):
     cluster.foreign_group("theirs", "host1", "host2")
     cluster.foreign_port("r0-uplink", "host1")
     result = cluster.run("membership", name="host1", state="evacuated")
-    assert result["warnings"] == ["host1 stays in HA chassis group theirs, router port r0-uplink, which this collection does not manage. "
-                                  "To remove the chassis from them, list them in ha_chassis_groups or router_ports."]
+    assert result["warnings"] == ["Chassis host1 stays in HA chassis group theirs, router port r0-uplink, which this collection does not manage. "
+                                  "To remove the chassis from such a group or port, list the group in the ha_chassis_groups option or the port "
+                                  "in router_ports."]
     before = cluster.members()
     named = {"ha_chassis_groups": ["theirs"], "router_ports": ["r0-uplink"], "force": True}
     cluster.four_steps("membership", name="host1", state="evacuated", **named)

@@ -30,7 +30,7 @@ def test_the_chassis_goes_with_all_that_is_its_own(cluster):
 
 
 def test_a_gateway_leaves_first(cluster):
-    with pytest.raises(InvalidInput, match=r"name: host3 is still a member of network net1, network net2"):
+    with pytest.raises(InvalidInput, match=r"name: chassis host3 .* of network net1, network net2"):
         cluster.run("removal", name="host3")
     assert "host3" in names(cluster)
     assert cluster.run("removal", name="host3", force=True, settle=0)["changed"]

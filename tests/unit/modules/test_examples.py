@@ -61,7 +61,7 @@ def test_each_example_works_and_then_has_nothing_left_to_do(site, run, name):
             continue
         arguments = {**example[action], "nb_connection": [site.server.endpoint]}
         results = [run(action.removeprefix(PREFIX), **arguments) for dummy in range(2)]
-        if "It needs OVN" in results[0].get("msg", ""):
+        if "This option needs OVN" in results[0].get("msg", ""):
             continue
         assert not results[0].get("failed"), (example["name"], results[0]["msg"])
         assert not results[1]["changed"], example["name"]

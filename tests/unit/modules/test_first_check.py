@@ -38,7 +38,7 @@ def test_the_examples_of_a_module_can_be_checked_before_anything_is_there(databa
         if action is None or lacks(database, TABLES.get(action.removeprefix(PREFIX)), example[action]):
             continue
         result = run(action.removeprefix(PREFIX), check=True, **example[action], nb_connection=[database.server.endpoint])
-        assert not result.get("failed") or "It needs OVN" in result["msg"], (example["name"], result["msg"])
+        assert not result.get("failed") or "This option needs OVN" in result["msg"], (example["name"], result["msg"])
     assert database.dump() == before
 
 

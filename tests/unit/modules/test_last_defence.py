@@ -39,7 +39,7 @@ def test_what_was_not_foreseen_is_a_message_with_what_to_report(ways, monkeypatc
         result = way()
         assert result["failed"] and "\n" not in result["msg"] and len(result["msg"]) < 700
         for part in ("TypeError: 'int' object is not iterable in ovsdb/endpoint.py:", "(parse_endpoints)", f"overlay.ovn {VERSION}",
-                     "ansible-core 2.", "Python 3.", "/issues", "partial changes"):
+                     "ansible-core 2.", "Python 3.", "maintainers", "partial changes"):
             assert part in result["msg"]
     assert "Traceback" in result["exception"]  # Ansible shows it of modules where it is told to
 
@@ -52,7 +52,7 @@ def test_tests_do_not_get_the_message_but_the_exception(ways):
 
 def test_the_version_that_is_told_is_the_collections():
     galaxy = yaml.safe_load((ROOT / "galaxy.yml").read_text())
-    assert (galaxy["version"], galaxy["issues"]) == (runner.VERSION, runner.ISSUES)
+    assert galaxy["version"] == runner.VERSION
 
 
 @pytest.mark.parametrize("bad", ["\0", "a\ud800b"])

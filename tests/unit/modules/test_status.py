@@ -100,7 +100,7 @@ def test_a_host_that_was_only_deleted_from_the_inventory_is_named():
     nothing = dict.fromkeys(("evacuated", "networks", "nics", "findings", "drift", "health"), [])
     known = [{"name": name, "hostname": name, "tunnels": []} for name in ("h0", "h1")]
     told = status({**nothing, "document": {"network_nics": []}, "chassis": known}, ["h0"], [])
-    assert not told["faults"] and [line.split()[0] for line in told["lines"] if "decommission.yml -e ovn_hosts=h1" in line] == ["h1"]
+    assert not told["faults"] and [line.split()[0] for line in told["lines"] if "decommission with -e ovn_hosts=h1" in line] == ["h1"]
 
 
 def test_a_ping_without_an_answer_is_a_fault():

@@ -66,7 +66,7 @@ def test_values_have_their_form(options, path, words):
     ({"ipv4_address": "none", "ipv6_address": "none", "ipv4_routes": ["10.20.0.0/24"]}, {}, "ipv4_routes", ["_address: none"]),
     ({"vlan": 10}, {}, "vlan", ["VLAN 10"]),
     ({"nested": "eth9", "vlan": 10}, {}, "nested", ["instance c1 has no NIC eth9 in network net1"]),
-    ({"ipv4_routes": ["10.10.1.128/25"]}, {}, "ipv4_routes[0]", ["10.10.1.128/25 overlaps 10.10.1.0/24, the network's subnet"]),
+    ({"ipv4_routes": ["10.10.1.128/25"]}, {}, "ipv4_routes[0]", ["10.10.1.128/25 overlaps 10.10.1.0/24, which is the network's subnet"]),
     ({"ipv4_routes": ["198.18.1.0/25"]}, {}, "ipv4_routes[0]", ["198.18.1.0/25 contains 198.18.1.1, the uplink's gateway"]),
     ({"ipv6_routes": ["fd42:20::/64"]}, {"ipv6_address": "none"}, "ipv6_routes[0]", ["has no IPv6 subnet"]),
     ({"ipv4_routes_external": ["198.18.2.0/28"]}, {"network": "none"}, "ipv4_routes_external[0]", ["net1 has none", "ipv4_routes"]),
@@ -92,7 +92,7 @@ def test_a_nic_fits_its_network(options, network, path, words):
     ({"instance": "c1", "name": "eth1"}, "name", ["c1 already has NIC eth0", "nested"]),
     ({"instance_id": "c1"}, "instance_id", ["overlay-net1-instance-c1-eth0 is already used by NIC c1 eth0"]),
     ({"ipv4_routes": ["10.20.0.0/24"]}, "ipv4_routes[0]", ["10.20.0.0/24 is already routed to NIC c1 eth0"]),
-    ({"ipv4_routes_external": ["198.18.2.8/30"]}, "ipv4_routes_external[0]", ["198.18.2.8/30 overlaps 198.18.2.0/28 of"]),
+    ({"ipv4_routes_external": ["198.18.2.8/30"]}, "ipv4_routes_external[0]", ["198.18.2.8/30 overlaps 198.18.2.0/28, which is already in use by"]),
 ])
 def test_no_two_nics_have_the_same(options, path, words):
     third = nic(instance="c3", hwaddr="00:16:3e:00:00:53")
@@ -111,16 +111,17 @@ def test_a_nic_has_not_the_routers_own_ethernet_address():
 def test_external_routes_stay_out_of_what_the_uplink_hands_out(option, words):
     ranges = {"ipv4_ovn_ranges": ["198.18.1.10-198.18.1.19"], option: ["198.18.1.100-198.18.1.199"]}
     found = faults(nic(ipv4_routes_external=["198.18.1.192/26"]), make_world(uplink=ranges))
-    expect(found, "ipv4_routes_external[0]", f"198.18.1.192/26 overlaps 198.18.1.100-198.18.1.199 of the uplink's {option}, {words}")
+    expect(found, "ipv4_routes_external[0]", f"198.18.1.192/26 overlaps the range 198.18.1.100-198.18.1.199 in the uplink's {option}, {words}")
 
 
 def test_external_routes_leave_forwards_and_other_networks_what_is_theirs():
     forward = {"network": "net1", "listen_address": "198.18.2.9"}
     found = faults(nic(ipv4_routes_external=["198.18.2.8/30"]), make_world(network_forwards=[forward]))
-    expect(found, "ipv4_routes_external[0]", "198.18.2.8/30 overlaps 198.18.2.9/32 of forward 198.18.2.9 of network net1. Choose another")
+    expect(found, "ipv4_routes_external[0]",
+           "198.18.2.8/30 overlaps 198.18.2.9/32, which is already in use by forward 198.18.2.9 of network net1. Choose another")
     shown = {"name": "net2", "network": "UPLINK", "ipv4_address": "198.18.2.129/28", "ipv6_address": "none"}
     found = faults(nic(ipv4_routes_external=["198.18.2.128/26"]), make_world(networks=[NETWORK, shown]))
-    expect(found, "ipv4_routes_external[0]", "198.18.2.128/26 overlaps 198.18.2.128/28 of the subnet of network net2")
+    expect(found, "ipv4_routes_external[0]", "198.18.2.128/26 overlaps 198.18.2.128/28, which is already in use by the subnet of network net2")
 
 
 def test_a_part_of_the_uplinks_own_subnet_may_be_behind_a_nic():
@@ -141,13 +142,14 @@ def test_a_nic_may_have_the_address_that_its_network_translates_to():
     assert faults(both, make_world(uplink={"ovn_ingress_mode": "routed"}, network=network)) == {}
     shown = {"name": "net2", "network": "UPLINK", "ipv4_address": "10.10.2.1/24", "ipv6_address": "none", **network}
     found = faults(both, make_world(uplink={"ovn_ingress_mode": "routed"}, networks=[NETWORK, shown]))
-    expect(found, "ipv4_routes_external[0]", "198.18.2.9/32 overlaps 198.18.2.9/32 of ipv4_nat_address of network net2")
+    expect(found, "ipv4_routes_external[0]", "198.18.2.9/32 overlaps 198.18.2.9/32, which is already in use by ipv4_nat_address of network net2")
 
 
 def test_routes_do_not_lead_to_the_subnet_of_a_peer():
     other = {"name": "net2", "network": "UPLINK", "ipv4_address": "10.10.2.1/24", "ipv6_address": "fd42:10:2::1/64"}
     world = make_world(networks=[NETWORK, other], network_peers=[{"network": "net2", "target_network": "net1"}])
-    expect(faults(nic(ipv4_routes=["10.10.2.0/25"]), world), "ipv4_routes[0]", "10.10.2.0/25 overlaps 10.10.2.0/24, the subnet of its peer net2")
+    expect(faults(nic(ipv4_routes=["10.10.2.0/25"]), world), "ipv4_routes[0]",
+           "10.10.2.0/25 overlaps 10.10.2.0/24, which is the subnet of the peer network net2")
 
 
 def test_the_same_external_route_may_be_behind_two_nics_where_routes_are_anycast():

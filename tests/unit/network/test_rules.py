@@ -33,10 +33,12 @@ def test_a_network_fits_its_uplink(options, path, words):
 
 
 @pytest.mark.parametrize(("first", "second", "path", "words"), [
-    ({}, {"ipv4_address": "10.10.1.129/25"}, "ipv4_address", "10.10.1.128/25 overlaps 10.10.1.0/24, the subnet of network net1"),
+    ({}, {"ipv4_address": "10.10.1.129/25"}, "ipv4_address",
+     "10.10.1.128/25 overlaps 10.10.1.0/24, which is already in use on uplink UPLINK by the subnet of network net1"),
     ({"ipv4_nat": True, "ipv4_nat_address": "203.0.113.9"}, {"ipv4_nat": True, "ipv4_nat_address": "203.0.113.9"},
-     "ipv4_nat_address", "203.0.113.9/32 overlaps 203.0.113.9/32, ipv4_nat_address of network net1"),
-    ({}, {"ipv4_nat": True, "ipv4_nat_address": "10.10.1.9"}, "ipv4_nat_address", "overlaps 10.10.1.0/24, the subnet of network net1"),
+     "ipv4_nat_address", "203.0.113.9/32 overlaps 203.0.113.9/32, which is already in use on uplink UPLINK by ipv4_nat_address of network net1"),
+    ({}, {"ipv4_nat": True, "ipv4_nat_address": "10.10.1.9"}, "ipv4_nat_address",
+     "overlaps 10.10.1.0/24, which is already in use on uplink UPLINK by the subnet of network net1"),
     ({"base_name": "a-b"}, {"base_name": "a_b"}, "base_name", "'a-b' of network net1"),
     (EXTERNAL, EXTERNAL, "bridge_external_interfaces[0].name", "eth2 on host1 is already attached to network net1"),
 ])

@@ -37,7 +37,7 @@ def test_a_change_that_breaks_an_expectation_is_refused(site):
         site.networks(**CLOSED, expectations=[SERVED])
     text = str(caught.value)
     assert "expectations[0]: c1 reaches www (tcp port 443): c1 eth0 (10.10.1.10) does not reach www eth0 (10.10.1.20)" in text
-    assert text.endswith("This change breaks the expectation. Nothing was changed.")
+    assert text.endswith("The planned change would break this reachability expectation. Nothing was changed.")
     assert site.dump() == before
 
 
@@ -89,7 +89,7 @@ def test_nothing_remains_of_a_task_that_is_killed(site, tmp_path_factory, monkey
 
 
 def test_a_change_that_leaves_nobody_to_be_reached_is_refused(site):
-    with pytest.raises(InvalidInput, match="there is no NIC in acl web. This change breaks the expectation"):
+    with pytest.raises(InvalidInput, match="there is no NIC in acl web. The planned change would break this reachability expectation"):
         site.networks(network_nics=[{**SITE["network_nics"][1], "security_acls": []}], expectations=[{**SERVED, "to": ["acl web"]}])
 
 

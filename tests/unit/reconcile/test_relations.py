@@ -170,7 +170,7 @@ NAT = {"router": "r0", "type": "snat", "external_ip": "198.18.1.9", "logical_ip"
 
 def test_a_translation_is_at_a_gateway_of_its_router(router):
     refused(lambda: router.task(nb.NAT, **NAT, gateway_port="r1-up"), "^gateway_port: .*r1-up .*router r0")
-    assert "gateway_port: r0-up has neither" in warnings(router.task(nb.NAT, **NAT, gateway_port="r0-up"))
+    assert "gateway_port: router port r0-up has neither" in warnings(router.task(nb.NAT, **NAT, gateway_port="r0-up"))
     router.task(nb.LOGICAL_ROUTER_PORT, router="r0", name="r0-up", ha_chassis_group="g")
     assert not warnings(router.task(nb.NAT, **{**NAT, "logical_ip": "10.2.0.0/24"}, gateway_port="r0-up", strict=True))
 

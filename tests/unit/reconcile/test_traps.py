@@ -72,7 +72,7 @@ def test_a_child_lands_with_its_parents_reference(switch):
 
 def test_two_switches_of_one_name_are_an_error_that_names_both(database):
     twins = sorted([database.insert("Logical_Switch", name="sw0"), database.insert("Logical_Switch", name="sw0")])
-    with pytest.raises(InvalidInput, match=f"ambiguous, 2 rows have that name: {', '.join(twins)}"):
+    with pytest.raises(InvalidInput, match=f"ambiguous, because 2 rows have that name: {', '.join(twins)}"):
         database.task(nb.LOGICAL_SWITCH, name="sw0")
     with pytest.raises(InvalidInput, match="ambiguous"):
         database.task(nb.LOGICAL_SWITCH, name="sw0", state="absent")

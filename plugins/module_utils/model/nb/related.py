@@ -124,7 +124,7 @@ def _is_translated_at_a_gateway(_nat: Placed, port: Placed) -> tuple[str, str] |
     if _is_gateway(port.row):
         return None
     return "gateway_port", (
-        f"{port.row['name']} has neither ha_chassis_group nor gateway_chassis, so OVN ignores the NAT rule. "
+        f"router port {port.row['name']} has neither ha_chassis_group nor gateway_chassis, so OVN ignores the NAT rule. "
         "Set one of these options on the port, or use another gateway port."
     )
 
@@ -151,7 +151,7 @@ def _twofold(router: str, chassis: str) -> str:
 
 def _group_counts_alone(_chassis: Placed, port: Placed) -> tuple[str, str] | None:
     if port.row.get("ha_chassis_group"):
-        return "chassis_name", f"{port.row['name']} has an ha_chassis_group, so OVN ignores its gateway_chassis. Use only one of them."
+        return "chassis_name", f"{port.row['name']} has an ha_chassis_group, so OVN ignores its gateway_chassis. Use only one of these two options."
     return None
 
 

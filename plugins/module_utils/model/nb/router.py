@@ -218,7 +218,7 @@ def _policy_fits_its_action(policy: dict) -> tuple[str, str] | None:
 def _nexthops_go_together(policy: dict) -> tuple[str, str] | None:
     nexthops = sorted(policy.get("nexthops") or ())
     if len({":" in each for each in nexthops}) > 1:
-        return "nexthops", f"{', '.join(nexthops)} mix IPv4 and IPv6. Create one policy per address family."
+        return "nexthops", f"the next hops {', '.join(nexthops)} mix IPv4 and IPv6. Create one policy per address family."
     if policy.get("output_port") and len(nexthops) > 1:
         return "output_port", "the option output_port requires a single address in nexthops. Remove output_port, or keep only one next hop."
     return None

@@ -68,7 +68,7 @@ def _check_names(rule: Rule, reading: Reading) -> None:
         words = [word for each in subjects if each.version is None and each.kind != "set" for word in each.words or (f"@{each.kind}",)]
         if option != named and words:
             reading.fault(option, (
-                f"{', '.join(words)} can only be the {named} of an {rule.direction} rule, because the {option} of such a rule is always "
+                f"{', '.join(words)} can only be the {named} of an {rule.direction} rule. The {option} of such a rule is always "
                 "the instance that the ACL applies to. Use IP addresses or an address set, or omit this option."
             ))
 

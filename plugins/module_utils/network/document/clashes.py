@@ -89,7 +89,7 @@ def check_bases(given: Iterable[Address], removed: Iterable[Address], readings: 
         elif not former and base in leaving:
             old = leaving[base]
             readings[address].fault("base_name", (
-                f"{base!r} is still the prefix of the OVN object names of network {old}, which the same task deletes. "
+                f"{base!r} is still in use as the OVN name prefix of network {old}, and this task also deletes that network. "
                 f"Rename that network instead (renamed_from: {old}), delete it in an earlier task, or choose another base_name."
             ))
 

@@ -156,7 +156,7 @@ class Leaving:
             return None
         rest = f"its other gateway chassis ({', '.join(others)}) are not registered in the southbound database" if others else "it has no other gateway chassis"
         return Fault("name", (
-            f"{self.name} is the last gateway of {place}: {rest}, so {place} would lose its uplink. "
+            f"{self.name} is the last gateway of {place}: {rest}. Without this chassis, {place} would lose its uplink. "
             "Add another gateway chassis first, or set force: true (-e ovn_evacuate_force=true)."
         ))
 

@@ -58,7 +58,7 @@ def _check_internal(listener: Listener, network: Network, document: Document, re
     beside = [each for each in listeners(network.name, document) if (each.kind, each.identity) != (listener.kind, listener.identity)]
     users |= {each.address: each.title for each in beside}
     if address in users:
-        reading.fault("listen_address", f"{address} is in use in network {network.name}, by {users[address]}. Choose another address.")
+        reading.fault("listen_address", f"{address} is in use by {users[address]} in network {network.name}. Choose another address.")
 
 
 def _check_external(listener: Listener, address: Address, network: Network, document: Document, reading: Reading) -> None:
@@ -110,7 +110,7 @@ def _refuse_taken(listener: Listener, address: Address, document: Document, read
     uplink = sure(document.networks[listener.network].settings.uplink)
     for use in uses(uplink, alone(address), document):
         if not _is_own(use, listener, uplink.anycast(address.version)):
-            reading.fault("listen_address", f"{address} is in use on uplink {uplink.name}, by {use.who}. Choose another address.")
+            reading.fault("listen_address", f"{address} is in use on uplink {uplink.name} by {use.who}. Choose another address.")
             return
 
 

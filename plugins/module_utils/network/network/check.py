@@ -69,7 +69,7 @@ def _check_external_ports(settings: Settings, document: Document, reading: Readi
 def _check_isolated(version: int, side: Side, reading: Reading) -> None:
     if side.nat and side.subnet:
         reading.fault(f"ipv{version}_nat", (
-            f"NAT needs an uplink with ipv{version}_gateway. Set the network option to such an uplink, or disable NAT."
+            f"NAT needs an uplink with ipv{version}_gateway. Set the option 'network' to the name of such an uplink, or disable NAT."
         ))
 
 
@@ -77,8 +77,8 @@ def _check_at_uplink(settings: Settings, version: int, side: Side, document: Doc
     uplink = sure(settings.uplink)
     outer = uplink.sides[version].gateway
     if side.subnet and outer and side.subnet.overlaps(outer.network):
-        reading.fault(f"ipv{version}_address", f"{side.subnet} overlaps {outer.network}, the subnet of uplink {uplink.name}, "
-                                               "on the same router. Choose another subnet.")
+        reading.fault(f"ipv{version}_address", f"{side.subnet} overlaps {outer.network}, the subnet of uplink {uplink.name}. "
+                                               "The network's router connects to both subnets, so they must not overlap. Choose another subnet.")
     elif side.subnet and not side.nat:
         _check_published(settings, f"ipv{version}_address", side.subnet, document, reading, what="when NAT is disabled")
     if side.nat_address and not uplink.is_routed:
@@ -110,7 +110,9 @@ def _check_published(settings: Settings, option: str, prefix: Prefix, document: 
         # It may translate to an address that one of its NICs has too.
         own = use.network == settings.name and (use.entry[0] != "network_nics" or prefix.prefixlen == prefix.max_prefixlen)
         if not own:
-            reading.fault(option, f"{prefix} overlaps {use.prefix}, {use.who}, on uplink {uplink.name}. Choose another value.")
+            reading.fault(option, (
+                f"{prefix} overlaps {use.prefix}, which is already in use on uplink {uplink.name} by {use.who}. Choose another address or subnet."
+            ))
 
 
 def _check_fixed(settings: Settings, version: int, reading: Reading) -> None:

@@ -173,7 +173,7 @@ def _check_routes(nic: Nic, settings: Settings, others: Neighbours, document: Do
     if nic.all_routes:
         taken = [(subnet, "the network's subnet") for subnet in settings.subnets()]
         for _peer, other in document.peers_of(nic.network):
-            taken += [(subnet, f"the subnet of its peer {other.name}") for subnet in other.settings.subnets()]
+            taken += [(subnet, f"the subnet of the peer network {other.name}") for subnet in other.settings.subnets()]
         for version in VERSIONS:
             for option, prefixes in ((f"ipv{version}_routes", nic.routes), (f"ipv{version}_routes_external", nic.external)):
                 for index, prefix in enumerate(prefixes[version]):
@@ -196,7 +196,7 @@ def _route(prefix: Prefix, settings: Settings, taken: list[tuple[Prefix, str]]) 
         raise ValueError(f"{prefix} cannot be routed to the NIC: the network has no IPv{prefix.version} subnet. Remove the route.")
     for subnet, what in taken:
         if subnet.overlaps(prefix):
-            raise ValueError(f"{prefix} overlaps {subnet}, {what}. Choose a prefix outside that subnet.")
+            raise ValueError(f"{prefix} overlaps {subnet}, which is {what}. Choose a prefix outside that subnet.")
     gateway = settings.uplink.sides[prefix.version].gateway if settings.uplink else None
     if gateway and gateway.ip in prefix:
         raise ValueError(f"{prefix} contains {gateway.ip}, the uplink's gateway. Choose a prefix that excludes the gateway.")
@@ -228,7 +228,7 @@ def _external(nic: Nic, prefix: Prefix, settings: Settings, document: Document) 
     for option, ranges in (("ovn_ranges, reserved for OVN routers", side.ranges), ("dhcp_ranges, reserved for DHCP clients", side.leased)):
         for each in ranges:
             if prefix[0] in each or each.first in prefix:
-                raise ValueError(f"{prefix} overlaps {each} of the uplink's ipv{version}_{option}. Choose another prefix.")
+                raise ValueError(f"{prefix} overlaps the range {each} in the uplink's ipv{version}_{option}. Choose another prefix.")
     if not uplink.is_routed and prefix.max_prefixlen - prefix.prefixlen > MOST_PUBLISHED_BITS:
         raise ValueError(
             f"{prefix} is too large for ovn_ingress_mode: l2proxy, which proxies each address separately. "
@@ -237,7 +237,7 @@ def _external(nic: Nic, prefix: Prefix, settings: Settings, document: Document) 
     for use in uses(uplink, prefix, document, publishes=True):
         own = use.entry == ("network_nics", nic.identity) or use.network == nic.network and use.is_source
         if not own and not uplink.anycast(version):
-            raise ValueError(f"{prefix} overlaps {use.prefix} of {use.who}. Choose another prefix.")
+            raise ValueError(f"{prefix} overlaps {use.prefix}, which is already in use by {use.who}. Choose another prefix.")
 
 
 def _check_egress(nic: Nic, settings: Settings, document: Document, reading: Reading) -> None:

@@ -71,7 +71,7 @@ def _left_behind(changes: list[RowChange], others: list[Existing]) -> Iterator[F
             if sure(ref.table.edited)(new, _by_column(ref.table, key)):
                 yield change.wanted.fault("", (
                     f"{ref} looks like an edited version of {Ref(ref.table, key)}, which still exists. "
-                    "Delete the old row if it is obsolete. Set the id option so that later edits update the row in place."
+                    "Delete the old row if it is obsolete. To update a row in place when you edit it later, set its id option."
                 ))
 
 

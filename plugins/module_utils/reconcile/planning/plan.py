@@ -225,7 +225,7 @@ class _Planner:
             parent = self.have.holders[existing.uuid][0]
             self._fault(row, "name", (
                 f"{row.ref} already exists in {parent.table} {parent.columns.get('name', parent.uuid)}. "
-                f"Delete it there before creating it in {row.place.parent}."
+                f"Delete the existing row before creating it in {row.place.parent}."
             ))
             return False
         return True

@@ -139,7 +139,7 @@ class Resolver:
     def _lacks(self, row: Row, name: str) -> None:
         """Note that the server in use has no such column."""
         option, schema = row.ref.table.option(name), self.have.schema
-        since = f"It needs OVN {option.since} or newer. " if option and option.since else ""
+        since = f"This option needs OVN {option.since} or newer. " if option and option.since else ""
         self.faults.append(row.fault(name, (
             f"this server has no column {name} in {row.ref.table.name} ({schema.name} schema {schema.version}). {since}Omit the option."
         )))
@@ -179,7 +179,7 @@ class Resolver:
             return f"there is no {ref}. Create it first, or correct the name."
         uuids = ", ".join(sorted(hit.uuid for hit in hits))
         return (
-            f"{ref} is ambiguous, {len(hits)} rows have that name: {uuids}. "
+            f"{ref} is ambiguous, because {len(hits)} rows have that name: {uuids}. "
             "Delete or rename all but one, or use the UUID instead of the name."
         )
 

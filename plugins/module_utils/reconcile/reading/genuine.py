@@ -26,7 +26,7 @@ def require_genuine(schema: Schema, tables: Tables) -> None:
             wrong = _first_wrong(schema, table, whole)
             if wrong:
                 raise Refused(
-                    f"{schema.name}: the server's schema defines {wrong} of {name} differently from every OVN release. "
+                    f"{schema.name}: the server's schema defines the column {wrong} of the table {name} differently from every OVN release. "
                     "Check that the connection points to an OVN database."
                 )
 

@@ -36,7 +36,7 @@ class Owner:
             return None
         return row.fault("", (
             f"{row.ref} belongs to another system ({sign}), so this task will not {verb} it. "
-            "Manage the row in that system, or adopt it with overlay.ovn.topology and adopt: true."
+            "Manage the row in that system, or take it over with the overlay.ovn.topology module and adopt: true."
         ))
 
     def _sign(self, existing: Existing | None, holder: Existing | None) -> str | None:

@@ -35,6 +35,6 @@ def foreseen(kind: str, options: dict, faults: Iterable[Fault]) -> tuple[dict, C
 def _warning(fault: Fault) -> str:
     missing = str(fault).partition(". ")[0]
     return (
-        f"{missing}. Check mode assumes that an earlier task creates it, and does not show the changes that depend on it. "
+        f"{missing}. Check mode assumes that an earlier task creates the missing resource, and does not show the changes that depend on it. "
         "If no task creates it, the real run fails."
     )

@@ -34,8 +34,8 @@ def forget_stale(connection: Connection, compiled: Compiled) -> list[str]:
             if stale:
                 session.commit([op.delete("MAC_Binding", [op.by_uuid(uuid)]) for uuid in stale])
     except OvnError as exc:
-        return [f"The change was applied, but stale MAC bindings could not be deleted, so routers may still send traffic for moved addresses to "
-                f"the old MAC address: {exc.reason} Fix the cause and run the task again."]
+        return [f"The change was applied, but stale MAC bindings could not be deleted: {exc.reason} "
+                "Routers may still send traffic for a moved IP address to its old MAC address. Fix the cause and run the task again."]
     return []
 
 

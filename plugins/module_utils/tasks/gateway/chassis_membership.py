@@ -108,8 +108,8 @@ def _warnings(params: dict, request: Joining | Leaving, before: Gateways) -> lis
     foreign = [place for place in before.of(name) if not place.is_ours and not request.is_meant(place)]
     if not foreign:
         return []
-    return [f"{name} stays in {', '.join(map(str, foreign))}, which this collection does not manage. To remove the chassis from them, list them in "
-            "ha_chassis_groups or router_ports."]
+    return [f"Chassis {name} stays in {', '.join(map(str, foreign))}, which this collection does not manage. "
+            "To remove the chassis from such a group or port, list the group in the ha_chassis_groups option or the port in router_ports."]
 
 
 def _read(connection: Connection, registered: frozenset[str]) -> Gateways:
@@ -161,6 +161,7 @@ def _gateway(place, port: str, active: dict) -> dict:
     return {
         "port": port,
         "network": place.network,
+        "managed": place.is_ours,
         "group": place.name if place.is_group else None,
         "chassis": [{"name": name, "priority": number} for name, number in sorted(place.members.items())],
         "active_chassis": active.get(port),

@@ -63,9 +63,9 @@ def _faults(name: str, gateways: Gateways) -> list[Fault]:
     if not places:
         return []
     return [Fault("name", (
-        f"{name} is still a member of {', '.join(map(str, places))}. "
-        "Remove the chassis from them first with the overlay.ovn.chassis_membership module and state: absent. "
-        "If this collection did not create a group or port, name it in that module's ha_chassis_groups or router_ports option. "
+        f"chassis {name} cannot be deleted, because it is still a gateway of {', '.join(map(str, places))}. "
+        "First run the overlay.ovn.chassis_membership module with state: absent for this chassis. "
+        "In that task, list any groups and ports that this collection did not create in ha_chassis_groups and router_ports. "
         "To delete the chassis anyway, set force: true."
     ))]
 
@@ -79,5 +79,5 @@ def _want(database: Session, name: str) -> Want:
 def _stay_away(session: Session, name: str, seconds: int) -> None:
     """An ovn-controller that still runs registers its chassis at once."""
     if watch_until(session, {"Chassis": ["name"]}, lambda tables: any(each.name == name for each in tables["Chassis"]), seconds):
-        raise NotReached(f"{name} was removed from the southbound database, but registered again immediately: ovn-controller still runs on "
-                         "its host. Stop it there (systemctl disable --now ovn-controller), then run the task again.")
+        raise NotReached(f"Chassis {name} was removed from the southbound database, but registered again immediately: ovn-controller still runs on "
+                         "its host. Run systemctl disable --now ovn-controller on that host, then run the task again.")

@@ -116,7 +116,7 @@ def read_local_chassis(connection: Connection, name: str) -> frozenset[str]:
     """Return the registered chassis of this site. Raises InvalidInput if C(name) is a gateway of another site."""
     registered, _active, remote = read_southbound(connection)
     if name in remote:
-        raise InvalidInput([Fault("name", f"{name} is a chassis of another site, which ovn-ic has imported. Manage it with that site's inventory.")])
+        raise InvalidInput([Fault("name", f"{name} is a chassis that ovn-ic imported from another site. Manage it with that site's inventory.")])
     return registered - remote
 
 

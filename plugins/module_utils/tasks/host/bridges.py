@@ -168,7 +168,7 @@ def run_mapping(params: dict, check_mode: bool) -> dict:
         result["warnings"] = mapping_warnings(session)
         if params["state"] == "present" and params["bridge"] not in bridges(session):
             fake = [fault.message for fault in fake_bridge_faults(session, "bridge", params["bridge"])]
-            result["warnings"] += fake or [f"{params['network']} is mapped to the bridge {params['bridge']}, which does not exist (yet)."]
+            result["warnings"] += fake or [f"The physical network {params['network']} is mapped to the bridge {params['bridge']}, which does not exist (yet)."]
     return result
 
 

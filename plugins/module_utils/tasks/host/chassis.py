@@ -125,8 +125,8 @@ def _restart_warnings(chassis: Chassis, now: dict) -> list[str]:
     after = Merge(chassis.other_config).apply(now)
     names = [name for name in READ_AT_START if _is_on(now, name) != _is_on(after, name)]
     return [(
-        f"{name} takes effect when ovs-vswitchd is restarted: systemctl restart openvswitch-switch (openvswitch on some distributions). "
-        "The restart interrupts traffic on this host."
+        f"{name} takes effect when ovs-vswitchd is restarted. "
+        "Run systemctl restart openvswitch-switch (the unit is openvswitch on some distributions). The restart interrupts traffic on this host."
     ) for name in names]
 
 
