@@ -9,7 +9,7 @@ DOCUMENTATION:
     - This filter is internal to the roles of this collection and may change without notice.
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: hosts, chassis, managed_bridges
+  positional: hosts, chassis, managed_bridges, directory
   options:
     _input:
       description: The variables of all hosts, C(hostvars).
@@ -28,14 +28,18 @@ DOCUMENTATION:
     managed_bridges:
       description: Whether to import bridge uplinks as bridges that the collection creates.
       type: bool
-      default: false
+      required: true
+    directory:
+      description: The output directory on the Ansible controller, which may contain an earlier import.
+      type: str
+      required: true
 
 EXAMPLES: |
   - name: Convert the configuration of LXD or Incus
     ansible.builtin.set_fact:
-      imported: "{{ hostvars | overlay.ovn._lxd_import(groups.ovn_lxd, groups.ovn_chassis) }}"
+      imported: "{{ hostvars | overlay.ovn._lxd_import(groups.ovn_lxd, groups.ovn_chassis, false, 'lxd-import') }}"
 
 RETURN:
   _value:
-    description: The contents of the output C(files) by name, the C(unmapped) keys and the lines of the C(report), or only an C(error).
+    description: The output C(files) by name, the C(unmapped) keys, the C(blockers) of a takeover and the C(report), or only an C(error).
     type: dict

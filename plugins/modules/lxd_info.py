@@ -46,7 +46,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 server:
-  description: The daemon's C(product), C(version), C(name), C(fingerprint), C(socket), OVN and BGP C(config), and whether it is C(clustered).
+  description:
+    - The daemon's C(product), C(version), C(name), C(fingerprint), C(socket), OVN and BGP C(config), and whether it is C(clustered).
+    - C(other_keys) lists the names, without the values, of the daemon's other network settings.
   returned: success
   type: dict
 chassis:
@@ -84,6 +86,16 @@ instances:
   returned: if O(resources=true)
   type: list
   elements: dict
+projects:
+  description: The projects, each with its C(name) and, in C(network_keys), the names of its network settings, limits and restrictions.
+  returned: if O(resources=true)
+  type: list
+  elements: dict
+integrations:
+  description: The names of the network integrations, which connect Incus to other OVN deployments.
+  returned: if O(resources=true)
+  type: list
+  elements: str
 profiles:
   description: The profiles, each with its C(nics).
   returned: if O(resources=true)

@@ -156,6 +156,9 @@ def test_takeover_keeps_traffic_flowing(daemon: Daemon) -> None:
     assert ",ovn," not in daemon.run("network list --format csv")
     daemon.check_traffic()
     assert daemon.release() == 0
+    imported = (daemon.imported / "inventory.yml").read_text()
+    play("import_lxd", fails=True, ovn_hosts=daemon.host, ovn_lxd_import_dir=str(daemon.imported))
+    assert (daemon.imported / "inventory.yml").read_text() == imported
     assert not any(play("site", *daemon.inventory, ovn_lxd_group=remaining).changed.values())
     loss.require_below(3)
 

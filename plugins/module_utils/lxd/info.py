@@ -12,6 +12,9 @@ from .client import Client, Json, feature_project, find_socket, identity
 
 ARGUMENTS = {"socket": {"type": "path"}, "resources": {"type": "bool", "default": True}, **OPEN_VSWITCH_CONNECTION}
 SERVER_KEYS = ("network.ovn.northbound_connection", "network.ovn.integration_bridge", "core.bgp_asn", "core.bgp_routerid")
+# Prefixes of further network settings. Only the names of these keys are returned, because a value can be a private key.
+OTHER_SERVER_KEYS = ("network.", "core.bgp_", "core.dns_address", "core.syslog_socket")
+PROJECT_KEYS = ("network.", "limits.networks", "restricted.networks.", "restricted.devices.nic")
 
 
 def run_lxd_info(params: Json, _check_mode: bool) -> Json:
@@ -21,7 +24,8 @@ def run_lxd_info(params: Json, _check_mode: bool) -> Json:
     server = identity(client.get())
     member = {"target": server["name"]} if server["clustered"] else {}
     config = client.get(**member)["config"]
-    server.update(socket=client.path, config={key: config[key] for key in SERVER_KEYS if key in config})
+    server.update(socket=client.path, config={key: config[key] for key in SERVER_KEYS if key in config},
+                  other_keys=sorted(key for key in config if key.startswith(OTHER_SERVER_KEYS) and key not in SERVER_KEYS))
     projects = client.items("projects")
     networks = [each for each in _across(client, projects, "networks", "networks") if each["managed"]]
     for network in networks if member else ():
@@ -81,6 +85,9 @@ def _resources(client: Client, projects: list[Json]) -> Json:
         "zones": [{**zone, "records": client.items("network-zones", name, "records", project=zone["project"])} for name, zone in zones.items()],
         "instances": _with_ids(client, "instances", sorted(instances, key=lambda each: (each["project"], each["name"]))),
         "profiles": _with_ids(client, "profiles", profiles),
+        "projects": [{"name": each["name"], "network_keys": sorted(key for key in each["config"] if key.startswith(PROJECT_KEYS))}
+                     for each in sorted(projects, key=lambda its: its["name"])],
+        "integrations": sorted(each["name"] for each in client.items("network-integrations")),
     }
 
 

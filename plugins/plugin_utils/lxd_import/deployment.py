@@ -45,6 +45,10 @@ class Deployment:
             if network := self.networks.get((owner["network_project"], device.get("network"))):
                 yield name, device, network
 
+    def base_name(self, network: Json) -> str:
+        """Return the prefix of the names of a network's OVN rows."""
+        return f"{self.product}-net{network['id']}"
+
     def host_of(self, instance: Json) -> str:
         return self._member_hosts[instance["location"]] if self.info["members"] else next(iter(self.hosts))
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping
+from pathlib import Path
 from typing import Any
 
 import yaml
@@ -30,8 +31,8 @@ class Dumper(yaml.SafeDumper):
         super().increase_indent(flow, False)
 
 
-def lxd_import(hostvars: Mapping[str, Mapping[str, Any]], hosts: list[str], chassis: list[str], managed_bridges: bool = False) -> Json:
-    """Return the `files` by name, the `unmapped` keys and the `report` lines, or only an `error`."""
+def lxd_import(hostvars: Mapping[str, Mapping[str, Any]], hosts: list[str], chassis: list[str], managed_bridges: bool, directory: str) -> Json:
+    """Return the `files` for `directory` by name, the `unmapped` keys, the `blockers` and the `report` lines, or only an `error`."""
     results = {host: hostvars[host]["__lxd_info"] for host in hosts}
     if errors := [f"{host}: {result.get('msg')}" for host, result in results.items() if "server" not in result]:
         return {"error": "\n".join(errors)}
@@ -39,6 +40,11 @@ def lxd_import(hostvars: Mapping[str, Mapping[str, Any]], hosts: list[str], chas
         source = Deployment(_plain(results))
     except InvalidInput as exc:
         return {"error": str(exc)}
+    if not source.networks and _may_have_networks(previous := Path(_plain(directory), "inventory.yml")):
+        return {"error": (
+            f"LXD or Incus has no OVN networks, so this import would erase the networks of the earlier import in {previous}. If a release "
+            "script has run, keep using that file. Otherwise, move the file or set ovn_lxd_import_dir to another directory. Nothing was changed."
+        )}
     converter = Converter(source, managed_bridges)
     shared = converter.shared_variables()
     own = {host: converter.host_variables(host) for host in (*hosts, *chassis)}
@@ -51,14 +57,17 @@ def lxd_import(hostvars: Mapping[str, Mapping[str, Any]], hosts: list[str], chas
                         if name in hostvars[host] and hostvars[host][name] != value})
     if conflicts:
         report.append(f"Your inventory already sets {', '.join(conflicts)}. Ansible does not merge variables, so combine the values yourself.")
-    if converter.blockers:
-        report.append(f"These resources prevent a takeover: {', '.join(converter.blockers)}.")
     files = {
         "inventory.yml": f"# Imported from {origin} by overlay.ovn.import_lxd.\n---\n{inventory}",
         "unmapped.txt": "".join(f"{line}\n" for line in unmapped),
         **{f"release-{host}.sh": release_script(source, host, converter.blockers) for host in hosts},
     }
-    return {"files": files, "unmapped": converter.unmapped, "report": report}
+    return {"files": files, "unmapped": converter.unmapped, "blockers": converter.blockers, "report": report}
+
+
+def _may_have_networks(inventory: Path) -> bool:
+    """Return whether an inventory file defines networks or is encrypted."""
+    return inventory.is_file() and bool(re.search(rb"^\s*ovn_networks:|\A\$ANSIBLE_VAULT", inventory.read_bytes(), re.MULTILINE))
 
 
 def _plain(value: Any) -> Any:

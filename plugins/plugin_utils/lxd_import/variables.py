@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
@@ -37,6 +38,7 @@ class Converter(Mapper):
         """Return the variables for all hosts."""
         source, networks = self.source, self.source.networks.values()
         self._report_omissions()
+        self._report_settings()
         config = source.info["server"]["config"]
         variables = {
             "ovn_integration_bridge": config.get("network.ovn.integration_bridge"),
@@ -78,6 +80,16 @@ class Converter(Mapper):
             for name in sorted(instance["nics"].keys() - {name for name, _device, _network in self.source.nics(instance)}):
                 self.skip(f"{_label('NIC', instance)}/{name}", "*", "the NIC is not on an OVN network")
 
+    def _report_settings(self) -> None:
+        """Report the network settings of servers and projects, and the network integrations."""
+        for key in sorted({key for info in self.source.hosts.values() for key in info["server"]["other_keys"]}):
+            self.skip("server", key, "the collection has no equivalent option")
+        for project in self.source.info["projects"]:
+            for key in project["network_keys"]:
+                self.skip(f"project {project['name']}", key, "the collection has no projects")
+        for name in self.source.info["integrations"]:
+            self.skip(f"integration {name}", "*", "connections to other OVN deployments are not imported (see ovn_interconnect_site)")
+
     def _block(self, resource: str, key: str, reason: str) -> None:
         self.skip(resource, key, reason)
         self.blockers.append(resource)
@@ -112,7 +124,7 @@ class Converter(Mapper):
             config["mtu"] = config.pop("bridge.mtu", None)
             for key in [key for key in config if key.replace(".", "_") in MANAGED_ONLY]:
                 del config[key]
-                self.skip(label, key, "the daemon keeps managing this bridge (see ovn_lxd_import_managed_bridges)")
+                self.skip(label, key, "LXD or Incus keeps managing this bridge (see ovn_lxd_import_managed_bridges)")
         given = {"name": uplink["name"], "type": uplink["type"], "description": uplink["description"], "config": config}
         return self.options(label, item_options("ovn_uplinks"), given)
 
@@ -120,7 +132,7 @@ class Converter(Mapper):
         product, config, label = self.source.product, network["config"], _label("network", network)
         routes = split(config.get("ipv4.dhcp.routes"))
         given = {
-            "name": self._name("network", *key_of(network)), "base_name": f"{product}-net{network['id']}", "flavor": product,
+            "name": self._name("network", *key_of(network)), "base_name": self.source.base_name(network), "flavor": product,
             "l2proxy": "dnat_and_snat" if product == "incus" and self.source.version <= (7, 0, 0) else None,
             "description": network["description"], "bridge.hwaddr": network["hwaddr"], "dns.domain": product,
             "ipv4.address": "none", "ipv6.address": "none",
@@ -135,7 +147,7 @@ class Converter(Mapper):
         options = self.options(label, item_options("ovn_networks"), given)
         # The daemon's logical ports and host interfaces for these options have other names than the collection's.
         if "tunnels" in options or "bridge_external_interfaces" in options:
-            self._block(label, "tunnel.*, bridge.external_interfaces", "imported, but unset these keys in the daemon before a takeover")
+            self._block(label, "tunnel.*, bridge.external_interfaces", "the keys were imported, but you must unset them in LXD or Incus before a takeover")
         return options
 
     def _address_set(self, address_set: Json) -> Json:
@@ -153,8 +165,14 @@ class Converter(Mapper):
                                 for rule in acl[direction] or ()]
         label, reported = _label("ACL", acl), len(self.unmapped)
         options = self.options(label, item_options("ovn_network_acls"), given)
-        if any(each["key"].startswith(("ingress[", "egress[")) for each in self.unmapped[reported:]):
-            self.blockers.append(label)  # A rule that lacks a condition matches more traffic.
+        # A rule that lacks a condition would match more traffic. The condition is kept, so that the site playbook rejects the rule.
+        for each in self.unmapped[reported:]:
+            if found := re.fullmatch(r"(ingress|egress)\[(\d+)\]\.(.+)", each["key"]):
+                direction, index, key = found[1], int(found[2]), found[3]
+                options[direction][index][key] = given[direction][index][key]
+                each["reason"] += "; the site playbook rejects the imported rule until you change or delete it"
+                if label not in self.blockers:
+                    self.blockers.append(label)
         return options
 
     def _subject(self, project: str, subject: str) -> str:
@@ -231,7 +249,7 @@ class Converter(Mapper):
             self._block(label, "acceleration", "the collection does not allocate SR-IOV virtual functions")
         inside = [key for key in ("ipv4.gateway", "ipv6.gateway", "name") if device.get(key, name) != name]
         for key in inside:
-            self.skip(label, key, "the setting applies inside the instance, which the daemon configures")
+            self.skip(label, key, "the setting applies inside the instance, which LXD or Incus still configures")
         link = interface(instance, name)
         given = {
             "name": name, "network": self._name("network", *key_of(network)),

@@ -15,11 +15,12 @@
 - name: Convert the network configuration to inventory variables
   ansible.builtin.set_fact:
     __lxd_imported: >-
-      {{ hostvars | overlay.ovn._lxd_import(ansible_play_hosts, __common_chassis_hosts, ovn_lxd_import_managed_bridges | bool) }}
+      {{ hostvars | overlay.ovn._lxd_import(ansible_play_hosts, __common_chassis_hosts, ovn_lxd_import_managed_bridges | bool,
+                                            __lxd_import_dir) }}
   run_once: true
   no_log: true
 
-- name: Fail if the configuration of LXD or Incus could not be read
+- name: Fail if the configuration of LXD or Incus cannot be imported
   ansible.builtin.fail:
     msg: "{{ __lxd_imported.error }}"
   when: __lxd_imported.error is defined
@@ -52,4 +53,13 @@
 - name: Show the imported resources and the keys that could not be mapped
   ansible.builtin.debug:
     msg: "{{ __lxd_imported.report + ['Output directory: ' ~ __lxd_import_dir] }}"
+  run_once: true
+
+- name: Fail if the collection cannot take over all imported resources
+  ansible.builtin.fail:
+    msg: >-
+      The files were written, but do not use them for a takeover. The collection cannot take over these resources:
+      {{ __lxd_imported.blockers | join(', ') }}. The reasons are in {{ __lxd_import_dir }}/unmapped.txt. Change or delete the resources
+      in LXD or Incus, and repeat the import.
+  when: __lxd_imported.blockers | length > 0
   run_once: true

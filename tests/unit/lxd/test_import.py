@@ -17,11 +17,13 @@ import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
+from ansible_collections.overlay.ovn.plugins.module_utils.lxd import info as lxd_info
+from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Client, Json
 from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp_keys import without_bgp
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.deployment import Deployment, unique_names
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.files import lxd_import
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.release import _literal
+from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
 
 from ..document.conftest import Site
 
@@ -43,7 +45,7 @@ def info() -> Json:
 
 def convert(*infos: Json, managed_bridges: bool = False) -> Json:
     hostvars = {f"host{number}": {"__lxd_info": each} for number, each in enumerate(infos, 1)}
-    result = lxd_import({**hostvars, "other": {}}, list(hostvars), ["other"], managed_bridges)
+    result = lxd_import({**hostvars, "other": {}}, list(hostvars), ["other"], managed_bridges, "/nonexistent")
     return result | yaml.load(result["files"]["inventory.yml"], Loader)["all"] | {"keys": {each["key"] for each in result["unmapped"]}}
 
 
@@ -134,6 +136,44 @@ def test_an_incomplete_acl_rule_prevents_the_release(info: Json) -> None:
     info["acls"][0]["ingress"][0]["protocol"] = "sctp"
     done = subprocess.run(["/bin/sh", "-c", convert(info)["files"]["release-host1.sh"]], env={"PATH": "/none"}, capture_output=True, text=True, check=False)
     assert done.returncode == 1 and "default/iweb" in done.stderr
+
+
+@pytest.mark.parametrize(("key", "value"), [("protocol", "sctp"), ("future", "condition")])
+def test_an_unmapped_acl_condition_fails_validation(info: Json, key: str, value: str) -> None:
+    info["acls"][0]["ingress"][0][key] = value
+    result = convert(info)
+    assert result["blockers"] == ["ACL default/iweb"]
+    (fault,) = resource_list(result["vars"]["ovn_network_acls"], "ovn_network_acls")[1]
+    assert fault.path.startswith("ovn_network_acls[0].ingress[0]")
+
+
+def test_an_import_without_networks_keeps_the_earlier_import(info: Json, tmp_path: Path) -> None:
+    def fails() -> bool:
+        return "error" in lxd_import({"host1": {"__lxd_info": info}}, ["host1"], [], False, str(tmp_path))
+
+    (tmp_path / "inventory.yml").write_text(convert(info)["files"]["inventory.yml"])
+    assert not fails()
+    info["networks"] = []
+    assert fails()
+    (tmp_path / "inventory.yml").write_text("$ANSIBLE_VAULT;1.1;AES256\n")
+    assert fails()
+    (tmp_path / "inventory.yml").write_text(convert(info)["files"]["inventory.yml"])
+    assert not fails()
+
+
+def test_server_and_project_settings_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
+    server = dict.fromkeys(("core.bgp_address", "core.syslog_socket", "network.hwaddr_pattern", "network.ovn.client_key"), "secret")
+    project = dict.fromkeys(("limits.networks", "limits.networks.uplink_ips.ipv4.UPLINK", "restricted.networks.uplinks"), "secret")
+    environment = {"server": "incus", "server_version": "6.0.4", "server_name": "h", "server_clustered": False, "certificate_fingerprint": ""}
+    api = {"/1.0": {"environment": environment, "config": {**server, "core.bgp_asn": "65000", "core.https_address": ":8443"}},
+           "/1.0/projects": [{"name": "blue", "config": {**project, "limits.cpu": "2"}}],
+           "/1.0/network-integrations": [{"name": "region", "config": {"ovn.client_key": "secret"}}]}
+    monkeypatch.setattr(Client, "request", lambda _self, _method, url: api.get(url.partition("?")[0]))
+    monkeypatch.setattr(lxd_info, "_chassis", lambda _params: {"system_id": "h", "encap_ip": "198.18.0.11", "mappings": {}})
+    info = lxd_info.run_lxd_info({"socket": __file__, "timeout": 1, "resources": True}, False)
+    assert {(each["resource"], each["key"]) for each in convert(info)["unmapped"]} == {
+        *(("server", key) for key in server), *(("project blue", key) for key in project), ("integration region", "*")}
+    assert "secret" not in str(info)
 
 
 def test_a_prefixed_name_does_not_collide() -> None:
