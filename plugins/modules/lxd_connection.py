@@ -47,12 +47,20 @@ options:
   restart:
     description:
       - Whether to restart C(incus.service) after the endpoints or the certificate files changed. Incus reads them only once.
-      - Instances keep running during the restart. With V(false), the module prints a warning instead. LXD needs no restart.
+      - Instances keep running during the restart. With V(false), the module prints a warning instead, and the next run with V(true)
+        restarts Incus. LXD needs no restart.
     type: bool
     default: true
   force:
     description:
       - Whether to disconnect a daemon that has OVN networks, or to switch such a daemon to entirely different database servers.
+      - With O(state=absent), V(true) also deletes the certificate links if the daemon does not answer on its socket. The server configuration
+        of that daemon stays unchanged.
+    type: bool
+    default: false
+  skip_if_stopped:
+    description:
+      - Whether to print a warning and change nothing, instead of failing, if the daemon is not running. Applies only to O(state=present).
     type: bool
     default: false
   state:
@@ -86,7 +94,7 @@ restarted:
   type: bool
 server:
   description: The daemon's C(product) (V(lxd) or V(incus)), C(version), C(name) and certificate C(fingerprint), and whether it is C(clustered).
-  returned: if O(state=present)
+  returned: if O(state=present) and the daemon is running
   type: dict
 """
 

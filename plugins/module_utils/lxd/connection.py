@@ -8,11 +8,12 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import platform
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
-from ..errors import Fault, InvalidInput, Refused, first_few, having_done
+from ..errors import Fault, InvalidInput, Refused, Unreachable, first_few, having_done
 from ..ovsdb.endpoint import parse_endpoints
 from .client import Client, Json, existing_sockets, feature_project, find_socket, identity
 
@@ -23,6 +24,7 @@ ARGUMENTS = {
     "certificate_dir": {"type": "path"},
     "restart": {"type": "bool", "default": True},
     "force": {"type": "bool", "default": False},
+    "skip_if_stopped": {"type": "bool", "default": False},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "timeout": {"type": "int", "default": 360},
 }
@@ -32,7 +34,8 @@ CONNECTION, BRIDGE = "network.ovn.northbound_connection", "network.ovn.integrati
 INLINE_TLS = ("network.ovn.ca_cert", "network.ovn.client_cert", "network.ovn.client_key")
 OVN_DIR = Path("/etc/ovn")
 LINKS = {"cert_host": "cert.pem", "key_host": "key.pem", "ovn-central.crt": "authority.pem"}
-# Stores the original values of the keys, the links that were created, and a digest of the settings that Incus has loaded.
+# Stores the original values of the keys, the links that were created, and digests of the settings that were written and that
+# Incus is known to have loaded.
 RECORD = Path("/etc/overlay-ovn/lxd.json")
 FORCE = "set force (ovn_lxd_force in playbooks) to true"
 
@@ -62,6 +65,10 @@ def run_lxd_connection(params: Json, check_mode: bool) -> Json:
 
 def _connect(params: Json, record: Json, check_mode: bool) -> Json:
     wanted = _wanted(params, record)
+    if params["skip_if_stopped"] and not any(_answers(Client(path, params["timeout"])) for path in existing_sockets(params["socket"])):
+        return {"changed": False, "restarted": False, "warnings": [
+            f"LXD or Incus is not running on {platform.node()}, so its OVN settings were not updated. Start it, and run the playbook again."
+        ]}
     client = Client(find_socket(params["socket"]), params["timeout"])
     server = client.get()
     current = _current(server["config"], wanted.links)
@@ -71,18 +78,23 @@ def _connect(params: Json, record: Json, check_mode: bool) -> Json:
     if faults:
         raise InvalidInput(faults)
     digest = wanted.digest()
-    stale = identity(server)["product"] == "incus" and (record.get("loaded") != digest or current.config[CONNECTION] != wanted.config[CONNECTION])
+    is_incus, moved = identity(server)["product"] == "incus", current.config[CONNECTION] != wanted.config[CONNECTION]
+    needs_restart = is_incus and (moved or record.get("loaded") != digest)
+    # A restart that is left to the user is reported once, but stays pending for a later run that may restart Incus.
+    stale = needs_restart and (params["restart"] or moved or record.get("written") != digest)
     result = {**_result(current, wanted, stale, params["restart"]), "server": identity(server)}
     if check_mode or record and not (stale or result["changed"]):
         return result
-    record = {"original": current.config, **record, "socket": client.path, "links": record.get("links", {}) | wanted.links, "loaded": None}
+    record = {"original": current.config, **record, "socket": client.path, "links": record.get("links", {}) | wanted.links,
+              "written": None, "loaded": None}
     _save(record)
     with having_done("The daemon's OVN settings may be incomplete."):
         _write_links(current, wanted)
         _write_config(client, current, wanted)
         if result["restarted"]:
             _restart_incus(params["timeout"])
-    _save({**record, "loaded": digest, "connection": wanted.config[CONNECTION]})
+    loaded = None if needs_restart and not result["restarted"] else digest
+    _save({**record, "written": digest, "loaded": loaded, "connection": wanted.config[CONNECTION]})
     return result
 
 
@@ -90,7 +102,10 @@ def _disconnect(params: Json, record: Json, check_mode: bool) -> Json:
     if not record:
         return {"changed": False, "restarted": False}
     client = Client(params["socket"] or record["socket"], params["timeout"])
-    server = client.get() if existing_sockets(client.path) else None
+    has_socket = bool(existing_sockets(client.path))
+    server = client.get() if has_socket and _answers(client) else None
+    if has_socket and not server and not params["force"]:
+        raise Unreachable(f"LXD or Incus does not answer on {client.path}, and may still have OVN networks. Start the daemon, or {FORCE}.")
     if server and not params["force"] and (networks := _ovn_networks(client)):
         raise InvalidInput([Fault("state", (
             f"LXD or Incus still has the OVN networks {first_few(networks)}, and could no longer start instances on them. "
@@ -101,6 +116,8 @@ def _disconnect(params: Json, record: Json, check_mode: bool) -> Json:
     # The keys apply to a whole cluster, whose other members may still need them.
     wanted = Settings(record["original"] if server and not identity(server)["clustered"] else current.config, links)
     result = {**_result(current, wanted, bool(server and identity(server)["product"] == "incus"), params["restart"]), "changed": True}
+    if has_socket and not server:
+        result["warnings"] = [f"LXD or Incus is not running on {platform.node()}, so it keeps its settings {CONNECTION} and {BRIDGE}."]
     if not check_mode:
         with having_done("The daemon's OVN settings may be partly removed."):
             _write_config(client, current, wanted)
@@ -109,6 +126,15 @@ def _disconnect(params: Json, record: Json, check_mode: bool) -> Json:
                 _restart_incus(params["timeout"])
         RECORD.unlink()
     return result
+
+
+def _answers(client: Client) -> bool:
+    """Return whether the daemon is running. A stopped daemon can leave its socket file behind."""
+    try:
+        client.get()
+    except Unreachable:
+        return False
+    return True
 
 
 def _wanted(params: Json, record: Json) -> Settings:

@@ -28,7 +28,8 @@ argument_specs:
         default: true
       ovn_lxd_force:
         description:
-          - Whether to disconnect an LXD or Incus daemon that has OVN networks, or to switch it to entirely different database servers.
+          - Whether to disconnect an LXD or Incus daemon that has OVN networks or is stopped.
+          - V(true) also allows switching a daemon that has OVN networks to entirely different database servers.
         type: bool
         default: false
   import:

@@ -19,7 +19,8 @@
     __lxd_others: >-
       {{ hostvars | overlay.ovn.host_values(ansible_play_hosts, '__lxd_validated', 'server') | dict2items
          | selectattr('value.product', 'eq', __lxd_validated.server.product)
-         | rejectattr('value.fingerprint', 'eq', __lxd_validated.server.fingerprint) | map(attribute='key') | list }}
+         | rejectattr('value.fingerprint', 'eq', __lxd_validated.server.fingerprint) | map(attribute='key') | list
+         if __lxd_validated.server is defined else [] }}
     __lxd_collision: >-
       {{ inventory_hostname }} is not in the same {{ __lxd_validated.server.product }} cluster as {{ __lxd_others | join(', ') }}. Separate
       daemons use the same names for OVN objects and would overwrite each other's networks. Form one cluster from these hosts, or keep

@@ -10,6 +10,7 @@ __lxd_arguments: >-
     'certificate_dir': __common_central_files if __common_tls else none,
     'restart': ovn_lxd_restart,
     'force': ovn_lxd_force,
+    'skip_if_stopped': inventory_hostname in __common_evacuated_hosts | default([]),
   } | overlay.ovn._without_nulls }}
 
 __lxd_import_dir: "{{ ['.' | realpath, ovn_lxd_import_dir | expanduser] | path_join }}"

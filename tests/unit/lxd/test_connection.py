@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Unreachable
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd import connection
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd.connection import CONNECTION
@@ -93,6 +93,27 @@ def test_only_incus_restarts_for_a_new_certificate(daemon: Daemon, product: str,
     (daemon.directory / "cert.pem").write_text("second")
     assert ("warnings" in daemon.run(restart=restart)) != restart
     assert len(daemon.restarts) == restarts and (daemon.directory / "cert_host").read_text() == "second"
+
+
+def test_a_postponed_restart_stays_pending(daemon: Daemon) -> None:
+    assert [daemon.run(restart=False)["changed"] for _run in range(2)] == [True, False]
+    assert [daemon.run()["restarted"] for _run in range(2)] == [True, False]
+
+
+def test_a_stopped_daemon_that_left_its_socket(daemon: Daemon) -> None:
+    assert daemon.run(skip_if_stopped=True)["changed"]
+    daemon.shutdown()
+    daemon.server_close()
+    before = daemon.state()
+    for state in ("present", "absent"):
+        with pytest.raises(Unreachable):
+            daemon.run(state=state)
+    for socket in (daemon.server_address, str(daemon.directory / "missing")):
+        result = daemon.run(skip_if_stopped=True, socket=socket)
+        assert result["warnings"] and not result["changed"] and daemon.state() == before
+    result = daemon.run(state="absent", force=True)
+    assert result["changed"] and result["warnings"] and not result["restarted"]
+    assert {path.name for path in daemon.directory.iterdir()} == {"cert.pem", "socket"}
 
 
 def test_certificates_from_another_source_are_kept(daemon: Daemon) -> None:
