@@ -164,7 +164,9 @@ def test_pruning_one_bridge_keeps_the_other() -> None:
 
 
 def firewall_remedies() -> list[str]:
-    arguments = {"name": "ovnbr0", "parent": "ovnbr0", "datapath_type": "netdev", "managed_bridge": UPLINK}
+    """Return the commands that the warnings recommend, including those for inbound connections to a routed prefix."""
+    bridge = {**UPLINK, "ipv4_routes": ["10.173.2.0/24"]}
+    arguments = {"name": "ovnbr0", "parent": "ovnbr0", "datapath_type": "netdev", "managed_bridge": bridge}
     done = run_playbook_command(["ansible", "host1", "-i", str(INVENTORY), "--check", "-m", "overlay.ovn.uplink", "-a", json.dumps(arguments)])
     assert done.rc == 0, done.text
     return re.findall(r"^\[WARNING\].* run: (.*)$", done.text, re.MULTILINE)

@@ -115,7 +115,11 @@ def test_renumbering_keeps_unmanaged_addresses(server: Host) -> None:
 def test_invalid_bridges_are_rejected(server: Host) -> None:
     server.run("uplink", **uplink())
     sh("ip route add 10.9.2.128/25 via 198.18.0.1 table 7; ip route add 10.9.8.0/21 via 198.18.0.1; ip link add br3 type bridge")
+    sh("ip route add blackhole 10.9.16.0/24; ip route add unreachable 10.9.17.0/25; ip route add prohibit 10.9.18.0/23")
     for path, options in [
+        *(("ipv4_address", uplink(number)) for number in (16, 17, 18)),
+        ("ipv4_dhcp_gateway", uplink(ipv4_dhcp_gateway="10.9.1.1")),
+        ("ipv6_dhcp_ranges", uplink(ipv6_address="fd42:9::1/64", ipv6_dhcp_ranges=["fd42:9::10-fd42:9::20"])),
         ("ipv4_address", uplink(2)),
         ("ipv4_address", uplink(9)),
         ("ipv4_routes[0]", uplink(ipv4_routes=["198.18.0.0/28"])),
@@ -153,9 +157,22 @@ def test_dns_server_on_all_addresses_is_a_conflict() -> None:
 @pytest.mark.parametrize("firewall", [
     "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -A FORWARD -i docker0 ! -o docker0 -j ACCEPT; iptables -P FORWARD DROP",
     "nft 'table inet host { chain through { type filter hook forward priority 0; ct state vmap { established : accept }; reject; }; }'",
+    "nft 'table ip filter { chain FORWARD { type filter hook forward priority 0; policy drop; ct state established,related accept; }; }'",
+    "nft 'table ip host { chain FORWARD { type filter hook forward priority 0; policy drop; }; }'",
+    "nft 'table inet host { chain through { type filter hook forward priority 0; meta nfproto ipv4 drop; }; }'",
 ])
 def test_firewall_warning_ends_with_its_remedy(server: Host, firewall: str) -> None:
     sh(firewall)
     (warning,) = server.run("uplink", check=True, **uplink())["warnings"]
     sh(warning.rpartition("run: ")[2])
     assert not server.run("uplink", check=True, **uplink())["warnings"]
+    routed = uplink(ipv4_routes=["10.7.0.0/24", "10.8.0.0/24"])
+    (warning,) = server.run("uplink", check=True, **routed)["warnings"]
+    sh(warning.rpartition("run: ")[2])
+    assert not server.run("uplink", check=True, **routed)["warnings"]
+
+
+def test_rules_for_other_traffic_cause_no_warning(server: Host) -> None:
+    sh("""iptables -t mangle -A FORWARD -m conntrack --ctstate INVALID -j DROP
+        nft 'table inet host { chain through { type filter hook forward priority 0; meta nfproto ipv6 drop; }; }'""")
+    assert not server.run("uplink", check=True, **uplink(ipv4_routes=["10.7.0.0/24"]))["warnings"]

@@ -26,6 +26,7 @@ from .spec import Bridge
 
 # Shorter prefixes are default routes. VPN clients split those into parts such as 0.0.0.0/1 and 2000::/4.
 MIN_PREFIX_LENGTH = 8
+ROUTE_TYPES = ("unicast", "local", "blackhole", "unreachable", "prohibit")
 
 
 def host_conflicts(bridge: Bridge) -> tuple[list[Fault], list[str]]:
@@ -91,10 +92,10 @@ def _overlapping_routes(prefix: Prefix, own_device: str | None) -> Iterator[str]
     for selector in ("match", "root"):
         output = command_output(find_program("ip") or "ip", "-json", f"-{prefix.version}", "route", "show", "table", "all", selector, str(prefix))
         for route in json.loads(output or "[]"):
-            if route["dst"] == "default" or route.get("type", "unicast") not in ("unicast", "local") or route.get("dev", "") == own_device:
+            if route["dst"] == "default" or route.get("type", "unicast") not in ROUTE_TYPES or route.get("dev", "") == own_device:
                 continue
             if ipaddress.ip_network(route["dst"]).prefixlen >= MIN_PREFIX_LENGTH:
-                yield route["dst"] + (f" dev {route['dev']}" if "dev" in route else "")
+                yield f"{route.get('type', '')} {route['dst']}".lstrip() + (f" dev {route['dev']}" if "dev" in route else "")
 
 
 def _has_wildcard_dns_server() -> bool:

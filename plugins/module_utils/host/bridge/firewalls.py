@@ -25,11 +25,14 @@ from ..links.programs import find_program
 from .spec import Bridge
 
 IPTABLES = {4: "iptables", 6: "ip6tables"}
+NFT_FAMILIES = {4: "ip", 6: "ip6"}
 # The nftables names of iptables options. Options without a name do not restrict a rule.
 IPTABLES_KEYS = {"-i": "iifname", "-o": "oifname", "-s": "saddr", "-d": "daddr", "-p": "l4proto", "--dport": "dport", "--dports": "dport",
                  "--ctstate": "state", "--state": "state", "-m": ""}
 NFT_KEYS = {"iif": "iifname", "oif": "oifname"}
-EFFECTS = {"forward": "forwarded traffic", "input": "DNS and DHCP requests"}
+# The types of traffic that are checked, each with its netfilter hook and its description.
+TRAFFIC = {"outbound": ("forward", "forwarded traffic"), "inbound": ("forward", "inbound connections to the routed prefixes"),
+           "services": ("input", "DNS and DHCP requests")}
 Packet = Mapping[str, str]
 
 
@@ -51,6 +54,8 @@ class Table:
 
     rules: dict[str, list[Rule]] = field(default_factory=dict)
     policies: dict[str, str] = field(default_factory=dict)
+    # Whether iptables read the table from nftables, unlike iptables-legacy.
+    in_nftables: bool = False
 
     def drops(self, chain: str, packet: Packet) -> bool:
         verdicts = set(self._verdicts(chain, packet))
@@ -70,20 +75,26 @@ def _covers(pattern: str, value: str) -> bool:
 
 def firewall_warnings(bridge: Bridge) -> list[str]:
     """Return one warning for each firewall that drops the bridge's traffic."""
-    found = dict.fromkeys([*_firewalld(bridge), *_iptables(bridge), *_nftables(bridge)])
+    tables = {version: _read_iptables(IPTABLES[version]) for version in bridge.settings.families}
+    found = dict.fromkeys([*_firewalld(bridge), *_iptables(bridge, tables), *_nftables(bridge, tables)])
     return [f"On {socket.gethostname()}, {name} drops {effect} of the managed bridge {bridge.name}. {remedy}" for name, effect, remedy in found]
 
 
-def _packets(bridge: Bridge, version: int, hook: str) -> list[Packet]:
-    """Return typical packets that must pass a hook."""
+def _packets(bridge: Bridge, version: int, traffic: str) -> list[Packet]:
+    """Return typical packets of a type of traffic."""
     address = str(bridge.settings.families[version].address.ip)
-    request = {"iifname": bridge.name, "saddr": address, "state": "new"}
-    if hook == "input":
+    new = {"nfproto": f"ipv{version}", "state": "new"}
+    request = {**new, "iifname": bridge.name, "saddr": address}
+    if traffic == "services":
         return [{**request, "daddr": address, "l4proto": "udp", "dport": "53"}] if bridge.serves_dns else []
+    if version not in bridge.routed_versions:
+        return []
     routes = json.loads(command_output(find_program("ip") or "ip", "-json", f"-{version}", "route", "show", "default") or "[]")
     outside = routes[0].get("dev", "") if routes else ""
-    reply = {"iifname": outside, "oifname": bridge.name, "daddr": address, "state": "established"}
-    return [{**request, "oifname": outside}, reply] if version in bridge.routed_versions else []
+    inbound = {**new, "iifname": outside, "oifname": bridge.name}
+    if traffic == "inbound":
+        return [{**inbound, "daddr": str(prefix.network_address)} for prefix in bridge.uplink.sides[version].routes]
+    return [{**request, "oifname": outside}, {**inbound, "daddr": address, "state": "established"}]
 
 
 def _firewalld(bridge: Bridge) -> Iterator[tuple[str, str, str]]:
@@ -95,35 +106,41 @@ def _firewalld(bridge: Bridge) -> Iterator[tuple[str, str, str]]:
         )
 
 
-def _iptables(bridge: Bridge) -> Iterator[tuple[str, str, str]]:
-    for version in bridge.settings.families:
-        program = IPTABLES[version]
-        table = _parse_iptables(command_output(find_program(f"{program}-save") or f"{program}-save"))
-        for hook, effect in EFFECTS.items() if table.policies else ():
-            if any(table.drops(hook.upper(), packet) for packet in _packets(bridge, version, hook)):
-                name, remedy = _iptables_remedy(program, table, hook, bridge.name)
+def _iptables(bridge: Bridge, tables: Mapping[int, Table]) -> Iterator[tuple[str, str, str]]:
+    for version, table in tables.items():
+        for traffic, (hook, effect) in TRAFFIC.items() if table.policies else ():
+            if any(table.drops(hook.upper(), packet) for packet in _packets(bridge, version, traffic)):
+                name, remedy = _iptables_remedy(bridge, version, table, traffic)
                 yield name, effect, remedy
 
 
-def _iptables_remedy(program: str, table: Table, hook: str, device: str) -> tuple[str, str]:
+def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -> tuple[str, str]:
     """Return the name of the firewall that wrote the table, and the remedy."""
+    device, prefixes, program, hook = bridge.name, bridge.uplink.sides[version].routes, IPTABLES[version], TRAFFIC[traffic][0]
     if any(re.fullmatch("ufw6?-before-input", chain) for chain in table.rules):
-        command = f"ufw route allow in on {device}" if hook == "forward" else f"ufw allow in on {device} to any port 53,67,547 proto udp"
-        return "ufw", f"To allow the traffic, run: {command}" + (f" && ufw allow in on {device} to any port 53" if hook == "input" else "")
+        rules = {
+            "outbound": [f"route allow in on {device}"],
+            "inbound": [f"route allow out on {device} to {prefix}" for prefix in prefixes],
+            "services": [f"allow in on {device} to any port 53,67,547 proto udp", f"allow in on {device} to any port 53"],
+        }[traffic]
+        return "ufw", "To allow the traffic, run: " + " && ".join(f"ufw {rule}" for rule in rules)
+    rules = {
+        "outbound": [f"-i {device}", f"-o {device} -m conntrack --ctstate RELATED,ESTABLISHED"],
+        "inbound": [f"-o {device} -d {prefix}" for prefix in prefixes],
+        "services": [f"-i {device} -p udp -m multiport --dports 53,67,547", f"-i {device} -p tcp --dport 53"],
+    }[traffic]
     docker = hook == "forward" and "DOCKER-USER" in table.policies
-    if hook == "forward":
-        rules = [f"-i {device}", f"-o {device} -m conntrack --ctstate RELATED,ESTABLISHED"]
-    else:
-        rules = [f"-i {device} -p udp -m multiport --dports 53,67,547", f"-i {device} -p tcp --dport 53"]
     commands = " && ".join(f"{program} -I {'DOCKER-USER' if docker else hook.upper()} {rule} -j ACCEPT" for rule in rules)
     return "Docker's firewall" if docker else program, f"To allow the traffic, now and after every reboot, run: {commands}"
 
 
-def _parse_iptables(output: str) -> Table:
-    """Return the table filter from the output of iptables-save."""
+def _read_iptables(program: str) -> Table:
+    """Return the table filter. It is empty if iptables is not installed, or cannot show the table because it has native nftables rules."""
+    output = command_output(find_program(f"{program}-save") or f"{program}-save")
     text = output.partition("*filter\n")[2].partition("\nCOMMIT")[0]
     text = re.sub(r' --comment ("(\\.|[^"\\])*"|\S+)', "", text)
-    table = Table(policies={chain: policy.lower() for chain, policy in re.findall(r"^:(\S+) (\S+)", text, re.MULTILINE)})
+    policies = {chain: policy.lower() for chain, policy in re.findall(r"^:(\S+) (\S+)", text, re.MULTILINE)}
+    table = Table(policies=policies, in_nftables="(nf_tables)" in output)
     for chain, options, target in re.findall(r"^-A (\S+)(.*?) -[jg] (\S+)", text, re.MULTILINE):
         conditions = [
             (key, values.split(","), bool(negated))
@@ -133,22 +150,32 @@ def _parse_iptables(output: str) -> Table:
     return table
 
 
-def _nftables(bridge: Bridge) -> Iterator[tuple[str, str, str]]:
+def _nftables(bridge: Bridge, iptables: Mapping[int, Table]) -> Iterator[tuple[str, str, str]]:
+    # firewalld and iptables also store their rules in nftables, and are checked separately.
+    checked = {(NFT_FAMILIES[version], "filter", chain) for version, table in iptables.items() if table.in_nftables for chain in table.policies}
     for chain in _nft_list("chain", "chains"):
-        family, name, hook = chain["family"], chain["table"], chain.get("hook")
-        # firewalld and iptables also store their rules in nftables, and are checked separately.
-        if hook not in EFFECTS or name.startswith(("overlay_ovn_", "firewalld")) or family != "inet" and chain["name"] == hook.upper():
+        family, name = chain["family"], chain["table"]
+        effects = {traffic: effect for traffic, (hook, effect) in TRAFFIC.items() if hook == chain.get("hook")}
+        if not effects or name.startswith(("overlay_ovn_", "firewalld")) or (family, name, chain["name"]) in checked:
             continue
         table = Table(policies={chain["name"]: chain.get("policy", "")})
         for rule in _nft_list("rule", "table", family, name):
             table.rules.setdefault(rule["chain"], []).extend(_parse_nft_rule(rule["expr"]))
-        versions = [version for version in bridge.settings.families if family in ("inet", "ip" if version == 4 else "ip6")]
-        if any(table.drops(chain["name"], packet) for version in versions for packet in _packets(bridge, version, hook)):
-            rules = [f'iifname "{bridge.name}"', f'oifname "{bridge.name}" ct state established,related']
-            if hook == "input":
-                rules = [f"{rules[0]} udp dport {{ 53, 67, 547 }}", f"{rules[0]} tcp dport 53"]
-            commands = " && ".join(f"nft 'insert rule {family} {name} {chain['name']} {rule} accept'" for rule in rules)
-            yield f"the nftables table {family} {name}", EFFECTS[hook], f"Add these rules to the host's nftables configuration, and run: {commands}"
+        versions = [version for version in bridge.settings.families if family in ("inet", NFT_FAMILIES[version])]
+        for traffic, effect in effects.items():
+            if dropped := [version for version in versions if any(table.drops(chain["name"], each) for each in _packets(bridge, version, traffic))]:
+                commands = " && ".join(f"nft 'insert rule {family} {name} {chain['name']} {rule} accept'" for rule in _nft_rules(bridge, dropped, traffic))
+                yield f"the nftables table {family} {name}", effect, f"Add these rules to the host's nftables configuration, and run: {commands}"
+
+
+def _nft_rules(bridge: Bridge, versions: list[int], traffic: str) -> list[str]:
+    """Return the conditions of the rules that accept a type of traffic."""
+    leaving, entering = f'iifname "{bridge.name}"', f'oifname "{bridge.name}"'
+    return {
+        "outbound": [leaving, f"{entering} ct state established,related"],
+        "inbound": [f"{entering} {NFT_FAMILIES[version]} daddr {prefix}" for version in versions for prefix in bridge.uplink.sides[version].routes],
+        "services": [f"{leaving} udp dport {{ 53, 67, 547 }}", f"{leaving} tcp dport 53"],
+    }[traffic]
 
 
 def _nft_list(kind: str, *what: str) -> list[dict[str, Any]]:
@@ -165,6 +192,8 @@ def _parse_nft_rule(statements: list[dict[str, Any]]) -> Iterator[Rule]:
     for kind, value in (item for statement in statements for item in statement.items()):
         if kind == "match":
             conditions.append((_nft_key(value["left"]), _nft_values(value["right"]), value["op"] == "!="))
+        elif kind == "xt" and (value or {}).get("type") != "target":  # An iptables match, whose details nftables does not show.
+            conditions.append(("xt", [], False))
         elif kind == "vmap" and isinstance(value["data"], dict):
             for element, verdict in value["data"].get("set", ()):
                 condition = _nft_key(value["key"]), _nft_values(element), False

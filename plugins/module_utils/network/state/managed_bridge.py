@@ -76,7 +76,7 @@ def read_managed_bridge(reading: Reading, addresses: Mapping[int, Interface | No
         hwaddr=_parsed(reading, "bridge_hwaddr", values.unicast_mac) or stable_mac(f"bridge {reading.get('name')}"),
         mtu=_parsed(reading, "mtu" if reading.get("bridge_mtu") is None else "bridge_mtu", forms.within, MTU_RANGE, " bytes") or 1500,
         families={version: family for version, address in addresses.items() if (family := _family(reading, version, address))},
-        dhcp_gateway=_parsed(reading, "ipv4_dhcp_gateway", lambda text: "" if text == "none" else str(forms.address(text, 4))),
+        dhcp_gateway=_parsed(reading, "ipv4_dhcp_gateway", _gateway, addresses.get(4)),
         domain=_parsed(reading, "dns_domain", _domain) or "ovn",
         dns_mode=reading.get("dns_mode", "managed"),
         search=tuple(reading.checked(where, _domain, text) for where, text in reading.items("dns_search")),
@@ -87,7 +87,7 @@ def read_managed_bridge(reading: Reading, addresses: Mapping[int, Interface | No
 def _family(reading: Reading, version: int, address: Interface | None) -> BridgeFamily | None:
     ip = f"ipv{version}"
     if address is None:
-        for option in (f"{ip}_nat", f"{ip}_dhcp_ranges", f"{ip}_routes"):
+        for option in (f"{ip}_nat", f"{ip}_dhcp_ranges", f"{ip}_dhcp_gateway", f"{ip}_routes"):
             if reading.get(option) and reading.get(f"{ip}_address", "none") == "none":
                 reading.fault(option, f"the bridge has no IPv{version} address. Set {ip}_address, or remove this option.")
         return None
@@ -104,6 +104,8 @@ def _family(reading: Reading, version: int, address: Interface | None) -> Bridge
     )
     if family.leases and not ranges:
         reading.fault(f"{ip}_dhcp_ranges", f"this option is required to assign addresses through DHCP. Use a range outside {ip}_ovn_ranges.")
+    if ranges and version == 6 and not reading.get("ipv6_dhcp_stateful"):
+        reading.fault("ipv6_dhcp_ranges", "this option has no effect without stateful DHCPv6. Set ipv6_dhcp_stateful: true, or remove this option.")
     if family.leases and version == 6 and address.network.prefixlen < 64:
         reading.fault("ipv6_address", f"{address} is too large a subnet for stateful DHCPv6. Use a prefix length of at least 64.")
     if family.nat_address and not family.nat:
@@ -123,6 +125,15 @@ def _name(text: str) -> str:
             "letter. The option parent gives the bridge a different name from the uplink."
         )
     return text
+
+
+def _gateway(text: str, bridge: Interface | None) -> str:
+    if text == "none":
+        return ""
+    gateway = forms.address(text, 4)
+    if bridge and gateway not in bridge.network:
+        raise ValueError(f"{gateway} is outside the bridge's subnet {bridge.network}. Use an address in that subnet, or none.")
+    return str(gateway)
 
 
 def _domain(text: str) -> str:
