@@ -89,6 +89,14 @@ log_entries:
       destination_port: 443
       icmp_type: null
       icmp_code: null
+skipped_files:
+  description: The log files that could not be read completely, each with its C(path) and the C(reason). Entries in these files may be missing.
+  returned: success
+  type: list
+  elements: dict
+  sample:
+    - path: /var/log/ovn/ovn-controller.log.2.zst
+      reason: only gzip compression is supported
 truncated:
   description: Whether older matching entries were omitted because of O(limit).
   returned: success

@@ -99,11 +99,15 @@ def acl_log_report(info: Info, results: Mapping[str, Mapping[str, Any]], limit: 
     entries = [names.annotate(entry, host) for entry, host in merged[-limit:]]
     truncated = len(merged) > limit or any(result.get("truncated") for result in results.values())
     errors = [f"Cannot read the log of {host}: {result.get('msg')}" for host, result in results.items() if "log_entries" not in result]
+    errors += [f"Cannot read all of the log file {each['path']} on {host}: {each['reason']}. To omit older files, set {PREFIX}since."
+               for host, result in results.items() for each in result.get("skipped_files", ())]
     if "document" not in info:
         errors.append(f"Cannot read ACL and instance names from the northbound database: {info.get('msg')}")
     lines = _table(entries) if entries else ["No ACL log entries match. Only rules with state: logged, and logged default actions, write entries."]
     if truncated:
         lines.append(f"Only the newest {limit} entries are shown. Set {PREFIX}limit to see more.")
+    if errors:
+        lines += ["This report is incomplete:", *errors]
     return {"json": {"entries": entries, "truncated": truncated, "errors": errors}, "table": lines}
 
 

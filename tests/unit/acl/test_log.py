@@ -102,10 +102,13 @@ def test_rotated_and_damaged_logs(tmp_path):
     ):
         result = read(log, **options)
         assert ([each["destination_port"] for each in result["log_entries"]], result["truncated"]) == (ports, truncated)
-    assert len(result["warnings"]) == 1
+    assert [each["path"] for each in result["skipped_files"]] == [f"{log}.3.gz"]
     report = acl_log_report({"document": {}}, {"up": result, "down": {"unreachable": True, "msg": "timeout"}}, 1)
     assert report["table"][1].split() == ["2020-01-01T00:00:04.000Z", "up", 'a"b', "drop", "udp", "[fd42::1]:9", "[fd42::2]:4"]
-    assert report["json"]["truncated"] and len(report["json"]["errors"]) == 1
+    assert report["json"]["truncated"] and len(report["json"]["errors"]) == 2
+    assert f"{log}.3.gz" in report["json"]["errors"][1] and report["json"]["errors"][1] in report["table"]
+    (tmp_path / "ovn.log.4.zst").touch()
+    assert {each["path"] for each in read(log)["skipped_files"]} == {f"{log}.3.gz", f"{log}.4.zst"}
 
 
 def test_memory_does_not_grow_with_the_log(tmp_path):

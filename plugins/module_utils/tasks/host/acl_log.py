@@ -102,14 +102,15 @@ def run_acl_log_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any
     query, path = read_query(params), Path(params["path"])
     deadline = time.monotonic() + params["timeout"]
     found: list[re.Match[str]] = []
-    warnings: list[str] = []
+    skipped: list[dict[str, str]] = []
     for file in _log_files(path, query.since):
         # One entry more than the limit shows that the result is truncated.
-        found[:0] = deque(filter(query.selects, _entries(file, deadline, warnings)), maxlen=query.limit + 1 - len(found))
+        found[:0] = deque(filter(query.selects, _entries(file, deadline, skipped)), maxlen=query.limit + 1 - len(found))
         if len(found) > query.limit:
             break
     entries = sorted(map(_parse_entry, found[-query.limit:]), key=lambda entry: entry["time"])
-    return {"changed": False, "log_entries": entries, "truncated": len(found) > query.limit, "warnings": warnings}
+    return {"changed": False, "log_entries": entries, "truncated": len(found) > query.limit, "skipped_files": skipped,
+            "warnings": [f"Cannot read all of the log file {each['path']}: {each['reason']}" for each in skipped]}
 
 
 def _log_files(path: Path, since: str | None) -> list[Path]:
@@ -123,10 +124,10 @@ def _log_files(path: Path, since: str | None) -> list[Path]:
     return [path, *(each for written, each in sorted(copies, reverse=True) if not since or written >= since)]
 
 
-def _entries(file: Path, deadline: float, warnings: list[str]) -> Iterator[re.Match[str]]:
-    """Yield the complete ACL log entries of a file. A corrupt or unsupported archive adds a warning."""
+def _entries(file: Path, deadline: float, skipped: list[dict[str, str]]) -> Iterator[re.Match[str]]:
+    """Yield the complete ACL log entries of a file. A corrupt or unsupported archive is added to C(skipped)."""
     if file.suffix in (".xz", ".bz2", ".zst", ".lz4"):
-        warnings.append(f"Skipped the log file {file}, because only gzip compression is supported.")
+        skipped.append({"path": str(file), "reason": "only gzip compression is supported"})
         return
     try:
         with (gzip.open if file.suffix == ".gz" else open)(file, "rt", encoding="utf-8", errors="replace") as stream:
@@ -136,7 +137,7 @@ def _entries(file: Path, deadline: float, warnings: list[str]) -> Iterator[re.Ma
                 if entry := ENTRY.match(line):
                     yield entry
     except (EOFError, FileNotFoundError, gzip.BadGzipFile, zlib.error) as exc:
-        warnings.append(f"Could not read all of the log file {file}: {exc}")
+        skipped.append({"path": str(file), "reason": str(exc)})
 
 
 def _name(entry: re.Match[str]) -> str:
