@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status
 
 from .conftest import UPLINK, WHOLE, network
 
@@ -38,6 +41,18 @@ def test_every_address_is_listed_with_its_user(site):
         "10.0.0.0/8": (2**24 - 2, 256, 2**24 - 258),
         "fd42:18:1::100-fd42:18:1::199": (154, 3, 151),
     }.items()
+
+
+def test_status_shows_allocations_and_ranges(site):
+    site.apply(WHOLE)
+    info = site.info()
+    rows = [re.split("  +", line.strip()) for line in status({**info, "chassis": []}, [], [])["lines"]]
+    first, second, end = (rows.index([title]) for title in ("Allocated addresses:", "Address ranges:", "Pings: none"))
+    allocations, ranges = rows[first + 2:second], rows[second + 2:end]
+    assert (len(allocations), len(ranges)) == (len(info["allocations"]), len(info["address_ranges"]))
+    assert ["10.10.1.11", "nic", "c1 eth0", "net1", "yes"] in allocations
+    assert ["198.18.1.1", "gateway", "UPLINK", "UPLINK", "no"] in allocations
+    assert ["uplink UPLINK", "ipv4_ovn_ranges", "198.18.1.100-198.18.1.199", "2", "98"] in ranges
 
 
 def test_the_free_space_is_exactly_what_can_be_allocated(site, database):
