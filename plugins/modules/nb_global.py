@@ -46,7 +46,7 @@ options:
       - V(northd_trim_timeout) is the idle time, in milliseconds, after which ovn-northd releases unused memory. The default is V(30000).
       - V(use_parallel_build) computes logical flows in multiple threads on hosts with at least four cores.
       - V(bfd-min-rx), V(bfd-decay-min-rx) and V(bfd-min-tx) set the BFD intervals, in milliseconds, on tunnels between chassis.
-      - V(bfd-mult) sets the detection multiplier.
+      - V(bfd-mult) sets the BFD detection multiplier on tunnels between chassis.
       - V(mac_binding_removal_limit) and V(fdb_removal_limit) (OVN 23.09 or later) limit how many expired MAC bindings and FDB entries are
         deleted in one transaction. The default, V(0), means unlimited.
       - V(ignore_lsp_down) (default V(true)) answers ARP requests even for logical switch ports that are down.
