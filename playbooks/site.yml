@@ -65,7 +65,7 @@
       ansible.builtin.include_role:
         name: overlay.ovn.{{ __common_optional_role.name }}
         tasks_from: validate
-      loop: "{{ hostvars.localhost.__survey_plan.optional }}"
+      loop: "{{ hostvars.localhost.__survey_plan.validated }}"
       loop_control:
         loop_var: __common_optional_role
         label: "{{ __common_optional_role.name }}"

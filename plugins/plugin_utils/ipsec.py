@@ -35,6 +35,8 @@ class Run:
     tls: bool = True
     # Whether the run ends the evacuation of its hosts.
     returning: bool = False
+    # Whether the run only lowers the MTU, and leaves enabling or disabling encryption to a later run.
+    validate_only: bool = False
     tags: Sequence[str] = ("all",)
     networks: Sequence[Mapping[str, Any]] = ()
 
@@ -80,7 +82,7 @@ def _setting(hosts: HostVars, of_play: Any) -> bool | None:
 
 def _switch_faults(hosts: HostVars, in_service: list[str], run: Run, wanted: bool) -> Iterator[Fault]:
     action = "enabling" if wanted else "disabling"
-    if missed := [host for host in in_service if host not in run.running]:
+    if not run.validate_only and (missed := [host for host in in_service if host not in run.running]):
         yield Fault("ovn_ipsec", (
             f"{action} encryption would disconnect {first_few(missed)}, which this run does not reach. Run the playbook overlay.ovn.site "
             "without --limit when all chassis are reachable, or evacuate the unreachable ones first."
@@ -90,10 +92,11 @@ def _switch_faults(hosts: HostVars, in_service: list[str], run: Run, wanted: boo
     known = {system_id(host, its) for host, its in hosts.items()}
     if others := [each["name"] for each in run.membership.get("chassis", ()) if each["registered"] and each["name"] not in known]:
         yield Fault("ovn_ipsec", (
-            f"enabling encryption would disconnect the chassis {first_few(others)}. Add them to the inventory, or decommission them."
+            f"enabling encryption would disconnect the chassis {first_few(others)}, which the inventory does not list. Add them to the "
+            "inventory, or decommission them."
         ))
-    if set(run.tags) <= ALL_TAGS and not {"chassis", "networks", "nics"} <= set(run.tags):
-        yield Fault("--tags", "enabling encryption also issues certificates and lowers the MTU of networks and NICs. Run the playbook without --tags.")
+    if not run.validate_only and set(run.tags) <= ALL_TAGS and not {"chassis", "networks", "nics"} <= set(run.tags):
+        yield Fault("--tags", "enabling encryption must also issue certificates and lower the MTU of networks and NICs. Run the playbook without --tags.")
 
 
 def _requirement_faults(hosts: HostVars, run: Run) -> Iterator[Fault]:
@@ -123,7 +126,7 @@ def _host_faults(host: str, variables: Mapping[str, Any]) -> Iterator[tuple[str,
     if name_faults("", name, [name]):
         yield "ovn_system_id", f"{name!r} cannot be used in an IPsec certificate. Use 1 to 64 letters, digits, dots, _ and -."
     if (family := told(variables, "ovn_distribution") or facts_of(variables).get("os_family", "Debian")) != "Debian":
-        yield "ovn_ipsec", f"the role supports only Debian and its derivatives, not {family}. Unset the variable."
+        yield "ovn_ipsec", f"the role supports only Debian and its derivatives, not {family}. Unset ovn_ipsec."
     if not boolean(told(variables, "ovn_manage_services", True), strict=False):
         yield "ovn_manage_services", "ovn_ipsec must manage the IPsec services. Set ovn_manage_services: true."
     if told(variables, "ovn_interconnect_site"):

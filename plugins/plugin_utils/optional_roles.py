@@ -11,7 +11,7 @@ several inventories recorded is removed with the last record.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote
 
@@ -33,6 +33,8 @@ class Host:
     """An inventory host. Its variables include neither role defaults nor play variables."""
 
     variables: Mapping[str, Any]
+    # The variables of all hosts, for results that only the central hosts have registered.
+    hostvars: HostVars = field(default_factory=dict)
 
     def get(self, name: str, default: Any = None) -> Any:
         return told(self.variables, name, default)
@@ -50,6 +52,11 @@ class Host:
         """Return whether the host is in a group such as ovn_chassis, which the variable ovn_chassis_group can rename."""
         return self.get(f"{group}_group", group) in ("all", *self.variables["group_names"])
 
+    def central_result(self, name: str) -> Mapping[str, Any]:
+        """Return the result of a task that ran once in a play on the central hosts, or an empty dictionary."""
+        central = self.variables.get("groups", {}).get(self.get("ovn_central_group", "ovn_central"), ()) if self.hostvars else ()
+        return next((result for host in central if host in self.hostvars and (result := self.hostvars[host].get(name))), {})
+
 
 @dataclass(frozen=True)
 class OptionalRole:
@@ -58,6 +65,8 @@ class OptionalRole:
     enabled: Callable[[Host], bool]
     # Other tags of the site playbook that also select the role.
     tags: Collection[str] = ()
+    # Tags of the site playbook whose changes depend on the role's settings. They run the role's validation, but not the role.
+    validation_tags: Collection[str] = ()
     # The role runs directly after the chassis role, instead of after networks and NICs.
     early: bool = False
     # The role defines __ROLE_checks, and hosts that pass these checks skip it.
@@ -70,13 +79,13 @@ class OptionalRole:
 
 def _uses_ipsec(host: Host) -> bool:
     """Return whether IPsec is requested or in use. The role itself decides about disabling it, because that affects all chassis."""
-    stored = any(host.get("__common_membership", {}).get("ipsec", {}).values()) or "ipsec" in host.get("__diagnostics_sync", {})
+    stored = any(host.get("__common_membership", {}).get("ipsec", {}).values()) or "ipsec" in host.central_result("__diagnostics_sync")
     return host.is_in("ovn_chassis") and (host.is_on("ovn_ipsec") or stored or "ovn_ipsec" in host.get("ansible_local", {}))
 
 
 OPTIONAL_ROLES: dict[str, OptionalRole] = {
     "external_ports": OptionalRole(lambda host: host.is_on("__network_has_external_ports") and host.is_in("ovn_chassis"), tags=("networks",)),
-    "ipsec": OptionalRole(_uses_ipsec, tags=("chassis",), early=True, while_evacuated=True),
+    "ipsec": OptionalRole(_uses_ipsec, tags=("chassis",), validation_tags=("networks", "nics"), early=True, while_evacuated=True),
     "interconnect": OptionalRole(lambda host: host.is_in("ovn_central") and bool(host.get("ovn_interconnect_site")), tags=("networks",),
                                  while_evacuated=True, central=True),
     "lxd": OptionalRole(lambda host: host.is_in("ovn_lxd"), tags=("central", "chassis"), early=True, while_evacuated=True),
@@ -97,6 +106,15 @@ def enabled_hosts(hostvars: HostVars, hosts: Iterable[str], tags: Collection[str
                                      "or correct its name. Nothing was changed.")
     return {name: [host for host, its in inventory.items() if role.enabled(its)]
             for name, role in OPTIONAL_ROLES.items() if {f"ovn_{name}", *role.tags} & set(tags)}
+
+
+def validation_runs(hostvars: HostVars, hosts: Collection[str], tags: Collection[str]) -> list[dict[str, Any]]:
+    """Return the roles that the tags validate without selecting them, with the hosts to which each would C(apply)."""
+    runs = []
+    for name, role in OPTIONAL_ROLES.items():
+        if set(role.validation_tags) & set(tags) and not {f"ovn_{name}", *role.tags} & set(tags):
+            runs.append({"name": name, "validate_only": True, "apply": [host for host in hosts if role.enabled(Host(hostvars[host]))]})
+    return [run for run in runs if run["apply"]]
 
 
 def reject_play_switches(variables: Mapping[str, Any], in_play: Mapping[str, Any]) -> None:

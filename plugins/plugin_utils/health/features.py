@@ -28,6 +28,6 @@ def _has_managed_bridge(uplinks: object) -> bool:
 
 def status_roles(hostvars: Mapping[str, Mapping[str, Any]], name: str) -> list[str]:
     """Return the roles whose status tasks run on a host."""
-    host = Host(hostvars[name])
+    host = Host(hostvars[name], hostvars)
     predicates = {**OTHER_ROLES, **{role: optional.enabled for role, optional in OPTIONAL_ROLES.items()}}
     return [role for role, enabled in predicates.items() if (ROLES / role / "tasks" / "status.yml").exists() and enabled(host)]

@@ -8,6 +8,7 @@ __ipsec_run:
   setting: "{{ ovn_ipsec | default(none) }}"
   tls: "{{ __common_tls }}"
   returning: "{{ ipsec_returning | default(false) }}"
+  validate_only: "{{ __common_optional_role.validate_only | default(false) }}"
   tags: "{{ __common_run_tags }}"
   networks: "{{ __common_input_networks }}"
 
@@ -15,3 +16,6 @@ __ipsec_run:
 __ipsec_peers: >-
   {{ __ipsec_plan.addresses.values() | reject('eq', __ipsec_plan.addresses[inventory_hostname]) | list
      if inventory_hostname in __ipsec_plan.addresses else [] }}
+
+# The hosts that were asked to send test packets to a new chassis, and that Ansible could connect to.
+__ipsec_reachable_senders: "{{ __ipsec_senders.results | reject('unreachable') | map(attribute='item') | list }}"
