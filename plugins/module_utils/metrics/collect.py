@@ -33,8 +33,8 @@ def _certificates(settings: dict[str, Any]) -> Iterator[Sample]:
             with own_files(settings["timeout"]):
                 expiries = [read_certificate(pem).ends for pem in pems]
             if expiries:
-                yield sample("certificate_expiry_timestamp_seconds", "When a host certificate, or the first of its trusted CAs, expires.", min(expiries),
-                             identity=folder.parent.name, kind=kind)
+                yield sample("certificate_expiry_timestamp_seconds", "Unix time at which a host certificate expires, or the earliest expiry of its CAs.",
+                             min(expiries), identity=folder.parent.name, kind=kind)
 
 
 def _storage(settings: dict[str, Any]) -> Iterator[Sample]:
@@ -42,9 +42,9 @@ def _storage(settings: dict[str, Any]) -> Iterator[Sample]:
         yield sample("disk_free_bytes", "Free space on a file system that holds databases or backups.", disk["free"], path=disk["path"])
         yield sample("disk_size_bytes", "Size of a file system that holds databases or backups.", disk["size"], path=disk["path"])
     if newest := newest_backup(settings["backup_folder"]):
-        yield sample("backup_timestamp_seconds", "When the newest backup was created.", newest[0])
+        yield sample("backup_timestamp_seconds", "Unix time at which the newest backup was created.", newest[0])
     if settings["backup_schedule"]:
-        yield sample("backup_deadline_timestamp_seconds", "When the next scheduled backup becomes overdue.",
+        yield sample("backup_deadline_timestamp_seconds", "Unix time at which the next scheduled backup becomes overdue.",
                      backup_deadline(settings["backup_folder"], settings["backup_schedule"]))
 
 
@@ -65,7 +65,7 @@ def collect(settings: dict[str, Any]) -> Iterator[Sample]:
             succeeded = False
         yield sample("metrics_collector_success", "Whether a collector read all of its metrics.", succeeded, collector=name)
     yield sample("metrics_interval_seconds", "Configured time between collections.", settings["interval"])
-    yield sample("metrics_timestamp_seconds", "When the metrics were collected.", int(time.time()))
+    yield sample("metrics_timestamp_seconds", "Unix time at which the metrics were collected.", int(time.time()))
 
 
 def write_metrics(settings: dict[str, Any]) -> None:

@@ -66,7 +66,8 @@ def controller_metrics(settings: dict[str, Any]) -> Iterator[Sample]:
 def _statistics(prefix: str, daemon: Daemon, counters: Iterable[str]) -> Iterator[Sample]:
     """Yield the version, coverage counters and stopwatches of a daemon."""
     library = "".join(VERSION.findall(daemon.ask("version"))[1:2])
-    yield sample(f"{prefix}_build_info", "Versions of the daemon and of its Open vSwitch library.", 1, version=daemon.version, ovs_lib_version=library)
+    yield sample(f"{prefix}_build_info", "Always 1. The labels are the versions of the daemon and of its Open vSwitch library.", 1,
+                 version=daemon.version, ovs_lib_version=library)
     totals = {name: int(total) for name, total in re.findall(r"^(\w+) .* total: (\d+)$", daemon.ask("coverage/show"), re.MULTILINE)}
     totals["packet_in"] = totals.get("flow_extract", 0)
     totals["packet_in_drop"] = sum(total for name, total in totals.items() if name.startswith("pinctrl_drop_"))
@@ -76,7 +77,8 @@ def _statistics(prefix: str, daemon: Daemon, counters: Iterable[str]) -> Iterato
         name = section.partition("'")[0].replace("-", "_")
         for title, value, unit in re.findall(r"^ +([\w ]+): ([\d.]+) ?(\w*)$", section, re.MULTILINE) if name in STOPWATCHES else ():
             statistic = title.lower().replace("average", "avg").replace(" ", "_")
-            yield sample(f"{prefix}_{name}_{statistic}", f"{title} of the stopwatch {name}{' in seconds' if unit else ''}.", float(value) * SECONDS[unit])
+            yield sample(f"{prefix}_{name}_{statistic}", f"{title} of the measured run times of {name}{', in seconds' if unit else ''}.",
+                         float(value) * SECONDS[unit])
 
 
 def switch_metrics(settings: dict[str, Any]) -> Iterator[Sample]:
@@ -92,15 +94,15 @@ def switch_metrics(settings: dict[str, Any]) -> Iterator[Sample]:
         op.select("Interface", [["bfd", "includes", ["map", [["enable", "true"]]]]], ["name", "options", "bfd_status"]))
     keys = dict(roots[0]["external_ids"][1])
     for name, label, key in SETTINGS:
-        yield sample(f"controller_{name}", f"The chassis setting {key}.", 1, **{label: keys.get(key, "")})
+        yield sample(f"controller_{name}", f"Always 1. The label {label} is the value of the chassis setting {key}.", 1, **{label: keys.get(key, "")})
     yield sample("controller_monitor_all", "Whether ovn-monitor-all is set.", keys.get("ovn-monitor-all") == "true")
     if "ovn-remote-probe-interval" in keys:
         yield sample("controller_remote_probe_interval_seconds", "Probe interval of the southbound connection.", int(keys["ovn-remote-probe-interval"]) / 1000)
     for row in monitored:
         yield sample("controller_tunnel_bfd_up", "Whether the BFD session of a tunnel is up.", dict(row["bfd_status"][1]).get("state") == "up",
                      interface=row["name"], remote_ip=dict(row["options"][1]).get("remote_ip", ""))
-    yield sample("controller_integration_bridge_geneve_ports", "Geneve ports on the host.", len(geneve))
-    yield sample("controller_integration_bridge_patch_ports", "Patch ports on the host, counting both ends.", len(patches))
+    yield sample("controller_integration_bridge_geneve_ports", "Number of Geneve tunnel ports on the host.", len(geneve))
+    yield sample("controller_integration_bridge_patch_ports", "Number of patch ports on the host, counting both ends of each pair.", len(patches))
     command = ["ovs-ofctl", "--no-names", "--protocols=OpenFlow13,OpenFlow15", "dump-aggregate", f"unix:{folder}/{keys.get('ovn-bridge', 'br-int')}.mgmt"]
     flows = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True, timeout=timeout).stdout.rpartition("flow_count=")[2]
-    yield sample("controller_integration_bridge_openflow_total", "OpenFlow rules on the integration bridge.", int(flows))
+    yield sample("controller_integration_bridge_openflow_total", "Number of OpenFlow rules on the integration bridge.", int(flows))
