@@ -102,6 +102,11 @@
           ansible.builtin.import_role:
             name: overlay.ovn.uplink
 
+        - name: Delete the record and the temporary files of the last OVN upgrade
+          overlay.ovn.upgrade_step:
+            step: remove
+            central: "{{ inventory_hostname in groups[ovn_central_group | default('ovn_central')] | default([]) }}"
+
         - name: Stop ovn-controller and remove the chassis settings
           ansible.builtin.import_role:
             name: overlay.ovn.chassis

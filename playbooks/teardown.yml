@@ -99,6 +99,18 @@
         loop_var: __common_optional_role
         label: "{{ __common_optional_role.name }}"
 
+# An unfinished upgrade makes ovn-controller keep its chassis record when it stops, so this play comes first.
+- name: Delete the upgrade records
+  hosts: "{{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')] }}"
+  gather_facts: false
+  tasks:
+    - name: Delete the record and the temporary files of the last OVN upgrade
+      overlay.ovn.upgrade_step:
+        step: remove
+        central: >-
+          {{ not ovn_teardown_central | default(false) | bool
+             and inventory_hostname in groups[ovn_central_group | default('ovn_central')] | default([]) }}
+
 - name: Remove the chassis configuration
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
@@ -117,15 +129,3 @@
       ansible.builtin.include_role:
         name: overlay.ovn.central
       when: ovn_teardown_central | default(false) | bool
-
-- name: Delete the upgrade records
-  hosts: "{{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')] }}"
-  gather_facts: false
-  tasks:
-    - name: Delete the record of the last OVN upgrade
-      ansible.builtin.file:
-        path: /var/lib/overlay-ovn/upgrade.json
-        state: absent
-      when: >-
-        ovn_teardown_central | default(false) | bool
-        or inventory_hostname not in groups[ovn_central_group | default('ovn_central')] | default([])

@@ -7,7 +7,8 @@ DOCUMENTATION:
   version_added: 0.1.0
   description:
     - This filter is internal to the roles of this collection and can change without notice.
-    - Its keyword arguments are the variables of the C(upgrade) role, without the prefix C(ovn_upgrade_).
+    - Its keyword arguments are the variables of the C(upgrade) role, without the prefix C(ovn_upgrade_), and the other fields of
+      the class C(Options) in C(plugin_utils/upgrade.py).
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: membership, timestamp

@@ -78,6 +78,9 @@ gateways:
     network:
       description: The name of the gateway's network, if M(overlay.ovn.networks) manages it.
       type: str
+    managed:
+      description: Whether this collection created the HA chassis group or the gateway assignments of the port.
+      type: bool
     group:
       description: The HA chassis group of the gateway port. Null for a router port that uses C(Gateway_Chassis) rows.
       type: str

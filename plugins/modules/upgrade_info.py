@@ -21,6 +21,11 @@ extends_documentation_fragment:
   - overlay.ovn.central
   - overlay.ovn.upgrade
 options:
+  backup_folder:
+    description:
+      - The directory that holds the database backups. On a central host, the module reports its free space.
+    type: path
+    default: /var/backups/ovn
   manage_packages:
     description:
       - Whether the target versions come from the apt sources. If V(false), the target is the software that is already installed.
@@ -86,6 +91,14 @@ state:
       description: The reasons why the host is unhealthy.
       type: list
       elements: str
+    disks:
+      description: The C(path), C(size) and C(free) bytes of each file system that the upgrade writes to.
+      type: list
+      elements: dict
+    certificates:
+      description: The expiry dates of the host's certificates and CA certificates. The list is empty with O(rollback=true).
+      type: list
+      elements: dict
     progress:
       description: The content of O(progress_file).
       type: dict

@@ -30,10 +30,12 @@ options:
       - V(schemas) converts the running databases to the installed schemas.
       - Between V(begin_maintenance) and V(end_maintenance), stopping ovn-controller or rebooting keeps the chassis record.
       - V(verify) waits on a central host until the databases are healthy.
+      - V(remove) deletes the record and the temporary files of upgrades from a host that leaves the site. With O(central=true), the host
+        remains a central host, so only the progress of its chassis is discarded.
     type: str
     required: true
     choices: [resume, start, install, controllers, databases, schemas, northd, settings, begin_maintenance, switch, end_maintenance,
-              verify, finish]
+              verify, finish, remove]
   name:
     description:
       - The name that identifies the upgrade across interrupted runs. Required with O(step=start).
@@ -41,6 +43,7 @@ options:
   previous_packages:
     description:
       - With O(step=start), the package versions that a rollback returns to, by package name.
+      - If the dictionary is empty, the versions that an earlier upgrade recorded are kept.
     type: dict
     default: {}
   packages:

@@ -14,6 +14,8 @@ from ..module_utils.errors import Fault, first_few
 from ..module_utils.host.chassis.keys import KEYS
 from ..module_utils.host.chassis.release import PINNED_BY_UPGRADE, STT_UNTIL, release
 from ..module_utils.upgrade.daemons import CONTROLLER, DATABASE_SERVERS, NORTHD, PIN, SWITCH
+from .health.hosts import is_low
+from .upgrade_checks import certificate_errors, disk_errors, evacuation_errors, task_file_errors
 
 ROLLING, FAIL_SAFE, ROLLBACK = "rolling", "fail-safe", "rollback"
 TITLES = {
@@ -28,6 +30,8 @@ TITLES = {
 # Up to OVN 25.03, a starting ovn-controller clears the flows before it has computed the new ones, unless it is told to wait.
 WAIT_BEFORE_CLEAR, WAIT_MILLISECONDS, WAIT_UNTIL = "ovn-ofctrl-wait-before-clear", "8000", (25, 3)
 PINNING_SINCE = (22, 9)
+DOWNGRADE_BY_HAND = ("Install the same earlier packages on all hosts yourself, without restarting services, and then run the rollback with "
+                     "-e ovn_manage_packages=false.")
 
 
 def numbers(version: str) -> tuple[int, ...]:
@@ -42,9 +46,19 @@ def supports_rolling(source: str, target: str) -> bool:
     return new in (old, next_lts) or (old == (next_lts[0] - 2, 3) and old < new < next_lts)
 
 
+def target_version(state: Mapping[str, Any], daemon: str) -> str:
+    """Return the version that a daemon of a host will run."""
+    return str(state["target_ovn" if daemon in (CONTROLLER, NORTHD) else "target_ovs"])
+
+
+def gateway_name(port: Mapping[str, Any]) -> str:
+    """Return the name of the HA chassis group or router port that lists the chassis of a gateway port."""
+    return str(port["group"] or port["port"].removeprefix("cr-"))
+
+
 @dataclass(frozen=True)
 class Options:
-    """The user's choices. Each one is the role variable ovn_upgrade_NAME."""
+    """The user's choices. Unless noted otherwise, each one is the role variable ovn_upgrade_NAME."""
 
     rollback: bool = False
     procedure: str = "auto"
@@ -52,6 +66,12 @@ class Options:
     stop_after: str = ""
     tasks: str = ""
     ignore_chassis: Iterable[str] = ()
+    # The content of the file that ovn_upgrade_tasks names.
+    tasks_content: str = "[]"
+    # The variables ovn_evacuate_ha_chassis_groups, ovn_evacuate_router_ports and ovn_tls.
+    ha_chassis_groups: Iterable[str] = ()
+    router_ports: Iterable[str] = ()
+    tls: bool = True
 
 
 class Planner:
@@ -93,14 +113,18 @@ class Planner:
             if not supports_rolling(version, self.target):
                 return FAIL_SAFE, f"OVN does not support a rolling upgrade from {version} to {self.target}"
         if any(state["settings"].get(PIN, "").lower() == "true" for state in self.states.values()):
-            return FAIL_SAFE, "version pinning is enabled on a chassis"
+            return FAIL_SAFE, "version pinning (match_northd_version) is enabled on a chassis"
         older = {release(version) for version in self._versions(CONTROLLER)} - {release(self.target)}
         if self.target in self._versions(NORTHD) and older:
-            return FAIL_SAFE, "an ovn-northd already runs a newer release than a chassis"
-        return ROLLING, "OVN supports it for these versions"
+            return FAIL_SAFE, "ovn-northd already runs a newer release than ovn-controller on a chassis"
+        return ROLLING, "OVN supports a rolling upgrade between these versions"
 
     def errors(self) -> Iterator[Fault]:
         """Yield the reasons why the run must not start."""
+        yield from task_file_errors(self.options.tasks, self.options.tasks_content)
+        for host, state in self.states.items() if not self.options.rollback else ():
+            yield from disk_errors(host, state["disks"])
+            yield from certificate_errors(host, state["certificates"] if self.options.tls else ())
         # A rollback must be possible after an upgrade has broken a daemon.
         if not self.options.rollback or not self.serving:
             unhealthy = [Fault(host, f"{'; '.join(state['problems'])}. Run the overlay.ovn.status playbook and repair the site first.")
@@ -110,15 +134,35 @@ class Planner:
                 return
         if "gateways" not in self.membership:
             yield Fault("ovn_central", f"cannot read the gateway chassis: {self.membership.get('msg')}")
+        else:
+            yield from evacuation_errors(self.membership, self.options.ha_chassis_groups, self.options.router_ports)
         if self.options.batch_size < 1:
             yield Fault("ovn_upgrade_batch_size", f"{self.options.batch_size} is not a valid number of hosts. Use 1 or more.")
         yield from self._direction_errors()
         # Wrong package sources also cause conversion errors, whose remedy would mislead.
-        yield from [Fault(host, message) for host in self.states for message in self._host_errors(host)] or self._database_errors()
+        yield from (list(self._rollback_errors() if self.options.rollback else ())
+                    or [Fault(host, message) for host in self.states for message in self._host_errors(host)] or self._database_errors())
+
+    def _rollback_errors(self) -> Iterator[Fault]:
+        """Yield an error if the site, or one of its hosts, has no earlier version to return to."""
+        states = self.states.values()
+        # The state lists no installed packages if ovn_manage_packages is false.
+        recorded = {state["target_ovn"] for state in states if state["installed"] and state["progress"]["previous_packages"]}
+        downgraded = any(version and name in state["outdated"] and numbers(target_version(state, name)) <= numbers(version)
+                         for state in states for name, version in state["running"].items())
+        if not any(state["progress"]["name"] for state in states):
+            yield Fault("ovn_upgrade_rollback", "no host has a record of an upgrade, so there is nothing to roll back.")
+        elif not (recorded or downgraded or any(state["progress"]["rollback"] for state in states)):
+            yield Fault("ovn_upgrade_rollback", "there are no earlier package versions to roll back to, because the playbook did not install the "
+                                                f"current packages or ovn_manage_packages is false. {DOWNGRADE_BY_HAND}")
+        for host, state in self.states.items() if recorded else ():
+            if not state["progress"]["previous_packages"] and state["target_ovn"] not in recorded:
+                yield Fault(host, (
+                    "this host has no record of earlier package versions, for example because it was added after the upgrade. Install OVN "
+                    f"{min(recorded, key=numbers)} and its Open vSwitch packages on it without restarting services, or remove the host from the site."
+                ))
 
     def _direction_errors(self) -> Iterator[Fault]:
-        if self.options.rollback and not any(state["progress"]["name"] for state in self.states.values()):
-            yield Fault("ovn_upgrade_rollback", "no host has a record of an upgrade, so there is nothing to roll back.")
         if self.procedure[0] == FAIL_SAFE and any(release(version) < PINNING_SINCE for version in self._versions(CONTROLLER)):
             yield Fault("ovn_upgrade_procedure", (
                 f"the fail-safe procedure is required because {self.procedure[1]}, but version pinning is not reliable before OVN 22.09. "
@@ -136,19 +180,19 @@ class Planner:
         unknown = sorted(registered - {*self.chassis.values(), *self.options.ignore_chassis})
         if unknown and not self.options.rollback:
             yield Fault("ovn_upgrade_ignore_chassis", (
-                f"these chassis are registered but not in the inventory, so they would be neither upgraded nor pinned: {first_few(unknown)}. "
+                f"these chassis are registered but not in the inventory, so the playbook cannot upgrade them: {first_few(unknown)}. "
                 "Add them to the inventory, decommission them, or list them in this variable if you upgrade them yourself."
             ))
 
     def _host_errors(self, host: str) -> Iterator[str]:
         state, first = self.states[host], self.central[0]
+        remedy = DOWNGRADE_BY_HAND if self.options.rollback else "Give these hosts the same package sources."
         if state["running"] and state["target_ovn"] != self.target:
-            yield f"this host would run OVN {state['target_ovn']}, but {first} would run {self.target}. Give all hosts the same package sources."
+            yield f"this host would run OVN {state['target_ovn']}, but {first} would run {self.target}. {remedy}"
         elif host in self.central and release(state["target_ovs"]) != release(self.states[first]["target_ovs"]):
-            yield (f"the database servers would run Open vSwitch {state['target_ovs']} here, but {self.states[first]['target_ovs']} on {first}. "
-                   "Give all central hosts the same package sources.")
+            yield f"the database servers would run Open vSwitch {state['target_ovs']} here, but {self.states[first]['target_ovs']} on {first}. {remedy}"
         for name, version in state["running"].items() if not self.options.rollback else ():
-            target = state["target_ovn" if name in (CONTROLLER, NORTHD) else "target_ovs"]
+            target = target_version(state, name)
             if numbers(target) < numbers(version):
                 yield (f"{name} would be downgraded from {version} to {target}. Correct the package sources. "
                        "To undo the last upgrade, add -e ovn_upgrade_rollback=true.")
@@ -159,18 +203,27 @@ class Planner:
         if removals := [name for name in state["removals"] if not name.startswith("lib") or name.startswith("libvirt")]:
             yield f"apt would remove {first_few(removals, 20)} to install the packages. Upgrade or remove those packages first."
 
+    def _is_moved(self, port: Mapping[str, Any]) -> bool:
+        """Return whether an evacuation moves a gateway port: the collection created it, or the user has listed it."""
+        return bool(port["managed"]) or gateway_name(port) in (self.options.ha_chassis_groups if port["group"] else self.options.router_ports)
+
+    def _gateway_hosts(self, ports: Iterable[Mapping[str, Any]]) -> set[str]:
+        """Return the hosts that are an active or standby gateway of one of the ports."""
+        names = {each["name"] for port in ports for each in port["chassis"]}
+        return {host for host, name in self.chassis.items() if name in names}
+
     @cached_property
     def gateways(self) -> tuple[set[str], set[str]]:
         """Return the gateway hosts that can be evacuated, and those that are the only gateway of a router port."""
+        ports = list(filter(self._is_moved, self.membership["gateways"]))
         registered = {each["name"] for each in self.membership["chassis"] if each["registered"]}
-        groups = [{each["name"] for each in port["chassis"]} & registered for port in self.membership["gateways"]]
+        groups = [{each["name"] for each in port["chassis"]} & registered for port in ports]
         members = {name for group in groups for name in group} - set(self.membership["evacuated"])
         unfinished = {host for host in self.chassis if self.states[host]["progress"]["evacuated"]}
         # A host that an interrupted run has evacuated returns to its groups before the next host leaves them.
         returning = {self.chassis[host] for host in unfinished}
         refilled = {name for each in self.membership["chassis"] if each["name"] in returning for name in each["left"]}
-        irreplaceable = {name for port, group in zip(self.membership["gateways"], groups) for name in group
-                         if len(group) == 1 and (port["group"] or port["port"].removeprefix("cr-")) not in refilled}
+        irreplaceable = {name for port, group in zip(ports, groups) for name in group if len(group) == 1 and gateway_name(port) not in refilled}
         alone = {host for host, name in self.chassis.items() if name in irreplaceable}
         return ({host for host, name in self.chassis.items() if name in members} - alone) | unfinished, alone
 
@@ -209,7 +262,8 @@ class Planner:
             "northd": [self._pending("ovn-", NORTHD)],
         }
         phases = {
-            "install": [[host for host, state in self.states.items() if state["changes"] or self.overrides(host).items() - state["settings"].items()]],
+            "install": [[host for host, state in self.states.items() if state["changes"] or state["progress"]["step"] == "install"
+                         or self.overrides(host).items() - state["settings"].items()]],
             **{step: work[step] for step in self._order()},
             "settings": [[host for host in self.chassis if self.overrides(host) or self.states[host]["progress"]["settings"]]],
         }
@@ -219,7 +273,8 @@ class Planner:
         hosts = [host for host, each in progress.items()
                  if host in switches or each["maintenance"] == "started" or (tasks and (each["name"], each["maintenance"]) != (name, "done"))]
         hosts.sort(key=lambda host: (not progress[host]["evacuated"], progress[host]["maintenance"] != "started", self._leadership(host)))
-        phases["hosts"] = self._batches(hosts, {*self.central, *self.gateways[0]})
+        # Gateways that are not evacuated also restart one at a time, because each may be the last gateway of another host's networks.
+        phases["hosts"] = self._batches(hosts, {*self.central, *self.gateways[0], *self._gateway_hosts(self.membership["gateways"])})
         return {step: [batch for batch in batches if batch] for step, batches in phases.items()}
 
     @cached_property
@@ -235,6 +290,12 @@ class Planner:
         pinning = {} if self.procedure[0] == ROLLING else {PIN: "true", PINNED_BY_UPGRADE: "true"}
         return {**pinning, **({WAIT_BEFORE_CLEAR: WAIT_MILLISECONDS} if wait else {})}
 
+    @cached_property
+    def frozen(self) -> list[str]:
+        """Return the hosts that ignore all changes once they are pinned. Pinning compares the whole version, including the point release."""
+        northd = self._versions(NORTHD)
+        return [host for host in self.chassis if self.procedure[0] != ROLLING and self.states[host]["running"][CONTROLLER] not in northd]
+
     def _verified_chassis(self, step: str, batch: list[str]) -> list[str] | None:
         """Return the chassis that must apply a change after a batch, or None if not even ovn-northd is certain to work yet."""
         if step in ("controllers", "hosts", "settings"):
@@ -249,7 +310,7 @@ class Planner:
         # A new ovn-northd cannot write to the old schema. Only continuing the upgrade repairs that.
         if self.options.rollback or len(northd) > 1 or (unconverted and self.target in northd):
             return None
-        return [name for host, name in self.chassis.items() if self.procedure[0] == ROLLING or self.states[host]["running"][CONTROLLER] in northd]
+        return [name for host, name in self.chassis.items() if host not in self.frozen]
 
     def _phase(self, step: str, batches: list[list[str]]) -> dict[str, Any]:
         """Describe a phase for the playbook. The health check of a batch is listed under its first host."""
@@ -270,17 +331,34 @@ class Planner:
 
     def _notes(self, phases: dict[str, list[list[str]]]) -> Iterator[str]:
         if self.procedure[0] != ROLLING and self._ovn_pending:
-            yield "Between the restart of ovn-northd and that of its own ovn-controller, a chassis binds no new ports and takes over no gateway."
+            yield "After ovn-northd has restarted, new ports and gateway failover do not work on a chassis until its ovn-controller has restarted."
+            if self.frozen:
+                yield (f"ovn-controller on {', '.join(self.frozen)} does not run exactly the same version as ovn-northd. On these hosts, new ports "
+                       "and gateway failover do not work from the install phase until both daemons run the target version.")
         if len(self.central) < 3 and phases["databases"]:
             yield "With fewer than three central hosts, the databases are unavailable while a server restarts. Traffic is not affected."
         for host in sorted(self.gateways[1]) if phases["hosts"] else ():
-            yield f"{host} is the only gateway of a network and is not evacuated. Its gateways are down while it restarts."
+            yield f"{host} is the only gateway of a network and is not evacuated. That network has no external connectivity while the host restarts."
+        unmoved = [port for port in self.membership["gateways"] if not self._is_moved(port)]
+        restarting = {host for batch in phases["hosts"] for host in batch}
+        if names := sorted({gateway_name(port) for port in unmoved if self._gateway_hosts([port]) & restarting}):
+            yield ("The gateways of these HA chassis groups and router ports are not moved before a host restarts, because the collection did not "
+                   f"create them: {', '.join(names)}. To move them, list them in ovn_evacuate_ha_chassis_groups or ovn_evacuate_router_ports.")
+        for host, state in self.states.items():
+            yield from (f"Disk space is low on {host}: {disk['path']} has {disk['free'] >> 20} MiB free." for disk in state["disks"] if is_low(disk))
         for host in self.skipped:
             yield f"The packages of the interconnection database host {host} are not changed, because other sites depend on them."
         for key in KEYS:
             users = (state for state in self.states.values() if key.key in state["settings"] and key.key not in state["progress"]["settings"])
             if key.until and release(self.target) > release(key.until) and any(users):
                 yield f"OVN {self.target} ignores the chassis setting {key.option}: {key.instead}."
+
+    def _resumed_backup(self, phases: dict[str, list[list[str]]], postponed: list[str], timestamp: str) -> str:
+        """Return the name of the backup that a resumed run needs, or an empty string. The first backup may be weeks old by now."""
+        if not any(phases[step] and step not in postponed for step in ("databases", "schemas")):
+            return ""
+        event = "rollback" if self.options.rollback else "conversion" if phases["schemas"] else "restart"
+        return f"before-{event}-{timestamp}"
 
     def plan(self, timestamp: str) -> dict[str, Any]:
         """Return the plan for the playbook, or only the errors if there are any."""
@@ -291,8 +369,11 @@ class Planner:
         phases = self.phases(name)
         needed, steps = bool(self.active) or any(phases.values()), list(phases)
         postponed = steps[steps.index(self.options.stop_after) + 1:] if self.options.stop_after else []
+        backup = self._resumed_backup(phases, postponed, timestamp) if unfinished else name
         summary = [
-            f"The procedure is {self.procedure[0]}, because {self.procedure[1]}.", f"The database backup is named {name}.",
+            f"The procedure is {self.procedure[0]}, because {self.procedure[1]}.",
+            *([f"This run continues an earlier run, whose database backup is named {name}."] if unfinished else []),
+            *([f"The database backup is named {backup}."] if backup else []),
             *(f"Phase {step}{' (postponed)' * (step in postponed)} - {TITLES[step]} - {', then '.join(map(' + '.join, batches))}"
               for step, batches in phases.items() if batches),
             *self._notes(phases),
@@ -300,7 +381,7 @@ class Planner:
         if self.options.tasks and (self.options.rollback or not needed):
             summary.append("The tasks in ovn_upgrade_tasks are skipped, because they run only as part of an upgrade.")
         return {
-            "errors": [], "name": name, "procedure": self.procedure[0], "summary": [*self._version_lines(), *summary],
+            "errors": [], "name": name, "backup": backup, "procedure": self.procedure[0], "summary": [*self._version_lines(), *summary],
             "hosts": list(self.states) if needed else [], "finish": list(self.states) if needed and not self.options.stop_after else [],
             "phases": [self._phase(step, [] if step in postponed else batches) for step, batches in phases.items()],
             "overrides": {host: self.overrides(host) for host in self.states}, "evacuate": sorted(self.gateways[0]), "serving": self.serving,

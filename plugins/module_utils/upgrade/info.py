@@ -14,15 +14,22 @@ from typing import Any
 
 from ..cluster.places import DATABASES, Places, places
 from ..cluster.schema import installed_version, served_version
-from ..cluster.status import ask_status
+from ..cluster.status import ask_status, read_northd
 from ..errors import NotReached, OvnError, Refused
+from ..health.storage import read_disks
 from ..ovsdb.transport import TIMEOUTS
+from ..pki import info as pki
 from . import packages
-from .daemons import chassis_settings, daemon_problems, daemons, upstream_version
+from .daemons import CONTROLLER, NORTHD, Daemon, chassis_settings, daemon_problems, daemons, upstream_version
 from .databases import conversion_problems, database_problems, local_chassis, needs_conversion
 from .system import HOST_ARGUMENTS, Progress, run, wait_until_healthy
 
-ARGUMENTS = {**HOST_ARGUMENTS, "manage_packages": {"type": "bool", "default": True}}
+ARGUMENTS = {
+    **HOST_ARGUMENTS,
+    "manage_packages": {"type": "bool", "default": True},
+    "backup_folder": {"type": "path", "default": "/var/backups/ovn"},
+}
+PACKAGE_DIRECTORIES = ("/usr", "/var/cache/apt")
 # Seconds for a RAFT election or a reconnection that is in progress.
 SETTLE = 15
 
@@ -71,8 +78,23 @@ def _observe(params: dict[str, Any], directory: Path) -> dict[str, Any]:
         "settings": chassis_settings() if params["chassis"] and expected["ovsdb-server"].version() else {},
         "databases": {server.database: _database(server, params["rollback"]) for server in servers if serving},
         "registered": local_chassis(servers[1]) if serving else [],
-        "problems": problems(), "progress": asdict(progress),
+        "problems": [*problems(), *_paused(expected)], "progress": asdict(progress),
+        "disks": read_disks([*((params["database_folder"], params["backup_folder"]) if servers else ()), *(PACKAGE_DIRECTORIES if changes else ())]),
+        # A rollback must also be possible if the certificates are unreadable.
+        "certificates": [] if params["rollback"] else _certificates(),
     }
+
+
+def _certificates() -> list[dict[str, Any]]:
+    """Return the expiry dates of the host's certificates and CAs, as the pki_info module does with its default options."""
+    arguments: dict[str, Any] = pki.ARGUMENTS
+    return list(pki.run_pki_info({name: spec["default"] for name, spec in arguments.items()}, True)["ends"])
+
+
+def _paused(expected: dict[str, Daemon]) -> list[str]:
+    """Return a message for each OVN daemon that responds but is paused."""
+    answers = {name: expected[name].ask(command) for name, command in ((NORTHD, "status"), (CONTROLLER, "debug/status")) if name in expected}
+    return [f"{name} is paused" for name, answer in answers.items() if "paused" in (answer, read_northd(answer))]
 
 
 def _database(place: Places, rollback: bool) -> dict[str, Any]:

@@ -88,10 +88,21 @@ def restarts_denied(policy: Path) -> Iterator[None]:
             policy.unlink()
 
 
-def install(versions: dict[str, str], timeout: int) -> None:
-    """Install exactly these versions, and complete an interrupted installation."""
-    options = [f"-oDPkg::Lock::Timeout={timeout}", *(f"-oDPkg::Options::={option}" for option in KEEP_CONFIGURATION)]
+def restore_policy(policy: Path) -> None:
+    """Restore the host's own service policy after an installation was killed."""
+    with restarts_denied(policy):
+        pass
+
+
+def download(versions: dict[str, str], timeout: int) -> None:
+    """Refresh the package index, and download these versions and their dependencies to the cache of apt."""
     run("apt-get", "update", "--quiet")
+    run("apt-get", f"-oDPkg::Lock::Timeout={timeout}", *INSTALL, "--download-only", *_pinned(versions), environment=ENVIRONMENT)
+
+
+def install(versions: dict[str, str], timeout: int) -> None:
+    """Install exactly these downloaded versions, and complete an interrupted installation."""
+    options = [f"-oDPkg::Lock::Timeout={timeout}", *(f"-oDPkg::Options::={option}" for option in KEEP_CONFIGURATION)]
     with restarts_denied(POLICY):
         # dpkg cannot configure a package whose dependencies were not unpacked yet. apt repairs that.
         with suppress(OvnError):

@@ -39,7 +39,7 @@ from .system import HOST_ARGUMENTS, Progress, run, wait_until_healthy
 from .tunnels import convert_tunnels
 
 STEPS = ["resume", "start", "install", "controllers", "databases", "schemas", "northd", "settings", "begin_maintenance", "switch",
-         "end_maintenance", "verify", "finish"]
+         "end_maintenance", "verify", "finish", "remove"]
 ARGUMENTS = {
     **HOST_ARGUMENTS,
     "step": {"type": "str", "choices": STEPS, "required": True},
@@ -59,6 +59,7 @@ SWITCH_SCHEMA = Path("/usr/share/openvswitch/vswitch.ovsschema")
 MANAGED_RESTORE = "ovn-managed-flow-restore-wait"
 END_RESTORE = ("remove", "Open_vSwitch", ".", "other_config", "flow-restore-wait")
 STOPPED = "The upgrade stopped here. Fix the cause and run the playbook again, or roll back with -e ovn_upgrade_rollback=true."
+UNITS, DROP_IN = Path("/run/systemd/system"), "overlay-ovn-upgrade.conf"
 # The packaged unit stops ovn-controller without --restart, which deletes the chassis, its port bindings and its tunnels.
 KEEP_CHASSIS = "[Service]\nExecStop=\nExecStop=/usr/share/ovn/scripts/ovn-ctl --restart stop_controller --no-monitor\n"
 
@@ -119,7 +120,7 @@ class Host:
     def _keep_chassis_on_stop(self, keep: bool) -> None:
         """Create or delete a systemd drop-in for ovn-controller, which lasts until the next boot at most."""
         unit = self.params["controller_service"].removesuffix(".service")
-        file = Path(f"/run/systemd/system/{unit}.service.d/overlay-ovn-upgrade.conf")
+        file = UNITS / f"{unit}.service.d" / DROP_IN
         if self.check_mode or not self.params["chassis"] or not (keep or file.exists()):
             return
         if keep:
@@ -136,14 +137,15 @@ class Host:
                 getattr(self, self.progress.step)()
                 self._record(step="")
             except OvnError:
-                # A step that cannot succeed is the usual reason for a rollback.
-                if not self.params["rollback"]:
+                # A step that cannot succeed is the usual reason for a rollback. An installation stays recorded as unfinished, and the
+                # install phase completes it with the versions that the package sources offer now.
+                if not self.params["rollback"] and self.progress.step != "install":
                     raise
 
     def start(self) -> None:
         """Record the start of an upgrade or rollback, and the package versions that a rollback returns to."""
         if self.progress.name != self.params["name"]:
-            keep = self.params["rollback"] or self.progress.active
+            keep = self.params["rollback"] or not self.params["previous_packages"] or (self.progress.active and self.progress.previous_packages)
             self._record(
                 "Record the start of the upgrade", name=self.params["name"], rollback=self.params["rollback"], active=True,
                 previous_packages=self.progress.previous_packages if keep else self.params["previous_packages"],
@@ -151,15 +153,19 @@ class Host:
             )
 
     def install(self) -> None:
-        """Override the chassis settings, then install the packages. The running daemons are not touched."""
+        """Download the packages, override the chassis settings, then install the packages. The running daemons are not touched."""
+        resuming = self.params["step"] == "resume"
+        wanted = self.progress.target_packages if resuming else self.params["packages"]
+        needed = self.progress.step == "install" or (wanted and not wanted.items() <= packages.installed().items())
+        # A resumed installation uses the downloaded files, because a half-unpacked set of packages may lack working tools.
+        if needed and not resuming and not self.check_mode:
+            packages.download(wanted, self.params["timeout"])
         if self.params["settings"]:
             current = chassis_settings()
             if settings := {key: value for key, value in self.params["settings"].items() if current.get(key) != value}:
                 self._record(settings={**{key: current.get(key) for key in settings}, **self.progress.settings})
                 self._do(f"Set {', '.join(settings)}", partial(write_chassis_settings, settings))
-        interrupted = self.progress.step == "install"
-        wanted = self.progress.target_packages if self.params["step"] == "resume" else self.params["packages"]
-        if interrupted or (wanted and not wanted.items() <= packages.installed().items()):
+        if needed:
             self._record(target_packages=wanted)
             self._do(f"Install {', '.join(map(' '.join, wanted.items()))}", partial(packages.install, wanted, self.params["timeout"]), "install")
 
@@ -298,6 +304,20 @@ class Host:
         """Record that the upgrade is complete."""
         self._keep_chassis_on_stop(False)
         self._record("Record the end of the upgrade", active=False, step="")
+
+    def remove(self) -> None:
+        """Delete what upgrades have left on a host that leaves the site. A host that stays a central host keeps its rollback record."""
+        for drop_in in UNITS.glob(f"*.service.d/{DROP_IN}"):
+            self._do(f"Delete {drop_in}", drop_in.unlink)
+            self._do("Reload systemd", partial(run, "systemctl", "daemon-reload"))
+        if self.params["central"]:
+            if self.progress.active:
+                self._record("Discard the upgrade progress of the chassis", settings={}, maintenance="pending", evacuated=False,
+                             step="" if self.progress.step in ("controllers", "switch") else self.progress.step)
+        elif (file := Path(self.params["progress_file"])).exists():
+            if self.progress.step == "install":
+                self._do(f"Restore {packages.POLICY}", partial(packages.restore_policy, packages.POLICY))
+            self._do(f"Delete {file}", file.unlink)
 
 
 def _replication_problems(server: Places) -> list[str]:

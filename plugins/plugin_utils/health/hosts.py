@@ -50,11 +50,16 @@ def certificates(site: Site) -> Iterator[Finding]:
                 yield Finding("certificate-expiring", f"{subject} expires on {each['date']}", remedy, ERROR if each["days"] < pki.FINDING else WARNING, host)
 
 
+def is_low(disk: Result) -> bool:
+    """Return whether a file system is almost full."""
+    return bool(disk["free"] < min(LOW_BYTES, LOW_SHARE * disk["size"]))
+
+
 def disks(site: Site) -> Iterator[Finding]:
     """Yield the file systems that are almost full."""
     for host, file_systems in site.subsets("disks").items():
         for each in file_systems:
-            if each["free"] < min(LOW_BYTES, LOW_SHARE * each["size"]):
+            if is_low(each):
                 yield Finding("disk-low", f"host {host}: the file system of {each['path']} has {each['free'] >> 20} of {each['size'] >> 20} MiB free",
                               host=host)
 

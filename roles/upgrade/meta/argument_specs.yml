@@ -13,7 +13,7 @@ argument_specs:
       ovn_upgrade_batch_size:
         description:
           - The number of hosts on which ovn-controller or Open vSwitch restarts at the same time. The first batch always has one host.
-          - When Open vSwitch restarts, a batch contains at most one central host or evacuated gateway.
+          - When Open vSwitch restarts, a batch contains at most one host that is a central host or a gateway.
         type: int
         default: 1
       ovn_upgrade_ignore_chassis:

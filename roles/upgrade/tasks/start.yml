@@ -10,14 +10,15 @@
   ansible.builtin.include_role:
     name: overlay.ovn.central
     tasks_from: backup
-  when: inventory_hostname in __upgrade_plan.serving and __upgrade_host.state.progress.name != __upgrade_plan.name
+  when: inventory_hostname in __upgrade_plan.serving and __upgrade_plan.backup | length > 0
   vars:
-    ovn_central_backup_name: "{{ __upgrade_plan.name }}"  # noqa: var-naming[no-role-prefix]
+    ovn_central_backup_name: "{{ __upgrade_plan.backup }}"  # noqa: var-naming[no-role-prefix]
 
 - name: Record the installed package versions for a rollback
   overlay.ovn.upgrade_step:
     step: start
     name: "{{ __upgrade_plan.name }}"
     rollback: "{{ ovn_upgrade_rollback }}"
-    previous_packages: "{{ __upgrade_host.state.installed }}"
+    # If this run installs nothing on the host, the versions from before the last installation stay recorded.
+    previous_packages: "{{ __upgrade_host.state.installed if __upgrade_host.state.changes else {} }}"
   when: __upgrade_host.state.progress.name != __upgrade_plan.name

@@ -105,9 +105,10 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
     if name.endswith(".survey"):
         return {**survey(given["checks"], task_vars["inventory_hostname"] in task_vars.get("scale_converged", [])),
                 "optional_roles": task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], [])}
-    if name == (task_vars or {}).get("scale_failing"):
+    # The variable names a module, or one step of a module in one play.
+    if (task_vars or {}).get("scale_failing") in (name, f"{name}:{given.get('step')}:{self._task.get_play().get_name().partition(' (')[0]}"):
         return {"failed": True, "msg": "Simulated failure."}
-    return answer(name, given)
+    return {**answer(name, given), **(task_vars or {}).get("scale_answers", {}).get(name, {}).get((task_vars or {}).get("inventory_hostname"), {})}
 
 
 ActionBase._execute_module = _execute_module

@@ -205,3 +205,5 @@ def test_version_pinning_of_an_upgrade_is_kept(host, options):
         host.run("chassis", **options, match_northd_version=False)
     assert [fault.path for fault in error.value.faults] == ["match_northd_version"]
     assert host.external_ids["ovn-match-northd-version"] == "true"
+    host.run("chassis", state="absent")
+    assert not {"ovn-match-northd-version", "overlay-ovn-upgrade"} & set(host.external_ids)

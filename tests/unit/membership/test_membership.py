@@ -261,5 +261,6 @@ def test_where_the_gateways_are(cluster):
         {"name": "host3", "registered": True, "evacuated": False, "left": [], "member_of": ["overlay-net1", "overlay-net2"], "active_for": []},
     ]
     (first, second) = found["gateways"]
+    assert first["managed"] is True
     assert (first["port"], first["network"], first["group"], first["active_chassis"]) == (GATEWAY, "net1", "overlay-net1", "host2")
     assert [each["name"] for each in first["chassis"]] == ["host2", "host3"] and second["active_chassis"] is None

@@ -16,7 +16,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import Places, places
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import databases, packages, steps, tunnels
+from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import databases, info, packages, steps, tunnels
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.daemons import Daemon
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.system import Progress
 
@@ -106,7 +106,54 @@ def test_rollback_versions_are_replaced_only_by_the_next_upgrade(tmp_path: Path)
     assert run("start", "1") == (True, "1")
     assert run("start", "1") == (False, "1")
     assert run("finish", "1") == run("start", "2", rollback=True) == run("start", "3") == run("finish", "3") == (True, "1")
-    assert run("start", "4") == (True, "4")
+    assert run("start", "4") == run("finish", "4") == run("start", "5", previous_packages={}) == (True, "4")
+
+
+@pytest.mark.parametrize("failing", ["--download-only", "-oDPkg::Options::=--force-confold"])
+def test_failed_installation_continues_with_the_versions_that_are_offered_later(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, failing: str) -> None:
+    file, commands = str(tmp_path / "upgrade.json"), []
+
+    def apt(*command: str, **_options: Any) -> str:
+        commands.append(command)
+        if failing in command and "ovn-common=2" in command:
+            raise OvnError("version 2 is gone")
+        return "ovn-common\t1\tinstalled\n"
+
+    def run(step: str, **versions: str) -> None:
+        given = {"step": step, "progress_file": file, "packages": {f"ovn-{name}": version for name, version in versions.items()}}
+        steps.run_upgrade_step(params(steps.ARGUMENTS, given), False)
+
+    monkeypatch.setattr(packages, "run", apt)
+    monkeypatch.setattr(packages, "POLICY", tmp_path / "policy-rc.d")
+    with pytest.raises(OvnError):
+        run("install", common="2")
+    commands.clear()
+    run("resume")
+    assert (Progress.load(file).step, bool(commands)) == (("", False) if failing == "--download-only" else ("install", True))
+    run("install", common="3")
+    assert (commands[-1][-1], Progress.load(file).step, packages.POLICY.exists()) == ("ovn-common=3", "", False)
+
+
+@pytest.mark.parametrize("central", [False, True])
+def test_host_that_leaves_during_an_upgrade_keeps_nothing_temporary(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, central: bool) -> None:
+    file, drop_in, policy = tmp_path / "upgrade.json", tmp_path / "ovn-controller.service.d" / steps.DROP_IN, tmp_path / "policy-rc.d"
+    monkeypatch.setattr(steps, "UNITS", tmp_path)
+    monkeypatch.setattr(steps, "run", lambda *_command: "")
+    monkeypatch.setattr(packages, "POLICY", policy)
+    drop_in.parent.mkdir()
+    drop_in.touch()
+    policy.write_bytes(packages.DENY_RESTARTS)
+    Progress(active=True, step="install", settings={"key": None}, maintenance="started", evacuated=True).save(str(file))
+    given = params(steps.ARGUMENTS, {"step": "remove", "central": central, "progress_file": str(file)})
+    assert [steps.run_upgrade_step(given, check)["changed"] for check in (True, False, False)] == [True, True, False]
+    assert (drop_in.exists(), file.exists(), policy.exists()) == (False, central, central)
+    assert Progress.load(str(file)) == (Progress(active=True, step="install") if central else Progress())
+
+
+@pytest.mark.parametrize(("northd", "controller", "paused"), [("standby", "running", 0), ("paused", "running", 1), ("paused", "paused", 2)])
+def test_paused_daemons_are_problems(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, northd: str, controller: str, paused: int) -> None:
+    monkeypatch.setattr(Daemon, "ask", lambda _daemon, command: {"status": f"Status: {northd}", "debug/status": controller}[command])
+    assert len(info._paused({name: Daemon(name, tmp_path, 1) for name in ("ovn-northd", "ovn-controller")})) == paused
 
 
 @pytest.mark.parametrize(("release", "tunnel_id", "options", "expected"), [

@@ -28,16 +28,27 @@ def site(old: str = "23.03.1", new: str = "25.03.0", central: str = "abc", chass
         states[host] = {
             "installed": {"ovn-common": old}, "changes": {"ovn-common": new, "openvswitch-common": "3.10.0"}, "removals": ["libssl3"],
             "target_ovn": new, "target_ovs": "3.10.0", "outdated": [], "problems": [], "progress": asdict(Progress()), "registered": list(chassis),
+            "disks": [], "certificates": [],
             "running": {name: old if name.startswith("ovn-") else "3.9.0" for step in steps for name in DAEMONS[step]},
             "settings": {"system-id": host} if host in chassis else {}, "databases": {"OVN_Northbound": database} if host in central else {},
         }
     return states
 
 
-def planner(states: States, gateways: str = "de", evacuated: str = "", **options: Any) -> Planner:
-    membership = {"chassis": [{"name": host, "registered": True, "left": ["net1"] * (host in evacuated)} for host in states], "evacuated": list(evacuated),
-                  "gateways": [{"group": "net1", "chassis": [{"name": host} for host in gateways]}]}
-    return Planner(states, membership, Options(**options))
+def membership(states: States, gateways: str = "de", evacuated: str = "", unmanaged: str = "") -> dict[str, Any]:
+    """Return the gateways of the groups net1, net2 and so on, one per word, and those of the unmanaged group lxd."""
+    groups = {**{f"net{number}": hosts for number, hosts in enumerate(gateways.split(), 1)}, **({"lxd": unmanaged} if unmanaged else {})}
+    return {
+        "chassis": [{"name": host, "registered": True, "left": ["net1"] * (host in evacuated), "member_of": [name for name in groups if host in groups[name]]}
+                    for host in states],
+        "gateways": [{"port": f"cr-{name}-port", "group": name, "managed": name != "lxd", "chassis": [{"name": host} for host in hosts]}
+                     for name, hosts in groups.items()],
+        "evacuated": list(evacuated),
+    }
+
+
+def planner(states: States, gateways: str = "de", evacuated: str = "", unmanaged: str = "", **options: Any) -> Planner:
+    return Planner(states, membership(states, gateways, evacuated, unmanaged), Options(**options))
 
 
 def steps_of(plan: dict[str, Any]) -> list[tuple[str, str]]:
@@ -82,7 +93,8 @@ def test_rolling_upgrade_paths(old: str, new: str, rolling: bool) -> None:
 ])
 def test_interruption_after_any_step_leaves_exactly_the_remaining_steps(old: str, new: str, central: str, order: str, chassis: str) -> None:
     states = site(old, new, central, chassis)
-    states["a"]["progress"]["name"] = "before-upgrade-0"
+    for state in states.values():
+        state["progress"].update(name="before-upgrade-0", previous_packages={"ovn-common": new})
     first = plan = planner(states, tasks="reboot.yml", rollback=new < old).plan("1")
     remaining = steps_of(first)
     assert list(dict(remaining)) == order.split()
@@ -101,6 +113,45 @@ def test_batches_protect_the_quorum_and_the_gateways() -> None:
     assert phases["schemas"] == [["a"]]
     assert ["".join(batch) for batch in phases["controllers"]] == ["a", "bcd", "efg", "h"]
     assert ["".join(batch) for batch in phases["hosts"]] == ["d", "e", "fgh", "b", "c", "a"]
+    for gateways, unmanaged in (("ef e", ""), ("e f", ""), ("", "ef")):
+        phases = planner(site(chassis="abcdefgh"), gateways=gateways, unmanaged=unmanaged, batch_size=2).phases("name")
+        assert ["".join(batch) for batch in phases["hosts"]] == ["d", "e", "fg", "hb", "c", "a"]
+
+
+def test_unmanaged_gateways_are_named_and_are_moved_only_on_request() -> None:
+    for options, evacuated, named in (({}, ["d", "e"], True), ({"ha_chassis_groups": ["lxd"]}, ["b", "d", "e"], False)):
+        plan = planner(site(), unmanaged="bd", **options).plan("1")
+        assert (plan["evacuate"], "lxd" in str(plan["summary"])) == (evacuated, named)
+    assert planner(site(), unmanaged="d").plan("1")["evacuate"] == ["d", "e"]
+
+
+def test_resumed_run_backs_up_before_it_touches_the_databases() -> None:
+    states = site(central="a")
+    plan = planner(states).plan("1")
+    backups = {"": plan["backup"]}
+    for step, host in steps_of(plan):
+        perform(states, plan, step, host)
+        backups[step] = planner(states).plan("2")["backup"]
+        assert not planner(states, stop_after="install").plan("2")["backup"]
+    assert [backups[step] for step in ("", "install", "schemas", "databases")] == ["before-upgrade-1", "before-conversion-2", "before-restart-2", ""]
+
+
+def test_chassis_with_another_point_release_is_named_as_frozen() -> None:
+    states = site(chassis="abcdz")
+    assert planner(states, gateways="cd").frozen == []
+    before = planner(states, gateways="cd").plan("1")["summary"]
+    states["z"]["running"]["ovn-controller"] = "23.03.0"
+    plan = planner(states, gateways="cd").plan("1")
+    assert (planner(states).frozen, plan["verify_first"]) == (["z"], list("abcd"))
+    assert [line for line in plan["summary"] if " z " in line and line not in before]
+
+
+def test_unfinished_installation_is_planned_again() -> None:
+    states = site("25.03.0", "26.03.1")
+    for state in states.values():
+        state["changes"] = {}
+    states["d"]["progress"]["step"] = "install"
+    assert planner(states).phases("name")["install"] == [["d"]]
 
 
 def test_only_replaceable_gateways_are_evacuated_and_only_our_evacuation_is_ended() -> None:
@@ -135,6 +186,12 @@ def test_stop_after_postpones_the_later_phases() -> None:
     ({"registered": ["other", "vtep"]}, {"ignore_chassis": ["vtep"]}, "ovn_upgrade_ignore_chassis", "other."),
     ({"databases": {"OVN_Northbound": {"members": 3, "conversion_problems": ["ACL.tier"]}}}, {}, "OVN_Northbound", "ACL.tier"),
     ({}, {"batch_size": 0}, "ovn_upgrade_batch_size", "0"),
+    ({}, {"ha_chassis_groups": ["net1", "net1-port"]}, "ovn_evacuate_ha_chassis_groups", "'net1-port'"),
+    ({}, {"router_ports": ["net1", "net1-port"]}, "ovn_evacuate_router_ports", "'net1'"),
+    *(({}, {"tasks": "os.yml", "tasks_content": content}, "ovn_upgrade_tasks", "os.yml")
+      for content in ("- name: [", "", "reboot:", "- reboot", "- hosts: all", "- import_playbook: other.yml")),
+    ({"disks": [{"path": "/usr", "size": 20 << 30, "free": 100 << 20}, {"path": "/var", "size": 20 << 30, "free": 1 << 30}]}, {}, "b", "/usr"),
+    ({"certificates": [{"kind": "certificate", "name": "chassis", "date": f"2026-01-0{days + 2}", "days": days} for days in (-1, 0)]}, {}, "b", "2026-01-01"),
 ])
 def test_unsafe_upgrade_is_rejected(change: dict[str, Any], options: dict[str, Any], path: str, value: str) -> None:
     states = site("25.03.0", "26.03.1")
@@ -151,8 +208,39 @@ def test_rollback_needs_a_record_and_repairs_a_stopped_member_first() -> None:
     for host in "ab":
         states[host]["databases"]["OVN_Northbound"]["convert"] = False
     assert [error.path for error in planner(states, rollback=True).errors()] == ["ovn_upgrade_rollback"]
-    states["c"]["progress"]["name"] = "before-upgrade-1"
+    states["c"]["progress"].update(name="before-upgrade-1", previous_packages={"ovn-common": "23.03.1"})
     assert [host for step, host in steps_of(planner(states, rollback=True).plan("2")) if step == "databases"] == ["c", "b", "a"]
+
+
+def test_rollback_without_an_earlier_version_fails_unless_it_is_repeated() -> None:
+    def paths() -> list[str]:
+        return [error.path for error in planner(states, rollback=True).errors()]
+
+    states = site("25.03.0", "25.03.0")
+    for state in states.values():
+        state.update(changes={}, target_ovs="3.9.0")
+        state["progress"]["name"] = "before-upgrade-1"
+    assert paths() == ["ovn_upgrade_rollback"]
+    states["a"]["progress"]["rollback"] = True
+    assert paths() == []
+    # With ovn_manage_packages: false, the record is of no use until the user has installed the earlier packages.
+    for state in states.values():
+        state["installed"] = {}
+        state["progress"].update(rollback=False, previous_packages={"ovn-common": "23.03.1"})
+    assert paths() == ["ovn_upgrade_rollback"]
+    for state in states.values():
+        state.update(target_ovn="23.03.1", outdated=list(state["running"]))
+    assert paths() == []
+
+
+@pytest.mark.parametrize("added", "ae")
+def test_rollback_names_the_host_that_was_added_after_the_upgrade(added: str) -> None:
+    states = site("25.03.0", "23.03.1")
+    for state in states.values():
+        state["progress"].update(name="before-upgrade-1", previous_packages={"ovn-common": "23.03.1"})
+    states[added].update(progress=asdict(Progress()), changes={}, target_ovn="25.03.0")
+    (error,) = planner(states, rollback=True).errors()
+    assert error.path == added and "23.03.1" in error.message
 
 
 def test_resumed_run_first_checks_the_chassis_that_are_not_frozen() -> None:

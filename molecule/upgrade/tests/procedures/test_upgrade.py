@@ -20,12 +20,19 @@ def fingerprint() -> list[str]:
     return [host(name).check_output(command) for name in CHASSIS]
 
 
+def backups(name: str, prefix: str) -> list[str]:
+    """Return the names of the non-empty files in a host's backups with this prefix."""
+    return sorted(set(host(name).check_output(f"find /var/backups/ovn/{prefix}-* -type f -size +0 | xargs -n 1 basename").split()))
+
+
 def test_check_mode_prints_the_plan(site: Site) -> None:
     before = fingerprint()
     text = site.upgrade("--check").text.partition("Show the upgrade plan")[2]
     assert re.search(rf"OVN {site.release}\.\d+ -> {site.target_release}\.", text)
     assert site.procedure in text
     assert tuple(re.findall(r"Phase (\w+)", text)[:5]) == site.phases
+    assert re.findall(r"(OVN_\w+) schema [\d.]+ -> [\d.]+", text) == ["OVN_Northbound", "OVN_Southbound"]
+    assert sorted(re.findall(r"Phase hosts - .* - (host\d), then (host\d), then (host\d)", text)[0]) == sorted(CHASSIS)
     assert fingerprint() == before
 
 
@@ -52,6 +59,7 @@ def test_killed_installation_and_rollback_before_the_conversion(site: Site) -> N
         killed = pool.submit(kill_installation)
         site.upgrade(stop_after="install", status=2)
         assert killed.result() == 0
+        assert all(backups(name, "before-upgrade") == ["ovnnb_db.db", "ovnsb_db.db"] for name in site.central)
         site.upgrade(stop_after=site.phases[1])
         site.upgrade(rollback=True)
     site.assert_runs(site.release)
@@ -65,6 +73,8 @@ def test_phase_loses_no_packet(site: Site, position: int) -> None:
         if phase in ("databases", "controllers"):
             break_off("upgrade : Restart", "upgrade.yml", *site.inventory)
         site.upgrade(stop_after=phase)
+    if phase == "schemas":
+        assert all(backups(name, "before-conversion") for name in site.central)
     pinned = site.procedure == "fail-safe" and phase == "northd"
     assert (new_port_works(), failover_works()) == (not pinned, not pinned)
     loss.require_below(PACE)

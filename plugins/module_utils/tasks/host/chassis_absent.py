@@ -12,6 +12,7 @@ from ...errors import REST, HalfDone, InvalidInput, NotReached, OvnError, Unreac
 from ...host.chassis.identity import names, own
 from ...host.chassis.integration import leaving_bridge
 from ...host.chassis.keys import KEYS
+from ...host.chassis.release import PINNED_BY_UPGRADE
 from ...host.chassis.southbound import at_a_glance, remove_chassis, require_endpoints
 from ...host.chassis.spec import Chassis
 from ...host.ovs.apply import apply_host, joined
@@ -107,7 +108,7 @@ def _remove(south: South, params: dict, check_mode: bool) -> tuple[dict, str | N
 
 def absent_want(database: Session, chassis: Chassis, note: str | None) -> Want:
     """The keys that make the host a chassis go; of maps and notes only the entries that the task names."""
-    items: dict = {**dict.fromkeys(LEAVING), LEFT_MARK: note}
+    items: dict = {**dict.fromkeys(LEAVING), PINNED_BY_UPGRADE: None, LEFT_MARK: note}
     for key, value in chassis.external_ids.items():
         if isinstance(value, Entries) and key not in LEAVING:
             items[key] = Entries(dict.fromkeys(value.items), pair=value.pair)
