@@ -26,14 +26,16 @@ options:
       - V(present) runs the IPsec daemons and blocks unencrypted Geneve packets.
       - V(prepared) runs the IPsec daemons and allows unencrypted Geneve packets.
       - V(reloaded) only loads changed certificates, and does nothing on a host without IPsec.
-      - V(absent) stops the IPsec daemons and deletes their configuration, the key and the certificates.
+      - V(absent) stops the IPsec daemons, restores their previous configuration, and deletes the key and the certificates.
     type: str
     choices: [prepared, present, reloaded, absent]
     default: present
   peers:
     description:
-      - The tunnel addresses of the other chassis. With O(state=present), a newly configured host must establish an IPsec connection to at
-        least one of them.
+      - The tunnel addresses of the other chassis. With O(state=present), a host whose tunnels have not been tested yet must complete a
+        key exchange with at least one of them.
+      - Then test a tunnel to one of RV(peers_to_test) with M(overlay.ovn.ipsec_info). To record that the test passed, run this module
+        again without O(peers).
     type: list
     elements: str
     default: []
@@ -53,6 +55,11 @@ diff:
   returned: success
   type: list
   elements: dict
+peers_to_test:
+  description: The O(peers) with which the key exchange succeeded. Empty if the host's tunnels have already been tested, and in check mode.
+  returned: success
+  type: list
+  elements: str
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.ipsec.host import ARGUMENTS, run_ipsec_host

@@ -22,11 +22,13 @@ options:
   check:
     description:
       - V(health) reports problems with the IPsec daemons, the certificate and the tunnels in RV(findings).
+      - V(probe) sends test packets through all encrypted tunnels. Run it on all chassis before V(health), which otherwise warns about
+        tunnels on which nothing was received.
       - V(requirements) fails if the datapath, the kernel, the routes or another IPsec configuration rule out tunnel encryption.
       - V(sending) waits until the host has sent encrypted packets to all O(peers).
       - V(receiving) also waits for encrypted packets from all O(peers). Run V(sending) on the peers first.
     type: str
-    choices: [health, requirements, sending, receiving]
+    choices: [health, probe, requirements, sending, receiving]
     default: health
   address:
     description:
@@ -34,7 +36,15 @@ options:
     type: str
   peers:
     description:
-      - The tunnel addresses of the other chassis. O(check=health) reads them from Open vSwitch instead.
+      - The tunnel addresses of the other chassis.
+      - With O(check=health), list the chassis on which O(check=probe) has just run. Receiving nothing from one of them is an error.
+    type: list
+    elements: str
+    default: []
+  received_from:
+    description:
+      - For O(check=health), the value of RV(received_from) that O(check=probe) has just returned on this host. Packet counters restart
+        whenever a connection gets new keys, so one reading can miss the test packets.
     type: list
     elements: str
     default: []
@@ -49,6 +59,15 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+address:
+  description: The tunnel address of this chassis.
+  returned: if O(check=probe)
+  type: str
+received_from:
+  description: The addresses from which this chassis has received encrypted packets.
+  returned: if O(check=probe)
+  type: list
+  elements: str
 findings:
   description: The problems found, each with an C(id), a C(severity), a C(message) and a C(remedy).
   returned: if O(check=health)

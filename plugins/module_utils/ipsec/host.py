@@ -36,14 +36,16 @@ UNVERIFIED, VERIFIED = (json.dumps({"verified": value}) + "\n" for value in (Fal
 def run_ipsec_host(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     """Run the ipsec_host module and return its result."""
     host = Host(check_mode, params["timeout"])
+    untested: list[str] = []
     with own_files(params["timeout"]):
         if params["state"] == "absent":
             _remove(host, params)
         elif params["state"] != "reloaded":
             _set_up(host, params)
+            untested = _verify(host, params["peers"]) if params["state"] == "present" else []
         elif FACT.exists():
             _load_credentials(host, params)
-    return host.result()
+    return {**host.result(), "peers_to_test": untested}
 
 
 def _set_up(host: Host, params: dict[str, Any]) -> None:
@@ -56,15 +58,27 @@ def _set_up(host: Host, params: dict[str, Any]) -> None:
     if not host.check_mode or credentials.SOURCE.exists():
         _load_credentials(host, params)
     services.start_daemons(host)
-    if params["state"] == "present" and read(FACT) != VERIFIED:
-        if params["peers"] and not host.check_mode:
-            _wait_for_any_peer(params["peers"], params["timeout"])
+
+
+def _verify(host: Host, peers: list[str]) -> list[str]:
+    """Return the peers with which a new host's tunnels can be tested. Without C(peers), record that the host needs no further test.
+
+    A key exchange does not prove that ESP packets arrive. Only a test that also runs on a peer can show that.
+    """
+    if read(FACT) == VERIFIED:
+        return []
+    if host.check_mode or not peers:
         host.write(FACT, VERIFIED)
+        return []
+    _wait_for_any_peer(peers, host.timeout)
+    services.wait_for_monitor()
+    return _wait_for_any_peer(peers, host.timeout)
 
 
-def _wait_for_any_peer(peers: list[str], timeout: int) -> None:
+def _wait_for_any_peer(peers: list[str], timeout: int) -> list[str]:
+    """Return the peers to which encrypted packets were sent, as soon as there is one."""
     deadline = time.monotonic() + timeout
-    while not set(peers) & set(+xfrm.packet_counts()[0]):
+    while not (connected := sorted(set(peers) & set(+xfrm.packet_counts()[0]))):
         if time.monotonic() > deadline:
             raise NotReached(
                 f"This host established no IPsec connection to another chassis within {timeout} s. Allow UDP ports 500 and 4500 and the "
@@ -73,6 +87,7 @@ def _wait_for_any_peer(peers: list[str], timeout: int) -> None:
         for peer in peers:
             xfrm.probe(peer)
         time.sleep(0.5)
+    return connected
 
 
 def _load_credentials(host: Host, params: dict[str, Any]) -> None:

@@ -5,9 +5,8 @@
 
 from __future__ import annotations
 
-import re
 import time
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -20,14 +19,14 @@ from ..host_changes import read
 from ..ovsdb import operations as op
 from ..pki.info import FINDING, WARNING
 from ..pki.openssl import read_certificate, spelt
-from ..probe import command_output
-from . import credentials, services, xfrm
+from . import credentials, services, strongswan, xfrm
 
 ARGUMENTS = {
     **OPEN_VSWITCH_CONNECTION,
-    "check": {"type": "str", "choices": ["health", "requirements", "sending", "receiving"], "default": "health"},
+    "check": {"type": "str", "choices": ["health", "probe", "requirements", "sending", "receiving"], "default": "health"},
     "address": {"type": "str"},
     "peers": {"type": "list", "elements": "str", "default": []},
+    "received_from": {"type": "list", "elements": "str", "default": []},
 }
 SITE = "Run the playbook overlay.ovn.site."
 FIREWALL = f"Allow UDP ports 500 and 4500 and the ESP protocol between the chassis, and read journalctl -u {services.IKE}."
@@ -43,6 +42,11 @@ class Switch:
     other_config: dict[str, str] = field(default_factory=dict)
     # Whether ovn-controller requests encryption, by the remote address of each tunnel.
     tunnels: dict[str, bool] = field(default_factory=dict)
+
+    @property
+    def peers(self) -> list[str]:
+        """The remote addresses of the tunnels for which ovn-controller requests encryption."""
+        return [peer for peer, encrypted in self.tunnels.items() if encrypted]
 
 
 def read_switch(connection: Connection) -> Switch:
@@ -68,12 +72,14 @@ def run_ipsec_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         if silent := _silent_peers(peers, params["check"] == "receiving", params["timeout"]):
             what = "received from" if params["check"] == "receiving" else "sent to"
             raise NotReached(f"No encrypted packet was {what} {first_few(silent)} within {params['timeout']} s. {FIREWALL}")
-        # ovs-monitor-ipsec closes all connections after each change, and answers only when it has finished.
-        command_output("ovs-appctl", "--target=ovs-monitor-ipsec", "version")
+        services.wait_for_monitor()
         return {"changed": False}
     switch = read_switch(Connection.of(params))
     if params["check"] == "health":
-        return {"changed": False, **_health(switch)}
+        return {"changed": False, **_health(switch, peers, params["received_from"])}
+    if params["check"] == "probe":
+        _silent_peers(switch.peers, False, HEALTH_WAIT)
+        return {"changed": False, "address": spelt(switch.external_ids.get("ovn-encap-ip", "")), "received_from": sorted(+xfrm.packet_counts()[1])}
     address = spelt(params["address"] or "")
     if faults := [*switch_faults(switch), *_host_faults(address, peers)]:
         raise InvalidInput(faults)
@@ -99,7 +105,7 @@ def switch_faults(switch: Switch) -> Iterator[Fault]:
         yield Fault("datapath_type", f"the integration bridge uses the {switch.datapath} datapath, which cannot encrypt. Use the kernel datapath.")
     for key, values in (("hw-offload", switch.other_config), ("ovn-enable-flow-based-tunnels", switch.external_ids)):
         if values.get(key, "").lower() == "true":
-            yield Fault(key, "this Open vSwitch setting is true, so tunnel traffic would bypass IPsec. Turn it off first.")
+            yield Fault(key, "this Open vSwitch setting is true, so tunnel traffic would bypass IPsec. Set it to false, or unset ovn_ipsec.")
     certificate = switch.other_config.get("certificate", "")
     if certificate and not Path(certificate).name.startswith(credentials.PREFIX):
         yield Fault("other_config:certificate", f"Open vSwitch already uses {certificate} for IPsec. Remove that configuration first.")
@@ -108,9 +114,7 @@ def switch_faults(switch: Switch) -> Iterator[Fault]:
 def _host_faults(address: str, peers: list[str]) -> Iterator[Fault]:
     if not xfrm.supports_esp(":" in address):
         yield Fault("", "The kernel does not support ESP with AES-GCM. Make sure that the modules xfrm_user, esp4 or esp6, and gcm can be loaded.")
-    configuration = read(services.IPSEC_CONF)
-    if "ovs-monitor-ipsec" not in configuration and re.search(r"^conn\s", configuration, re.MULTILINE):
-        yield Fault(str(services.IPSEC_CONF), "ovs-monitor-ipsec would overwrite the connections in this file. Move that VPN to another host.")
+    yield from strongswan.configuration_faults()
     for package, program in (("charon-systemd", "/usr/sbin/charon-systemd"), ("libreswan", "/usr/libexec/ipsec/pluto")):
         if Path(program).exists():
             yield Fault("", f"The package {package} is installed, and a host can run only one IKE daemon. Remove the package first.")
@@ -122,7 +126,8 @@ def _host_faults(address: str, peers: list[str]) -> Iterator[Fault]:
             ))
 
 
-def _health(switch: Switch) -> dict[str, Any]:
+def _health(switch: Switch, probing: Collection[str], received_earlier: Collection[str]) -> dict[str, Any]:
+    """Return the findings and lines. C(probing) are the peers that have just sent test packets; the others may simply be idle."""
     findings = []
 
     def report(name: str, message: str, remedy: str = SITE, severity: str = "error") -> None:
@@ -139,8 +144,15 @@ def _health(switch: Switch) -> dict[str, Any]:
     if days < WARNING:
         state = f"expires in {days} days" if days >= 0 else "has expired" if pem else "is missing"
         report("certificate", f"The IPsec certificate {state}", severity="error" if days < FINDING else "warning")
-    peers = [peer for peer, encrypted in switch.tunnels.items() if encrypted]
-    silent = _silent_peers(peers, False, 0 if stopped else HEALTH_WAIT)
+    silent = _silent_peers(switch.peers, False, 0 if stopped else HEALTH_WAIT)
     if silent and not stopped:
         report("peer-down", f"There is no IPsec connection to {first_few(silent)}", f"Check that the peer is running. {FIREWALL}")
-    return {"findings": findings, "lines": [f"{len(peers) - len(silent)} of {len(switch.tunnels)} tunnels are encrypted and connected"]}
+    received = {*+xfrm.packet_counts()[1], *received_earlier}
+    one_way = [peer for peer in switch.peers if peer not in silent and peer not in received]
+    if blocked := [peer for peer in one_way if peer in probing]:
+        report("not-receiving", f"The key exchange with {first_few(blocked)} succeeded, but encrypted packets from there do not arrive", FIREWALL)
+    if untested := [peer for peer in one_way if peer not in probing]:
+        report("not-tested", f"No encrypted packet was received from {first_few(untested)}, and no test packets were sent from there",
+               "Run the playbook overlay.ovn.status when it can reach all chassis.", "warning")
+    connected = len(switch.peers) - len(silent) - len(one_way)
+    return {"findings": findings, "lines": [f"{connected} of {len(switch.tunnels)} tunnels are encrypted and connected"]}

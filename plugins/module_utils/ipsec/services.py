@@ -9,13 +9,11 @@ from pathlib import Path
 
 from ..host_changes import Host
 from ..probe import command_output
-from . import xfrm
+from . import strongswan, xfrm
 
 IKE, MONITOR, BLOCK = "strongswan-starter.service", "openvswitch-ipsec.service", "overlay-ovn-ipsec-required.service"
 UNITS = Path("/etc/systemd/system")
 HEADER = "# Written by the role overlay.ovn.ipsec.\n"
-# ovs-monitor-ipsec overwrites these files.
-IPSEC_CONF, IPSEC_SECRETS = Path("/etc/ipsec.conf"), Path("/etc/ipsec.secrets")
 FILES = {
     Path("/etc/strongswan.d/overlay-ovn.conf"): """\
 charon {
@@ -107,16 +105,22 @@ def _start(host: Host, units: list[str], restart: bool) -> None:
 
 def start_daemons(host: Host) -> None:
     """Configure, enable and start strongSwan and ovs-monitor-ipsec."""
+    if not any(path.exists() for path in FILES):
+        strongswan.save_configuration(host)
     written = [path for path, text in FILES.items() if host.write(path, HEADER + text)]
     _start(host, [IKE, MONITOR], bool(written))
 
 
+def wait_for_monitor() -> None:
+    """Wait until ovs-monitor-ipsec is idle. It closes all connections after each change, and answers only when it has finished."""
+    command_output("ovs-appctl", "--target=ovs-monitor-ipsec", "version")
+
+
 def remove_daemons(host: Host) -> None:
-    """Stop the daemons and delete their configuration, if this collection configured them."""
-    if any(path.exists() for path in FILES) and host.announce(f"Stop {MONITOR} and {IKE}, and delete their configuration."):
+    """Stop the daemons and restore their previous configuration, if this collection configured them."""
+    if any(path.exists() for path in FILES) and host.announce(f"Stop {MONITOR} and {IKE}, and restore their previous configuration."):
         host.run("systemctl", "disable", "--now", MONITOR, IKE)
-        for path in (IPSEC_CONF, IPSEC_SECRETS):
-            path.write_text("", encoding="utf-8")
+        strongswan.restore_configuration()
         for path in FILES:
             path.unlink(missing_ok=True)
         host.run("systemctl", "daemon-reload")

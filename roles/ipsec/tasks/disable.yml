@@ -8,7 +8,7 @@
     timeout: "{{ ovn_ipsec_timeout }}"
   when: __ipsec_plan.switch and ansible_local.ovn_ipsec is defined
 
-- name: Check that no chassis failed to allow unencrypted Geneve packets
+- name: Verify that all chassis are ready for unencrypted tunnels
   ansible.builtin.import_tasks: plan.yml
 
 - name: Disable tunnel encryption

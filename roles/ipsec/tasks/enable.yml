@@ -18,9 +18,14 @@
   ansible.builtin.include_tasks: switch_on.yml
   when: __ipsec_plan.switch or __ipsec_plan.unrecorded
 
+# switch_on.yml has already tested all tunnels.
 - name: Run the IPsec services and block unencrypted Geneve packets
   overlay.ovn.ipsec_host:
-    peers: "{{ __ipsec_peers }}"
+    peers: "{{ [] if __ipsec_plan.switch or __ipsec_plan.unrecorded else __ipsec_peers }}"
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     timeout: "{{ ovn_ipsec_timeout }}"
   register: __ipsec_host
+
+- name: Test a tunnel of each chassis that joins the encrypted site
+  ansible.builtin.include_tasks: verify_new_chassis.yml
+  when: __ipsec_host.peers_to_test | default([]) | length > 0

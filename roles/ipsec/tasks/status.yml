@@ -1,7 +1,27 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# An idle tunnel receives nothing, so all chassis send test packets before any of them reads its packet counters.
+- name: Send encrypted test packets to the other chassis
+  overlay.ovn.ipsec_info:
+    check: probe
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
+
+# The counters restart when a connection gets new keys. That cannot hide the packets of both rounds.
+- name: Record which encrypted test packets arrived and send a second round
+  overlay.ovn.ipsec_info:
+    check: probe
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
+  register: __ipsec_probe
+
+- name: List the chassis that sent encrypted test packets
+  ansible.builtin.set_fact:
+    __ipsec_probing: "{{ (hostvars | overlay.ovn.host_values(ansible_play_hosts, '__ipsec_probe', 'address')).values() | list }}"
+  run_once: true
+
 - name: Check the IPsec services, certificate and tunnels
   overlay.ovn.ipsec_info:
+    peers: "{{ __ipsec_probing }}"
+    received_from: "{{ __ipsec_probe.received_from | default([]) }}"
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
   register: __ipsec_status

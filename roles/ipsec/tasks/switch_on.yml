@@ -9,7 +9,7 @@
     timeout: "{{ ovn_ipsec_timeout }}"
   when: not ansible_check_mode
 
-- name: Check that no chassis failed to start the IPsec services
+- name: Verify that all chassis are ready for encrypted tunnels
   ansible.builtin.import_tasks: plan.yml
 
 - name: Enable tunnel encryption

@@ -81,6 +81,16 @@ def interruption(label: str) -> Iterator[None]:
     print(f"\n{label}: interruptions in seconds: {gaps}, of {answered[-1]} pings")
 
 
+@contextmanager
+def dropping_esp(host: str) -> Iterator[None]:
+    """Drop incoming ESP packets, but let the key exchange pass."""
+    output(host, "nft 'add table inet lab; add chain inet lab in { type filter hook input priority 0; }; add rule inet lab in meta l4proto esp drop'")
+    try:
+        yield
+    finally:
+        output(host, "nft delete table inet lab")
+
+
 def leftovers(host: str) -> str:
     files = "/etc/ipsec.d/*/overlay-ovn-* /etc/ovn/pki/ipsec /etc/ansible/facts.d/* /etc/systemd/system/*/*ipsec*"
     return run(host, f"ip xfrm policy; ip xfrm state; pgrep charon; ls -d {files}; ovs-vsctl list Open_vSwitch | grep ipsec.d").stdout
@@ -98,8 +108,9 @@ def test_site_starts_unencrypted() -> None:
     assert (traffic(), mtu()) == ({"geneve"}, 1442)
 
 
-def test_userspace_datapath_is_rejected_before_any_change() -> None:
-    log = play("site", ON, "-eovn_bridge_datapath_type=netdev", fails=True)
+@pytest.mark.parametrize("tags", ["all", "networks,nics"])
+def test_userspace_datapath_is_rejected_before_any_change(tags: str) -> None:
+    log = play("site", ON, f"--tags={tags}", "-eovn_bridge_datapath_type=netdev", fails=True)
     assert "ovn_bridge_datapath_type (host1)" in log
     assert not changed(log)
 
@@ -111,12 +122,9 @@ def test_check_mode_changes_nothing() -> None:
 
 def test_enabling_is_rolled_back_if_a_firewall_drops_esp() -> None:
     output("host2", "apt-get -qy install nftables")
-    output("host2", "nft 'add table inet lab; add chain inet lab in { type filter hook input priority 0; }; add rule inet lab in meta l4proto esp drop'")
-    try:
+    with dropping_esp("host2"):
         assert "received from 198.18.0.11" in " ".join(play("site", ON, "-eovn_ipsec_timeout=30", fails=True).split())
         assert (traffic(), mtu()) == ({"geneve"}, 1442)
-    finally:
-        output("host2", "nft delete table inet lab")
 
 
 def test_switch_on() -> None:
@@ -175,11 +183,13 @@ def test_switch_off() -> None:
         play("site", OFF)
     assert (traffic(), mtu()) == ({"geneve"}, 1442)
     assert [leftovers(host) for host in BOTH] == ["", ""]
+    assert "ovs-monitor-ipsec" not in output("host2", "cat /etc/ipsec.conf /etc/ipsec.secrets")
 
 
 def test_new_chassis_joins_with_a_limited_run() -> None:
     play("site", ON)
     play("site", NEW_CHASSIS, "--limit=host3")
+    assert json.loads(output("host3", "cat /etc/ansible/facts.d/ovn_ipsec.fact")) == {"verified": True}
     assert play("status", NEW_CHASSIS).count("2 of 2 tunnels") >= 3
 
 

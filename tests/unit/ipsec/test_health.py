@@ -1,0 +1,56 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A tunnel counts as connected only if encrypted packets arrive."""
+
+from __future__ import annotations
+
+from collections import Counter
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.host_changes import Host
+from ansible_collections.overlay.ovn.plugins.module_utils.ipsec import host, info, services, xfrm
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health.features import status_roles
+
+pytestmark = pytest.mark.once
+PEER = "198.18.0.2"
+
+
+def count_packets(monkeypatch: pytest.MonkeyPatch, sent: int, received: int) -> None:
+    monkeypatch.setattr(xfrm, "packet_counts", lambda: (Counter({PEER: sent}), Counter({PEER: received})))
+    monkeypatch.setattr(xfrm, "probe", lambda _peer: None)
+    monkeypatch.setattr(xfrm, "block_policies", lambda: len(xfrm.BLOCK_SELECTORS))
+    monkeypatch.setattr(services, "command_output", lambda *_command: "ActiveState=active")
+    monkeypatch.setattr(info, "HEALTH_WAIT", 0)
+
+
+@pytest.mark.parametrize(("packets", "probing", "earlier", "expected"), [
+    ((1, 1), [PEER], [], []),
+    pytest.param((1, 0), [PEER], [PEER], [], id="new keys reset the counters"),
+    ((1, 0), [PEER], [], [("ipsec-not-receiving", "error")]),
+    ((1, 0), [], [], [("ipsec-not-tested", "warning")]),
+    ((0, 0), [PEER], [], [("ipsec-peer-down", "error")]),
+])
+def test_findings(monkeypatch: pytest.MonkeyPatch, packets: tuple[int, int], probing: list[str], earlier: list[str], expected: list[object]) -> None:
+    count_packets(monkeypatch, *packets)
+    result = info._health(info.Switch(tunnels={PEER: True}), probing, earlier)
+    assert [(each["id"], each["severity"]) for each in result["findings"] if each["id"] != "ipsec-certificate"] == expected
+    assert result["lines"][0].startswith("0 of 1" if expected else "1 of 1")
+
+
+def test_sending_does_not_verify_a_new_chassis(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    count_packets(monkeypatch, 1, 0)
+    monkeypatch.setattr(host, "FACT", tmp_path / "fact")
+    assert host._verify(Host(False, 0), [PEER, "198.18.0.3"]) == [PEER]
+    assert not host.FACT.exists()
+    assert host._verify(Host(False, 0), []) == host._verify(Host(False, 0), [PEER]) == []
+    assert host.FACT.read_text() == host.VERIFIED
+
+
+@pytest.mark.parametrize(("sync", "roles"), [({"ipsec": True}, ["ipsec"]), ({"nb_cfg": 1}, [])])
+def test_status_checks_every_chassis_while_the_variable_is_unset(sync: dict[str, object], roles: list[str]) -> None:
+    shared = {"groups": {"databases": ["central"]}, "ovn_central_group": "databases"}
+    hostvars = {"central": {**shared, "group_names": ["databases"], "__diagnostics_sync": sync}, "chassis": {**shared, "group_names": ["ovn_chassis"]}}
+    assert (status_roles(hostvars, "chassis"), status_roles(hostvars, "central")) == (roles, [])
