@@ -18,7 +18,7 @@ endif
 T := tests/tools
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down test test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel bench bench-engine bench-scale clean setup
+.PHONY: help demo demo-down test test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel bench bench-bgp bench-engine bench-scale clean setup
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -77,6 +77,9 @@ test-kernel: setup ## test the kernel datapath, bonds and VLANs on two User Mode
 bench: setup ## benchmark the modules, and the playbooks on lab hosts
 	@$(T)/bench-engine
 	@$(T)/bench
+
+bench-bgp: setup ## time the announcement of 10 and 1,000 BGP prefixes on lab hosts (not part of make bench)
+	@$(T)/bench-bgp
 
 bench-engine: setup ## benchmark the modules against ovn-nbctl and raw transactions, without containers
 	@$(T)/bench-engine

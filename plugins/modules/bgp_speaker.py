@@ -142,6 +142,13 @@ diff:
   returned: success
   type: list
   elements: dict
+missing_families:
+  description:
+    - The uplinks that have prefixes of an address family which none of their established BGP sessions carries.
+  returned: success
+  type: list
+  elements: dict
+  sample: [{"uplink": "UPLINK", "family": "ipv6"}]
 plan:
   description: The numbers of BGP peers and prefixes to C(add), C(change) and C(destroy), with a one-line summary in C(text).
   returned: success
@@ -154,10 +161,11 @@ sessions:
   description:
     - The state of each BGP session. The module does not wait for new sessions to be established.
     - C(uptime) is in seconds. C(last_error) is the reason in the most recent BGP notification, if there was one.
+    - C(families) lists the address families that both ends have enabled.
   returned: success
   type: list
   elements: dict
-  sample: [{"address": "198.18.0.1", "asn": 65001, "state": "Established", "uptime": 90, "prefixes_sent": 4, "last_error": ""}]
+  sample: [{"address": "198.18.0.1", "asn": 65001, "state": "Established", "uptime": 90, "families": ["ipv4"], "prefixes_sent": 4, "last_error": ""}]
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.bgp.speaker import ARGUMENTS, RULES, run_bgp_speaker

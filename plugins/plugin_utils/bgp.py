@@ -113,8 +113,13 @@ def status_report(result: Mapping[str, Any]) -> dict[str, list[Any]]:
     # The session comes up again every few seconds, so its state alone can look healthy.
     problems += [(
         "bgp-update-rejected", f"FRR reset the BGP session with {each['address']} because of a route that the peer sent.",
-        "Configure the peer to send no routes to this host. FRR 8.4 cannot process IPv6 routes with a link-local next hop here.",
+        "Configure the peer to send no routes to this host. FRR 8.4 resets the session if it receives an IPv6 route with a link-local next hop.",
     ) for each in result["sessions"] if each["last_error"].startswith("UPDATE") and each["uptime"] < 60]
+    problems += [(
+        "bgp-family-missing",
+        f"No BGP peer receives the {each['family']} prefixes of uplink {each['uplink']}, because no established session carries that address family.",
+        f"On the router, activate the address family {each['family']} unicast for this host.",
+    ) for each in result["missing_families"]]
     if not result["running"]:
         problems.append(("bgp-service-down", "The service overlay-ovn-bgp is not running.", remedy))
     elif result["plan"]["kinds"]:

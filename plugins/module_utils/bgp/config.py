@@ -10,7 +10,7 @@ route of another peer. Each next hop has a route map, so adding or removing a pr
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
 from .settings import Peer, Routes, Speaker
@@ -56,7 +56,7 @@ class Config:
 def build(speaker: Speaker, routes: Routes) -> Config:
     """Return the configuration that announces the routes of each uplink to the uplink's peers."""
     config = Config({REJECT_ALL: [f"route-map {REJECT_ALL} deny 10"]})
-    routes = {**routes, **{bridge.uplink: bridge.routes(routes[bridge.uplink]) for bridge in speaker.bridges if bridge.uplink in routes}}
+    routes = _with_bridges(speaker, routes)
     for peer in speaker.peers:
         view = config.views[peer.address] = View(speaker.asn, list(_settings(speaker, peer)))
         next_hops = {prefix: next_hop for uplink in reversed(peer.uplinks) for prefix, next_hop in routes.get(uplink, {}).items()}
@@ -65,6 +65,17 @@ def build(speaker: Speaker, routes: Routes) -> Config:
             attribute = "ipv6 next-hop global" if _family(next_hop) == "ipv6" else "ip next-hop"
             config.route_maps[name] = [f"route-map {name} permit 10", f" set {attribute} {next_hop}"]
     return config
+
+
+def _with_bridges(speaker: Speaker, routes: Routes) -> Routes:
+    return {**routes, **{bridge.uplink: bridge.routes(routes[bridge.uplink]) for bridge in speaker.bridges if bridge.uplink in routes}}
+
+
+def missing_families(speaker: Speaker, routes: Routes, negotiated: Mapping[str, Collection[str]]) -> Iterator[dict[str, str]]:
+    """Yield each uplink and address family with prefixes that no peer can receive. `negotiated` has the families of each established session."""
+    for uplink, prefixes in sorted(_with_bridges(speaker, routes).items()):
+        if sessions := [negotiated[peer.address] for peer in speaker.peers if uplink in peer.uplinks and peer.address in negotiated]:
+            yield from ({"uplink": uplink, "family": family} for family in sorted(set(map(_family, prefixes)).difference(*sessions)))
 
 
 def _settings(speaker: Speaker, peer: Peer) -> Iterator[tuple[str, str]]:

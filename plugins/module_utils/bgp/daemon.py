@@ -21,7 +21,7 @@ from typing import Any
 
 from ..errors import OvnError, Refused
 from ..host.links.files import replace_text
-from .config import Config, parse, redact
+from .config import FAMILIES, Config, parse, redact
 
 PATH_SPACE = "overlay-ovn"
 SERVICE = "overlay-ovn-bgp.service"
@@ -73,6 +73,16 @@ def write_file(path: Path, text: str) -> None:
     replace_text(str(path), text)
 
 
+def _negotiated_families(peer: dict[str, Any]) -> list[str]:
+    """Return the address families that a session carries. A peer without the multiprotocol capability supports only IPv4."""
+    if peer.get("bgpState") != "Established":
+        return []
+    capabilities = peer.get("neighborCapabilities", {}).get("multiprotocolExtensions", {})
+    if not any(each.get("advertisedAndReceived") or each.get("received") for each in capabilities.values()):
+        return ["ipv4"]
+    return [family for family in FAMILIES if capabilities.get(f"{family}Unicast", {}).get("advertisedAndReceived")]
+
+
 class Daemon:
     """Runs vtysh and systemctl for the instance. Each command may take `timeout` seconds."""
 
@@ -112,6 +122,7 @@ class Daemon:
             "asn": peer.get("remoteAs"),
             "state": peer.get("bgpState", "Unknown"),
             "uptime": peer.get("bgpTimerUpMsec", 0) // 1000,
+            "families": _negotiated_families(peer),
             "prefixes_sent": sum(family.get("sentPrefixCounter", 0) for family in peer.get("addressFamilyInfo", {}).values()),
             "last_error": peer.get("lastNotificationReason", ""),
         }

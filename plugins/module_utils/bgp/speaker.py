@@ -13,7 +13,7 @@ from typing import Any
 from ..errors import REST, HalfDone, Refused, having_done
 from ..host.links.files import read_text
 from ..reconcile.summary import Item, summary
-from .config import Config, build, changes, commands, parse, redact
+from .config import Config, build, changes, commands, missing_families, parse, redact
 from .daemon import CONFIG_FILE, DIRECTORY, SERVICE, SETTINGS_FILE, UNIT_FILE, Daemon, find_bgpd, write_file
 from .settings import Parser, Speaker
 
@@ -54,7 +54,9 @@ def run_bgp_speaker(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     if routes_only and not SETTINGS_FILE.exists():
         return _result(Config(), Config())
     speaker = _speaker(_stored_settings() if routes_only else params)
-    return _apply(daemon, speaker, build(speaker, routes), routes_only, check_mode)
+    result = _apply(daemon, speaker, build(speaker, routes), routes_only, check_mode)
+    negotiated = {each["address"]: each["families"] for each in result["sessions"] if each["state"] == "Established"}
+    return {**result, "missing_families": list(missing_families(speaker, routes, negotiated))}
 
 
 def _speaker(options: Mapping[str, Any]) -> Speaker:
@@ -136,4 +138,5 @@ def _result(current: Config, desired: Config, other_changes: Sequence[Item] = ()
         "diff": [{**diff, "before": redact(current.text()), "after": redact(desired.text())}] if items else [],
         "running": False,
         "sessions": [],
+        "missing_families": [],
     }

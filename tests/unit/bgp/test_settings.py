@@ -120,11 +120,12 @@ def test_passwords_are_redacted():
 ])
 def test_status_findings(running, states, kinds, findings):
     sessions = [{**OTHER, "state": state, "prefixes_sent": 0, "last_error": ""} for state in states]
-    report = status_report({"running": running, "sessions": sessions, "plan": {"kinds": kinds, "text": ""}})
+    report = status_report({"running": running, "sessions": sessions, "missing_families": [], "plan": {"kinds": kinds, "text": ""}})
     assert [each["id"] for each in report["findings"]] == findings
 
 
 @pytest.mark.parametrize(("uptime", "findings"), [(1, ["bgp-update-rejected"]), (600, [])])
 def test_status_detects_a_session_that_keeps_resetting(uptime, findings):
     session = {**OTHER, "state": "Established", "uptime": uptime, "prefixes_sent": 2, "last_error": "UPDATE Message Error/Invalid Network Field"}
-    assert [each["id"] for each in status_report({"running": True, "sessions": [session], "plan": {"kinds": {}}})["findings"]] == findings
+    report = status_report({"running": True, "sessions": [session], "missing_families": [], "plan": {"kinds": {}}})
+    assert [each["id"] for each in report["findings"]] == findings
