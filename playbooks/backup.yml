@@ -30,3 +30,12 @@
         name: overlay.ovn.interconnect
         tasks_from: backup
       when: ovn_interconnect_site | default('', true) | string | length > 0
+
+    - name: Copy the backup of the interconnection databases to the controller
+      ansible.builtin.include_role:
+        name: overlay.ovn.interconnect
+        tasks_from: fetch_backup
+      when:
+        - __interconnect_backed.results | default([]) | length > 0
+        - ovn_central_backup_fetch_dir | default('', true) != ''
+        - not ansible_check_mode

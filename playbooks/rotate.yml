@@ -30,6 +30,12 @@
         name: overlay.ovn.central
         tasks_from: whole
 
+    - name: Require all interconnection database hosts to be reachable
+      ansible.builtin.include_role:
+        name: overlay.ovn.interconnect
+        tasks_from: require_reachable
+      when: ovn_interconnect_site | default('', true) | string | length > 0
+
 - name: Rotate TLS certificates
   hosts: *certified
   gather_facts: false

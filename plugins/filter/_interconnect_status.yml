@@ -9,7 +9,7 @@ DOCUMENTATION:
     - This filter is internal to the roles of this collection and may change without notice.
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: daemon, peerings
+  positional: daemon, peerings, outputs
   options:
     _input:
       description:
@@ -27,11 +27,16 @@ DOCUMENTATION:
         - The result of M(overlay.ovn.interconnect_info).
       type: dict
       required: true
+    outputs:
+      description:
+        - The output of the command that read the status of ovn-ic, by central host.
+      type: dict
+      required: true
 
 EXAMPLES: |
   - name: Summarize the state of the interconnection
     ansible.builtin.debug:
-      msg: "{{ info.results | overlay.ovn._interconnect_status(daemon, peerings) }}"
+      msg: "{{ info.results | overlay.ovn._interconnect_status(daemon, peerings, {'host1': daemon.stdout}) }}"
 
 RETURN:
   _value:

@@ -52,6 +52,11 @@ options:
     type: list
     elements: str
     default: []
+  force:
+    description:
+      - Whether to overwrite a file C(/etc/systemd/system/ovn-ic.service) that this module did not write.
+    type: bool
+    default: false
   state:
     description:
       - Whether ovn-ic runs on the host. V(absent) keeps the CA file, which M(overlay.ovn.interconnect) needs to remove the site.

@@ -62,6 +62,7 @@ options:
     default: present
   force:
     description:
+      - Whether O(state=present) takes over systemd units and databases with data that this module did not create.
       - Whether O(state=absent) removes the databases without notifying the other members, even if sites still use them.
     type: bool
     default: false

@@ -82,6 +82,12 @@ gateways:
     - The site of each interconnection gateway, by chassis name.
   type: dict
   returned: success
+unmanaged:
+  description:
+    - The paths of the systemd units, and of the databases with data, that M(overlay.ovn.interconnect_database) did not create.
+  type: list
+  returned: success
+  elements: str
 outdated:
   description:
     - Whether a service must be started or restarted, or the server certificate must be renewed.

@@ -45,7 +45,8 @@ peers:
   description:
     - The peerings, each with C(network), C(target_site), C(target_network), C(transit_switch), C(learned_routes), and the active chassis
       of both sites in C(gateway) and C(target_gateway).
-    - C(state) is V(up), V(down), or V(pending) if the other site has no matching peering. C(reason) explains the last two.
+    - C(learned_routes) lists only the prefixes of the other site that the network's router has a route to.
+    - C(state) is V(up), V(down), or V(pending) if the other site has no matching peering. C(reason) explains why a peering is not up.
   type: list
   returned: success
   elements: dict

@@ -11,14 +11,18 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
+from ansible.module_utils.parsing.convert_bool import boolean
+
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import DAMAGED
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import IC_CLUSTER_PORTS, IC_PORTS
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.plan import ALONE, JOIN, host_steps
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.site import Site, looks_of, sites
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.interconnect import peering
+from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.service import UNMANAGED
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import bracketed, central_databases
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names as split_list
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.addresses import Prefix
 from ansible_collections.overlay.ovn.plugins.module_utils.normalize import normalize
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import certificates
@@ -49,8 +53,10 @@ class DatabaseHosts:
         """Return the union of a dictionary that every host reports."""
         return {name: value for state in self.states.values() for name, value in state[key].items()}
 
-    def faults(self) -> Iterator[Fault]:
-        """Yield the conditions under which the hosts cannot form one cluster without losing data."""
+    def faults(self, force: bool = False) -> Iterator[Fault]:
+        """Yield the conditions under which the hosts cannot form one cluster without losing data. C(force) accepts unmanaged files."""
+        if not force:
+            yield from (Fault(path, UNMANAGED, host) for host, state in self.states.items() for path in state["unmanaged"])
         yield from (Fault(GROUP, f"{each.name}: {text}") for each in self.clusters for text in _cluster_problems(each))
 
 
@@ -72,7 +78,8 @@ def _cluster_problems(cluster: Site) -> Iterator[str]:
         if state["model"] == DAMAGED:
             yield f"the database file on {host} is corrupt. {reset} that host."
         elif host in cluster.members and state["address"] != cluster.addresses[host]:
-            yield f"{host} is a member as {state['address']}, and cannot become {cluster.addresses[host]}. Revert the address, or remove the member first."
+            yield (f"the RAFT address of {host} cannot change from {state['address']} to {cluster.addresses[host]}. Revert "
+                   "ovn_interconnect_address, or remove the host from the cluster first.")
     if len({state["cluster_id"] for state in cluster.members.values()} - {""}) + len(cluster.filled) > 1:
         yield f"{first_few([*cluster.members, *cluster.filled])} have separate databases, which cannot be merged. {reset} the hosts whose data is obsolete."
     for server in cluster.counted or {each["id"]: each for state in cluster.members.values() for each in state["servers"]}.values():
@@ -106,7 +113,7 @@ def plan_databases(hosts: DatabaseHosts, request: Request) -> dict[str, Any]:
     # Not part of validate_inventory(): a site that is cut off from the others must still be able to change its own networks.
     if hosts.unreachable and not any(each.members for each in hosts.clusters):
         raise InvalidInput([Fault(GROUP, f"cannot reach {first_few(hosts.unreachable)}. Run the playbook again when the database hosts are reachable.")])
-    _require([*hosts.faults(), *_trust_faults(request, registered, names, own)])
+    _require([*hosts.faults(request.force), *_trust_faults(request, registered, names, own)])
     changes = {**request.other_sites, request.site: "".join(certificates(*request.ca_certs))}
     members = {address: hosts.states[host]["ca_cert"] if host in hosts.states else hosts.merged("members").get(address, "")
                for host, address in hosts.addresses.items()}
@@ -118,7 +125,8 @@ def plan_databases(hosts: DatabaseHosts, request: Request) -> dict[str, Any]:
         arguments = {"address": hosts.addresses[host], "members": members}
         differs = any(state[key] != value for key, value in arguments.items()) or any(state["sites"].get(key) != pem for key, pem in trusted.items())
         if differs or steps[host] or state["outdated"] or request.renew or request.convert:
-            calls.append({"host": host, "args": {**arguments, "sites": trusted, "cluster": steps[host], "renew": request.renew, "convert": request.convert}})
+            options = {"renew": request.renew, "convert": request.convert, "force": request.force}
+            calls.append({"host": host, "args": {**arguments, **options, "sites": trusted, "cluster": steps[host]}})
     return {"calls": calls, "endpoints": hosts.endpoints, "ca_certs": list(members.values())}
 
 
@@ -155,7 +163,7 @@ def _cluster_steps(hosts: DatabaseHosts) -> tuple[dict[str, list[dict[str, Any]]
 def _removal_calls(hosts: DatabaseHosts, names: list[str], request: Request) -> list[dict[str, Any]]:
     """Return the calls that revoke the site's access. The databases are removed with the last site."""
     if hosts.unreachable and not request.force:
-        raise InvalidInput([Fault(GROUP, f"cannot reach {first_few(hosts.unreachable)}, which would continue to trust this site. Run the playbook "
+        raise InvalidInput([Fault(GROUP, f"cannot reach {first_few(hosts.unreachable)}, so this site's access cannot be revoked there. Run the playbook "
                                          "again when all database hosts are reachable, or add -e ovn_interconnect_force=true.")])
     if hosts.merged("sites").keys() <= set(names):
         return [{"host": host, "args": {"state": "absent", "force": True}} for host, state in hosts.states.items() if state["ca_cert"]]
@@ -169,14 +177,19 @@ def validate_inventory(hosts: DatabaseHosts, hostvars: HostVars, settings: Mappi
     _require([*peering.site_name_faults(SITE, site), *_setting_faults(hosts, hostvars, settings)])
     present = peering.parse_peerings(site, _entries(settings["peers"]), PEERS)[0]
     listed = {each["name"]: each for each in settings["networks"]}
-    subnets = {name: _subnets(each) for name, each in listed.items() if each.get("state") != "absent"}
+    # The module validates automatic subnets after they are allocated.
+    subnets = {name: _prefixes(each, "address") for name, each in listed.items() if each.get("state") != "absent"}
     known = {*subnets, *(name for name in settings["existing_networks"] if name not in listed)}
     pairs = [(each["network"], each["target_network"]) for each in settings["local_peers"] if each.get("state") != "absent"]
-    networks = {name: peering.Routing(own, tuple(
-        (prefix, f"{other}, another peer of {name}") for pair in pairs if name in pair for other in pair if other != name for prefix in subnets.get(other, ())
-    )) for name, own in subnets.items()}
+    uplinks = {each["name"]: _prefixes(each, "gateway") for each in settings["uplinks"]}
+    networks = {name: peering.Routing((*own, *_nic_routes(name, settings["instances"])), (
+        *((prefix, f"{other}, another peer of {name}") for pair in pairs if name in pair for other in pair if other != name
+          for prefix in subnets.get(other, ())),
+        *((prefix, f"the uplink of {name}") for prefix in uplinks.get(listed[name].get("network"), ())
+          if any(prefix.version == each.version for each in own)),
+    )) for name, own in subnets.items() if any(each.network == name for each in present)}
     _require([
-        *hosts.faults(), *peering.chassis_faults(SITE, site, settings["chassis"].values(), hosts.merged("gateways")),
+        *hosts.faults(settings["force"]), *peering.chassis_faults(SITE, site, settings["chassis"].values(), hosts.merged("gateways")),
         *(Fault(f"{each.path}.network", f"there is no network {each.network}. Add it to ovn_networks, or delete the peering.")
           for each in present if known and each.network not in known),
         *peering.overlap_faults(present, networks, hosts.merged("transit_switches")),
@@ -217,10 +230,17 @@ def _entries(value: Any) -> list[dict[str, Any]]:
     return [entry for entry, _messages in checked]
 
 
-def _subnets(network: Mapping[str, Any]) -> tuple[Prefix, ...]:
-    """Return a network's explicit subnets. The module validates automatic ones after they are allocated."""
+def _prefixes(resource: Mapping[str, Any], option: str) -> tuple[Prefix, ...]:
+    """Return the prefixes in the options ipv4_OPTION and ipv6_OPTION, ignoring values such as auto and none."""
     found: list[Prefix] = []
     for version in (4, 6):
         with suppress(ValueError):
-            found += peering.prefixes([str(network.get(f"ipv{version}_address"))])
+            found += peering.prefixes(split_list(resource.get(f"ipv{version}_{option}")))
     return tuple(found)
+
+
+def _nic_routes(network: str, instances: Iterable[Mapping[str, Any]]) -> Iterator[Prefix]:
+    """Yield the prefixes that are routed to the enabled NICs of a network."""
+    for nic in (nic for each in instances if each.get("state") != "absent" for nic in each.get("nics") or ()):
+        if nic.get("network") == network and nic.get("state") != "absent" and boolean(nic.get("enabled", True), strict=False):
+            yield from (prefix for option in ("routes", "routes_external") for prefix in _prefixes(nic, option) if prefix.prefixlen)

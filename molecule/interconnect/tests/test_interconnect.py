@@ -120,8 +120,9 @@ def test_ca_rotation_revokes_the_old_certificate() -> None:
     assert is_connected()
 
 
-def test_a_backup_can_be_restored() -> None:
-    play("east", "backup", CLUSTER, "-e", "ovn_central_backup_name=before")
+def test_a_backup_can_be_fetched_and_restored(tmp_path: Path) -> None:
+    play("east", "backup", CLUSTER, "-e", "ovn_central_backup_name=before", "-e", f"ovn_central_backup_fetch_dir={tmp_path}")
+    assert {each.name for each in (tmp_path / "before").iterdir()} == {"ovnnb_db.db", "ovnsb_db.db", "ovn_ic_nb_db.db", "ovn_ic_sb_db.db"}
     host("outside").check_output("ovn-ic-nbctl --no-leader-only ts-add later")
     host("outside").check_output(
         "ovsdb-client --no-leader-only restore unix:/var/run/ovn/ovn_ic_nb_db.sock < /var/backups/ovn-interconnect/before/ovn_ic_nb_db.db")

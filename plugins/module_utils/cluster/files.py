@@ -43,7 +43,7 @@ def read_file(path: Path) -> File:
         return File(DAMAGED)
 
 
-def has_rows(path: Path, database: str) -> bool:
+def has_rows(path: Path, database: str, ignored: Iterable[str] = ()) -> bool:
     """Whether somebody has put rows into a standalone database. Its file is the list of its transactions, after its schema."""
     found: set[tuple[str, str]] = set()
     for transaction in _transactions(path):
@@ -52,7 +52,7 @@ def has_rows(path: Path, database: str) -> bool:
                 continue
             for uuid, row in rows.items():
                 (found.discard if row is None else found.add)((table, uuid))
-    return bool(found)
+    return bool({table for table, _uuid in found}.difference(ignored))
 
 
 def _transactions(path: Path) -> Iterator[dict]:

@@ -16,12 +16,13 @@ from ..errors import Fault, InvalidInput, NotReached
 from ..ovsdb.endpoint import parse_endpoints
 from ..pki.generations import AUTHORITY, CERTIFICATE, KEY
 from ..pki.openssl import certificates
-from .service import FOLDER, RUN, Host, Service, read
+from .service import FOLDER, RUN, Host, Service, read, reject_unmanaged
 
 FLAGS = {"northbound": "ovnnb-db", "southbound": "ovnsb-db", "ic_northbound": "ic-nb-db", "ic_southbound": "ic-sb-db"}
 ARGUMENTS = {
     **{option: {"type": "list", "elements": "str"} for option in FLAGS},
     "ca_certs": {"type": "list", "elements": "str", "default": []},
+    "force": {"type": "bool", "default": False},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "timeout": {"type": "int", "default": 60},
 }
@@ -42,6 +43,8 @@ def run_interconnect_daemon(params: dict[str, Any], check_mode: bool) -> dict[st
 
 
 def _start(host: Host, params: dict[str, Any]) -> None:
+    if SERVICE.is_unmanaged() and not params["force"]:
+        reject_unmanaged([SERVICE.unit])
     command = ["ovn-ic", *(f"--{flag}={_endpoints(option, params[option])}" for option, flag in FLAGS.items())]
     if tls := any("ssl:" in word for word in command):
         # ovn-ic has one certificate and one CA file for all four databases.

@@ -15,11 +15,12 @@ import shutil
 import time
 from collections.abc import Mapping
 from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
 from ..cluster import member
 from ..cluster.exchange import locked, tool
-from ..cluster.files import CLUSTERED, read_file
+from ..cluster.files import CLUSTERED, STANDALONE, has_rows, read_file
 from ..cluster.info import read_database
 from ..cluster.places import IC_CLUSTER_PORTS, IC_DATABASES, IC_PORTS, Places, places
 from ..cluster.schema import installed_version, served_version, version_findings
@@ -31,7 +32,7 @@ from ..ovsdb.session import Session
 from ..pki import authority, identity
 from ..pki.generations import CERTIFICATE, CURRENT, KEY, TRUSTED
 from ..pki.openssl import certificates, own_files, read_certificate
-from .service import FOLDER, Host, Service, read
+from .service import FOLDER, Host, Service, read, reject_unmanaged
 from .state import read_gateways, read_switches
 
 INFO_ARGUMENTS = {"timeout": {"type": "int", "default": 10}}
@@ -50,6 +51,8 @@ RULES = {"required_if": [("state", "present", ["address"])]}
 HOME = FOLDER / "database"
 SETTINGS, SERVER, CA_NAME = HOME / "settings.json", HOME / "server", "interconnect"
 CA_FILE = HOME / CA_NAME / CURRENT / CERTIFICATE
+# The packaged services put a row into these tables when they first start.
+GLOBAL_TABLES = ("IC_NB_Global", "IC_SB_Global")
 
 
 def _params(spec: Mapping[str, Any], **given: Any) -> dict[str, Any]:
@@ -67,6 +70,17 @@ def _service(place: Places) -> Service:
 
 def _settings() -> dict[str, Any]:
     return {"address": "", "sites": {}, "members": {}, **json.loads(read(SETTINGS) or "{}")}
+
+
+def unmanaged_files(both: list[Places]) -> list[Path]:
+    """Return the unit files, and the databases with data, that this collection did not create."""
+    units = [service.unit for service in map(_service, both) if service.is_unmanaged()]
+    return units if SETTINGS.exists() else units + [place.file for place in both if _has_data(place)]
+
+
+def _has_data(place: Places) -> bool:
+    model = read_file(place.file).model
+    return model == CLUSTERED or model == STANDALONE and has_rows(place.file, place.database, GLOBAL_TABLES)
 
 
 def run_interconnect_database(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
@@ -99,6 +113,8 @@ def _validate(params: dict[str, Any]) -> None:
 def _configure(host: Host, params: dict[str, Any]) -> None:
     _validate(params)
     both, before, address = _places(host.timeout), _settings(), params["address"]
+    if not params["force"]:
+        reject_unmanaged(unmanaged_files(both))
     if not (host.check_mode or all(map(installed_version, both))):
         raise Refused(f"The schema file {both[0].schema} does not exist. Install the package ovn-ic-db (ovn-central on RPM distributions).")
     sites = {name: pem for name, pem in {**before["sites"], **params["sites"]}.items() if pem}
@@ -212,7 +228,7 @@ def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) ->
         with own_files(host.timeout), suppress(TimeoutError):
             findings += [f"{path} expires in less than 30 days" for path in (SERVER / CURRENT / CERTIFICATE, CA_FILE)
                          if path.exists() and read_certificate(read(path)).ends < time.time() + 30 * identity.DAY]
-            _configure(host, _params(ARGUMENTS, address=settings["address"]))
+            _configure(host, _params(ARGUMENTS, address=settings["address"], force=True))
     for place, database, key, reader in zip(both, databases, list(shared), (read_switches, read_gateways)):
         if database["schema_version"]:
             with suppress(Unreachable), Session(place.database, [Endpoint("unix", str(place.socket))], option="", timeout=place.timeout,
@@ -221,6 +237,7 @@ def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) ->
     ports = [*IC_PORTS.values(), *(IC_CLUSTER_PORTS.values() if len(settings["members"]) > 1 else ())]
     return {
         "changed": False, "databases": databases, "findings": findings, **settings, **shared, "ca_cert": read(CA_FILE),
+        "unmanaged": list(map(str, unmanaged_files(both))),
         "outdated": bool(host.diff), "installed": all(map(installed_version, both)) and bool(shutil.which("openssl")), "apt": bool(shutil.which("apt-get")),
         "warnings": firewalld_warnings([settings["address"]], [f"{port}/tcp" for port in ports]) if settings["address"] else [],
     }

@@ -10,10 +10,13 @@ from typing import Any
 
 from ..errors import InvalidInput, Refused, Unreachable
 from ..model import northbound as nb
+from ..model.marks import INTERCONNECT_MARK
+from ..network.base.addresses import Prefix
+from ..ovsdb import operations as op
 from ..reconcile.engine import reconcile
 from . import state
 from .changes import OWNER, Change
-from .peering import Peering, Switches, chassis_faults, prefixes
+from .peering import Peering, Switches, chassis_faults, intersection, prefixes
 from .state import Site, select
 
 ARGUMENTS = state.ARGUMENTS
@@ -43,17 +46,29 @@ def _describe(site: Site, peering: Peering, switches: Switches) -> dict[str, Any
     routes = [route for router in select(site.nb, "Logical_Router", "static_routes", name=f"{peering.base}-lr") for uuid in router["static_routes"]
               for route in select(site.nb, nb.STATIC_ROUTE.name, "ip_prefix", "external_ids", _uuid=["uuid", uuid])]
     learned = prefixes(route["ip_prefix"] for route in routes if "ic-learned-route" in route["external_ids"])
+    # The transit router learns all published subnets, but receives only the packets that the network's router sends to it.
+    used, other = intersection(learned, _routed_to_transit_router(site, peering)), peering.other_side(switches)
+    accepted = not (other and other.target_subnets) or intersection(other.target_subnets, peering.subnets)
+    remedy = "correct target_subnets" if peering.target_subnets else "check that the networks have an IP version in common"
     status, reason = next(((status, reason) for is_fine, status, reason in (
         (peering.switch in switches, "down", "its transit switch is missing; run the site playbook in both sites"),
-        (peering.other_side(switches), "pending", f"site {peering.target_site} has no matching peering"),
+        (other, "pending", f"site {peering.target_site} has no matching peering"),
         (local, "down", "this site has no active gateway; check ovn-controller on the gateway hosts"),
         (remote, "down", f"site {peering.target_site} has no active gateway; run the status playbook there"),
         (learned, "down", "no routes were learned; check ovn-ic in both sites"),
+        (used, "down", f"the network has no route to the other site's subnets {' '.join(map(str, learned))}; {remedy}, and run the site playbook"),
+        (accepted, "down", f"target_subnets in site {peering.target_site} matches no subnet of this network; correct it in that site"),
     ) if not is_fine), ("up", ""))
     return {
         "network": peering.network, "target_site": peering.target_site, "target_network": peering.target_network, "state": status, "reason": reason,
-        "transit_switch": peering.switch, "gateway": local, "target_gateway": remote, "learned_routes": list(map(str, learned)),
+        "transit_switch": peering.switch, "gateway": local, "target_gateway": remote, "learned_routes": list(map(str, used)),
     }
+
+
+def _routed_to_transit_router(site: Site, peering: Peering) -> tuple[Prefix, ...]:
+    """Return the prefixes that the network's router sends to the other site."""
+    where = [["external_ids", "includes", ["map", [[INTERCONNECT_MARK, peering.switch]]]], ["output_port", "==", f"{peering.base}-lrp-peer"]]
+    return prefixes(route["ip_prefix"] for route in site.nb.read([op.select(nb.STATIC_ROUTE.name, where, ["ip_prefix"])])[0])
 
 
 def _bound_chassis(site: Site, port: str) -> str | None:
@@ -64,7 +79,7 @@ def _bound_chassis(site: Site, port: str) -> str | None:
 def _outdated(site: Site, peerings: list[Peering]) -> Iterator[str]:
     """Yield a finding if subnets changed in either site or rows were edited. The gateways are not compared."""
     networks = state.read_networks(site.nb, {each.network for each in peerings}, {each.switch for each in peerings})
-    yield from (f"the {each} has lost its network: run the site playbook" for each in peerings if each.network not in networks)
+    yield from (f"the local network of the {each} no longer exists: run the site playbook" for each in peerings if each.network not in networks)
     change = Change(site, [each for each in peerings if each.network in networks], networks=networks, gateways=[])
     try:
         change.transit_switches(site.ic_nb)

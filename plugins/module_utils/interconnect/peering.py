@@ -103,6 +103,12 @@ def prefixes(texts: Iterable[str]) -> tuple[Prefix, ...]:
             *ipaddress.collapse_addresses(each for each in parsed if isinstance(each, ipaddress.IPv6Network)))
 
 
+def intersection(first: Sequence[Prefix], second: Sequence[Prefix]) -> tuple[Prefix, ...]:
+    """Return the prefixes of the addresses that are in both lists."""
+    return prefixes(str(one if one.prefixlen > other.prefixlen else other)
+                    for one in first for other in second if one.version == other.version and one.overlaps(other))
+
+
 def site_name_faults(path: str, name: str) -> Iterator[Fault]:
     """Yield an error if a site name cannot be part of row names."""
     if not SITE_NAME.fullmatch(name):
@@ -128,7 +134,7 @@ def parse_peerings(site: str, entries: Iterable[Mapping[str, Any]], path: str, o
         if not peering.target_network:
             faults.append(Fault(f"{where}.target_network", "the name is empty. Use the name that the network has in the other site."))
         if paths.setdefault(peering.switch, where) != where:
-            faults.append(Fault(where, f"is the same peering as {paths[peering.switch]}. Remove the duplicate."))
+            faults.append(Fault(where, f"this entry is the same peering as {paths[peering.switch]}. Remove the duplicate."))
         by_state[entry.get("state") or "present"].append(peering)
     if faults:
         raise InvalidInput(faults)

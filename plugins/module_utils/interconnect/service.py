@@ -12,10 +12,13 @@ import os
 from dataclasses import dataclass
 from pathlib import Path
 
+from ..errors import Fault, InvalidInput
 from ..host_changes import Host, read
 
 FOLDER, UNITS, RUN = Path("/etc/overlay-ovn/interconnect"), Path("/etc/systemd/system"), Path("/var/run/ovn")
 HEADER = "# Written by the role overlay.ovn.interconnect.\n"
+UNMANAGED = ("this file was not created by the interconnect role, and may belong to another OVN interconnection. Remove the file, or let "
+             "the role take it over with force: true (-e ovn_interconnect_force=true).")
 UNIT = HEADER + """\
 [Unit]
 Description={description}
@@ -34,6 +37,12 @@ WantedBy=multi-user.target
 """
 
 
+def reject_unmanaged(paths: list[Path]) -> None:
+    """Raise InvalidInput for units and databases of another installation."""
+    if paths:
+        raise InvalidInput([Fault(str(path), UNMANAGED) for path in paths])
+
+
 @dataclass(frozen=True)
 class Service:
     """A daemon that systemd runs in the foreground."""
@@ -46,6 +55,10 @@ class Service:
     def unit(self) -> Path:
         """The path of the unit file."""
         return UNITS / f"{self.name}.service"
+
+    def is_unmanaged(self) -> bool:
+        """Return whether the unit file exists, but was not written by this collection."""
+        return self.unit.exists() and not read(self.unit).startswith(HEADER)
 
     def start(self, host: Host, command: list[str], condition: Path, restart_after: Path) -> None:
         """Enable and start the service. Restart it if its unit, its program or the file C(restart_after) changed after it started."""

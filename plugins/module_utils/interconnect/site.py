@@ -24,7 +24,7 @@ from ..reconcile.engine import reconcile
 from ..reconcile.summary import together
 from . import changes, client, state
 from .changes import Change
-from .peering import OPTIONS, Peering, chassis_faults, parse_peerings, site_name_faults
+from .peering import OPTIONS, Peering, chassis_faults, intersection, parse_peerings, site_name_faults
 from .state import Site
 
 ARGUMENTS = merge(
@@ -159,9 +159,12 @@ def _await(session: Session, table: str, column: str, is_done: Callable[[set[str
 def _incomplete(change: Change, check_mode: bool) -> Iterator[str]:
     """Yield the reasons why peerings carry no traffic yet."""
     for each in change.present:
-        if not each.other_side(change.switches):
+        if not (other := each.other_side(change.switches)):
             again = "" if each.target_subnets else " Then run this playbook again to add the routes."
             yield f"The {each} is pending. Add the matching peering in site {each.target_site}.{again}"
+        elif unmatched := [str(prefix) for prefix in each.target_subnets if not intersection([prefix], other.subnets)]:
+            yield (f"The {each} carries no traffic to {', '.join(unmatched)}, because site {each.target_site} publishes only "
+                   f"{', '.join(map(str, other.subnets))}. Correct target_subnets.")
         elif change.networks[each.network].addresses.keys().isdisjoint(prefix.version for prefix in each.remote_subnets(change.switches)):
             yield f"The {each} carries no traffic, because the networks have no IP version in common."
     if change.present and not check_mode and not any(state.read_chassis(change.site.sb).values()):

@@ -59,12 +59,15 @@ argument_specs:
         description:
           - Additional sites that may use the interconnection databases. Maps each site name to the PEM content of its central CA
             certificate. To revoke a site's access, set its value to null.
+          - Deleting an entry does not revoke the site's access.
         type: dict
         default: {}
       ovn_interconnect_force:
         description:
-          - Whether this site may replace a registered site of the same name, and may be removed while the interconnection databases are
-            unreachable.
+          - Whether to override the role's safety checks. Set it for a single run with C(-e).
+          - With V(true), this site can replace a registered site of the same name, and the role takes over systemd units and
+            interconnection databases that it did not create.
+          - With V(true), you can also remove the site or rotate its certificates while interconnection database hosts are unreachable.
         type: bool
         default: false
       ovn_state:

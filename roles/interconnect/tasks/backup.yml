@@ -11,3 +11,4 @@
   loop: "{{ __interconnect_backup_hosts | default(__interconnect_hosts) }}"
   delegate_to: "{{ item }}"
   run_once: true
+  register: __interconnect_backed

@@ -8,3 +8,12 @@
   ansible.builtin.import_tasks: services.yml
   vars:
     __interconnect_renew: true
+
+# A host may have failed since the playbook began. The others are updated first, so that they accept this site's new certificates.
+- name: Fail if an interconnection database host missed the rotation
+  ansible.builtin.fail:
+    msg: >-
+      The interconnection database hosts {{ __interconnect_missed | join(', ') }} became unreachable during the rotation, and still trust
+      this site's previous CA. Run the playbook overlay.ovn.site as soon as they are reachable.
+  when: __interconnect_missed | length > 0 and not ovn_interconnect_force | bool
+  run_once: true

@@ -19,5 +19,6 @@
     ic_northbound: "{{ __interconnect_endpoints[0] }}"
     ic_southbound: "{{ __interconnect_endpoints[1] }}"
     ca_certs: "{{ __interconnect_plan.ca_certs + [ovn_interconnect_ca_cert] }}"
+    force: "{{ ovn_interconnect_force }}"
   throttle: 1
   register: __interconnect_daemon

@@ -24,4 +24,6 @@
 - name: Summarize the state of the interconnection
   ansible.builtin.set_fact:
     __interconnect_status: >-
-      {{ __interconnect_databases.results | overlay.ovn._interconnect_status(__interconnect_running, __interconnect_info) }}
+      {{ __interconnect_databases.results | overlay.ovn._interconnect_status(
+           __interconnect_running, __interconnect_info,
+           hostvars | overlay.ovn.host_values(__common_central_hosts, '__interconnect_running', 'stdout')) }}

@@ -4,6 +4,7 @@
 __interconnect_site: "{{ ovn_interconnect_site | default('', true) | string }}"
 __interconnect_hosts: "{{ groups[ovn_interconnect_group | default('ovn_interconnect')] | default([]) }}"
 __interconnect_reachable: "{{ __interconnect_databases.results | selectattr('databases', 'defined') }}"
+__interconnect_missed: "{{ __interconnect_databases.results | rejectattr('databases', 'defined') | map(attribute='item') | list }}"
 __interconnect_folder: /etc/overlay-ovn/interconnect
 __interconnect_leaving: false
 __interconnect_credentials: "{{ __common_admin_credentials if __common_tls else {} }}"
@@ -28,6 +29,9 @@ __interconnect_settings:
   chassis: "{{ __common_system_ids }}"
   gateways: "{{ __common_interconnect_gateways }}"
   networks: "{{ __common_input_networks }}"
+  uplinks: "{{ __common_input_uplinks }}"
+  instances: "{{ __common_input_instances }}"
+  force: "{{ ovn_interconnect_force | bool }}"
   existing_networks: "{{ __common_remembered.document.networks | default([]) | map(attribute='name') }}"
   local_peers: "{{ ovn_network_peers | default([]) | overlay.ovn._resource_list('ovn_network_peers') }}"
 __interconnect_request:

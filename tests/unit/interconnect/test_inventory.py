@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.peering import Peering, prefixes
 from ansible_collections.overlay.ovn.plugins.plugin_utils.interconnect import DatabaseHosts, Request, plan_databases, validate_inventory
+from ansible_collections.overlay.ovn.plugins.plugin_utils.interconnect_status import interconnect_status
 
 EAST, WEST, NEW = (f"-----BEGIN CERTIFICATE-----\n{name}\n-----END CERTIFICATE-----\n" for name in ("east", "west", "new"))
 HOSTVARS = {f"host{number}": {"ansible_host": f"198.18.0.{number}"} for number in (1, 2, 3)}
@@ -21,6 +22,8 @@ REMOTE = Peering("west", "db", "east", "web", subnets=prefixes(["10.2.0.0/24"]))
 SETTINGS = {
     "site": "east", "peers": [ENTRY], "connections": [[], []], "ca_cert": "", "other_sites": {}, "tls": True, "ipsec": False, "manages_services": True,
     "central": ["host1"], "chassis": {"host1": "host1"}, "gateways": ["host1"], "existing_networks": [], "local_peers": [],
+    "uplinks": [{"name": "UPLINK", "ipv4_gateway": "10.2.0.1/28"}], "force": False,
+    "instances": [{"name": "c1", "nics": [{"network": "web", "ipv4_routes": ["10.2.0.0/28"], "enabled": False}]}],
     "networks": [{"name": "web", "ipv4_address": "10.1.0.1/24", "ipv6_address": "auto"}, {"name": "other", "ipv4_address": "10.2.0.1/16"}],
 }
 
@@ -31,7 +34,7 @@ def state(number: int, **sites: str) -> dict[str, Any]:
     database = {"model": "standalone" if sites else "absent", "has_rows": bool(sites), "status": None, "server_id": ""}
     return {
         "item": f"host{number}", "databases": [{"name": name, **database} for name in IC_DATABASES], "address": address, "sites": sites,
-        "members": {address: "ca"} if sites else {}, "ca_cert": "ca", "outdated": False, "gateways": {"west1": "west"},
+        "members": {address: "ca"} if sites else {}, "ca_cert": "ca", "outdated": False, "unmanaged": [], "gateways": {"west1": "west"},
         "transit_switches": {REMOTE.switch: {"overlay_site_west": REMOTE.stored()}},
     }
 
@@ -51,6 +54,8 @@ def calls(request: Request, *states: dict[str, Any]) -> dict[str, Any]:
     ({"peers": [{**ENTRY, "network": "missing"}]}, "ovn_interconnect_peers[0].network"),
     ({"peers": [{"network": "web", "target_site": "west"}]}, "ovn_interconnect_peers[0].target_network"),
     ({"networks": [{"name": "web", "ipv4_address": "10.2.0.1/16"}]}, "ovn_interconnect_peers[0]"),
+    ({"networks": [{"name": "web", "ipv4_address": "10.1.0.1/24", "network": "UPLINK"}]}, "ovn_interconnect_peers[0]"),
+    ({"instances": [{"name": "c1", "nics": [{"network": "web", "ipv4_routes": "10.9.0.0/28,10.2.0.0/28"}]}]}, "ovn_interconnect_peers[0]"),
     ({"local_peers": [{"network": "other", "target_network": "web"}]}, "ovn_interconnect_peers[0]"),
 ])
 def test_invalid_settings_are_rejected(settings: dict[str, Any], path: str) -> None:
@@ -99,3 +104,32 @@ def test_the_databases_are_removed_only_with_the_last_site() -> None:
     assert calls(leaving, state(1, east=EAST, west=WEST))["host1"]["sites"] == {"east": None}
     assert calls(leaving, state(1, east=EAST))["host1"]["state"] == "absent"
     assert not calls(leaving, state(1, west=WEST))
+
+
+def test_unmanaged_files_are_taken_over_only_by_force() -> None:
+    host = {**state(1), "unmanaged": ["/var/lib/ovn/ovn_ic_nb_db.db"]}
+    with pytest.raises(InvalidInput) as caught:
+        validate_inventory(DatabaseHosts([host], HOSTVARS), HOSTVARS, SETTINGS)
+    assert [fault.path for fault in caught.value.faults] == host["unmanaged"]
+    with pytest.raises(InvalidInput):
+        calls(Request("east", [EAST]), host)
+    assert calls(Request("east", [EAST], force=True), host)["host1"]["force"]
+
+
+def test_only_null_revokes_a_trusted_site() -> None:
+    host = state(1, east=EAST, west=WEST)
+    assert not calls(Request("east", [EAST]), host)
+    assert calls(Request("east", [EAST], other_sites={"west": None}), host)["host1"]["sites"] == {"east": EAST, "west": None}
+
+
+@pytest.mark.parametrize(("second", "daemons", "expected"), [
+    ({"east": NEW}, ["standby", "active"], []),
+    ({"east": NEW}, ["standby", "standby"], ["interconnect-daemon"]),
+    ({"east": EAST}, ["active"], ["interconnect-trust"]),
+    ({"east": NEW, "west": WEST}, ["active"], ["interconnect-trust"]),
+])
+def test_status_findings(second: dict[str, str], daemons: list[str], expected: list[str]) -> None:
+    databases = [{**each, "databases": [], "findings": []} for each in (state(1, east=NEW), state(2, **second), state(3))]
+    outputs = {f"host{number}": f"Status: {each}" for number, each in enumerate(daemons)}
+    found = interconnect_status(databases, {"stdout": outputs["host0"]}, {"site": "east"}, outputs)["findings"]
+    assert [each["id"] for each in found] == expected

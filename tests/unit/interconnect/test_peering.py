@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, NotReached, Unreachable
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect import changes
+from ansible_collections.overlay.ovn.plugins.module_utils.interconnect import changes, info
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.reasons import OTHER_SITE
 
 from ...support.fabric import DummyChassis, wait_for_chassis
@@ -88,6 +88,15 @@ def test_packets_cross_sites_unless_denied_or_spoofed(sites: list[Site], short_p
             syn = Segment(nics[0]["hwaddr"], router, source, target, 2000, 80)
             unlisted = syn._replace(source="10.1.1.200", destination="10.2.1.10")
             deliver(hosts[1], hosts[0], deliver(hosts[0], hosts[1], syn._replace(port=22), unlisted, syn).accepted())
+
+
+def test_target_subnets_must_match_a_published_subnet(peered: list[Site], monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(info, "_bound_chassis", lambda _site, _port: "gateway")
+    for subnet, state, routes in (("10.9.0.0/24", "down", []), ("10.2.1.0/25", "up", ["10.2.1.0/25"]), ("10.2.0.0/16", "up", ["10.2.1.0/24"])):
+        warnings = peered[0].peer(target_subnets=[subnet])["warnings"]
+        assert any(subnet in each for each in warnings) == (state == "down")
+        east, west = (site.run("interconnect_info")["peers"][0] for site in peered)
+        assert (east["state"], west["state"], east["learned_routes"]) == (state, state, routes)
 
 
 def test_concurrent_sites_get_distinct_transit_addresses(sites: list[Site]) -> None:

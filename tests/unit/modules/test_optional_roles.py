@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -22,7 +23,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import 
     role_runs,
 )
 
-from ...support.cloud import PLACE, Cloud
+from ...support.cloud import DOWN, PLACE, Cloud
 
 
 @pytest.mark.parametrize("variable", SWITCHES)
@@ -94,3 +95,43 @@ def test_failed_backup_prevents_conversion_of_interconnection_databases(cloud: C
     run = cloud.play([{"hosts": "central", "gather_facts": False, "vars": variables, "tasks": [task]}])
     assert (run.on("database_backup"), run.on("interconnect_database")) == (["central"], []), run.text
     assert run.status != 0 and run.modules[-1]["args"]["interconnect"]
+
+
+@pytest.mark.once
+def test_unused_features_run_no_module(cloud: Cloud) -> None:
+    for playbook in ("site.yml", "status.yml", "backup.yml"):
+        run = cloud.play(playbook)
+        assert run.modules and (run.status == 0 or playbook == "status.yml"), run.text
+        assert not [each for each in run.modules if re.search(r"overlay\.ovn\.(bgp|ipsec|interconnect)", f"{each['module']} {each['within']}")]
+
+
+@pytest.mark.once
+def test_ipsec_is_validated_before_the_mtu_is_lowered(cloud: Cloud) -> None:
+    run = cloud.play("site.yml", "--tags", "networks,nics", "-e", "ovn_ipsec=true")
+    assert run.status != 0 and "ovn_tls" in run.text and run.tasks[-1]["task"].startswith("overlay.ovn.ipsec"), run.text
+    run = cloud.play("site.yml", "--tags", "networks,nics", "-e", json.dumps({"ovn_ipsec": True, "ovn_tls": True, "scale_tls": True}))
+    assert (run.status, run.on("ipsec_info"), run.on("ipsec_host")) == (0, ["h0", "h1"], []), run.text
+
+
+@pytest.mark.once
+@pytest.mark.parametrize("force", [False, True])
+def test_rotation_requires_the_interconnection_database_hosts(cloud: Cloud, force: bool) -> None:
+    plays = yaml.safe_load((PLACE / "playbooks/rotate.yml").read_text())
+    added = {"ansible.builtin.add_host": {"name": "lost", "groups": "ovn_interconnect", **DOWN}}
+    run = cloud.play([{**plays[2], "tasks": [added, plays[2]["tasks"][-1]]}],
+                     "-e", json.dumps({"ovn_interconnect_site": "east", "ovn_interconnect_force": force}))
+    assert (run.status == 0, "ovn_interconnect_force=true" in run.text) == (force, not force), run.text
+
+
+@pytest.mark.once
+@pytest.mark.parametrize(("down", "expected"), [
+    (["a"], [("sending", "198.18.0.3"), ("receiving", "198.18.0.2"), ("receiving", "198.18.0.3"), ("verified", "")]), (["a", "b"], []),
+])
+def test_new_chassis_is_tested_with_a_reachable_chassis(cloud: Cloud, down: list[str], expected: list[tuple[str, str]]) -> None:
+    variables = {"__ipsec_plan": {"addresses": {"a": "198.18.0.1", "b": "198.18.0.2", "h0": "198.18.0.3"}},
+                 "__ipsec_host": {"peers_to_test": ["198.18.0.1", "198.18.0.2"]}}
+    tasks = [*({"ansible.builtin.add_host": {"name": name, **(DOWN if name in down else {})}} for name in "ab"),
+             {"ansible.builtin.include_role": {"name": "overlay.ovn.ipsec", "tasks_from": "verify_new_chassis"}}]
+    run = cloud.play([{"hosts": "h0", "gather_facts": False, "vars": variables, "tasks": tasks}])
+    steps = [(each["args"].get("check", "verified"), "".join(each["args"].get("peers", ()))) for each in run.modules if "ipsec" in each["module"]]
+    assert (run.status, steps) == (0, expected), run.text
