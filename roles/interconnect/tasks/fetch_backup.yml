@@ -5,7 +5,8 @@
 - name: Fetch the interconnection backup files and verify their checksums
   ansible.builtin.fetch:
     src: "{{ __interconnect_backed.results[0].path }}/{{ item }}"
-    dest: "{{ ['.' | realpath, ovn_central_backup_fetch_dir | string | expanduser, __central_backup | string] | path_join }}/"
+    dest: >-
+      {{ ['.' | realpath, ovn_central_backup_fetch_dir | default('') | string | expanduser, __central_backup | string] | path_join }}/
     flat: true
   loop: [ovn_ic_nb_db.db, ovn_ic_sb_db.db]
   delegate_to: "{{ __interconnect_backed.results[0].item }}"
