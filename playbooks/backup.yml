@@ -35,6 +35,8 @@
       ansible.builtin.include_role:
         name: overlay.ovn.interconnect
         tasks_from: fetch_backup
+      vars:
+        interconnect_fetch_dir: "{{ ovn_central_backup_fetch_dir | default('') }}"
       when:
         - __interconnect_backed.results | default([]) | length > 0
         - ovn_central_backup_fetch_dir | default('', true) != ''

@@ -1,12 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The central role has created the directory. The database hosts hold the same data, so the copy comes from the first one.
+# interconnect_fetch_dir: the directory on the controller into which the central role has fetched its backup.
+# The database hosts hold the same data, so the copy comes from the first one.
 - name: Fetch the interconnection backup files and verify their checksums
   ansible.builtin.fetch:
     src: "{{ __interconnect_backed.results[0].path }}/{{ item }}"
-    dest: >-
-      {{ ['.' | realpath, ovn_central_backup_fetch_dir | default('') | string | expanduser, __central_backup | string] | path_join }}/
+    dest: "{{ ['.' | realpath, interconnect_fetch_dir | string | expanduser, __central_backup | string] | path_join }}/"
     flat: true
   loop: [ovn_ic_nb_db.db, ovn_ic_sb_db.db]
   delegate_to: "{{ __interconnect_backed.results[0].item }}"
