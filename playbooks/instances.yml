@@ -62,6 +62,8 @@
           ansible.builtin.import_role:
             name: overlay.ovn.instance_nic
             rolespec_validate: false
+          vars:
+            __instance_nic_history_later: true
       # The database has changed even if a NIC could not be attached.
       always:
         - name: Update the prefixes that the gateway hosts announce by BGP
@@ -69,4 +71,12 @@
             name: overlay.ovn.bgp
             tasks_from: refresh
           when: __common_bgp_hosts | length > 0
+          run_once: true
+
+        # This comes last so that the instances do not wait for it.
+        - name: Copy the history of network changes to all central hosts
+          ansible.builtin.include_role:
+            name: overlay.ovn.common
+            tasks_from: replicate_history
+          when: __instance_nic_made.backup_file is defined
           run_once: true

@@ -31,7 +31,9 @@
 
 - name: Detach the NICs whose state is set to absent
   ansible.builtin.include_tasks: absent.yml
-  when: not __instance_nic_by_network
+  when:
+    - not __instance_nic_by_network
+    - __instance_nic_absent | length > 0
 
 - name: Configure the logical switch ports of the NICs
   ansible.builtin.include_tasks: ports.yml

@@ -25,5 +25,7 @@
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: replicate_history
-  when: __instance_nic_made.backup_file is defined
+  when:
+    - __instance_nic_made.backup_file is defined
+    - not __instance_nic_history_later | default(false)
   run_once: true

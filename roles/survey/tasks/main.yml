@@ -71,8 +71,11 @@
     __uplink_wired:
       results: "{{ __survey_found.results.uplink | default([]) | selectattr('item.state', 'undefined') }}"
     __instance_nic_attached: "{{ __survey_found.results.nics[-1] | default({}) }}"
-  vars:
-    __survey_found: "{{ __survey_host | overlay.ovn._host_state(__survey_stages) }}"
+  # Ansible evaluates a loop once, but a task variable at every use.
+  loop: ["{{ __survey_host | overlay.ovn._host_state(__survey_stages) }}"]
+  loop_control:
+    loop_var: __survey_found
+    label: "{{ inventory_hostname }}"
 
 # The host pattern of a play can read only the variables of a fixed host.
 - name: Determine which roles must run on which hosts
