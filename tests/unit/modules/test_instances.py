@@ -135,9 +135,10 @@ def test_each_tag_does_its_part(cloud):
 
 @pytest.mark.long
 def test_a_host_more_costs_a_run_no_more_than_it_did(cloud):
-    """A task more for each host is 100 turns in a cloud of 100: raise these numbers knowingly, with "make bench-scale"."""
+    """Limit the tasks and modules per unchanged host. Check the effect with "make bench-scale" before you raise a limit."""
+    cloud.variables |= {"scale_converged": [*cloud.hosts, *cloud.centrals]}
     assert cloud.play("site.yml").status == 0
     all_of_them, but_one = cloud.play("site.yml"), cloud.play("site.yml", "--limit", "!h3")
     assert all_of_them.status == but_one.status == 0, but_one.text
-    assert 0 < all_of_them.turns - but_one.turns <= 29
-    assert 0 < len(all_of_them.modules) - len(but_one.modules) <= 5
+    assert 0 < all_of_them.turns - but_one.turns <= 5
+    assert 0 < len(all_of_them.modules) - len(but_one.modules) <= 2
