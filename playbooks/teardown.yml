@@ -41,7 +41,7 @@
     - name: Verify that no other resources use the networks to be deleted
       ansible.builtin.import_role:
         name: overlay.ovn.network
-        tasks_from: judge
+        tasks_from: validate
       run_once: true
 
 - name: Remove optional features such as BGP and metrics

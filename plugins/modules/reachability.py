@@ -108,7 +108,7 @@ expectations:
         via:
           description:
             - The indirect paths through which a connection that should be blocked still reaches its target. Each item is a port forward,
-              load balancer, NAT rule or routed prefix.
+              load balancer, NAT rule or routed prefix. If the direct path is open too, the list also contains V(a direct connection).
           type: list
           elements: str
           sample: [forward 198.18.2.5 tcp port 2222]

@@ -14,6 +14,12 @@ from typing import Any
 Check = dict[str, Any]
 HostVars = Mapping[str, Mapping[str, Any]]
 
+DIFFERENCES = {
+    "pki_certificate": "a host certificate is missing or must be replaced",
+    "ovs_ssl": "the TLS settings of Open vSwitch differ from the inventory",
+    "nics": "the instance interfaces differ from the inventory",
+}
+
 
 def without_nulls(arguments: Mapping[str, Any]) -> dict[str, Any]:
     """Return module arguments without those that are null, so that the module's defaults apply."""
@@ -66,7 +72,7 @@ def _difference(report: Mapping[str, Any]) -> str:
     if result.get("failed"):
         return f"the {kind} check could not be completed"
     if not report["converged"]:
-        return result.get("msg") or f"the {kind} configuration differs from the inventory"
+        return result.get("msg") or DIFFERENCES.get(kind, f"the {kind} configuration differs from the inventory")
     if kind == "chassis" and (result["stale"] or result["replaced"] or not result["registered"]):
         return "the chassis is not registered correctly in the southbound database"
     if kind == "nics" and (result["down"] or result["left_out"]):

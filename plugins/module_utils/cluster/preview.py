@@ -19,6 +19,7 @@ from .places import Places
 Rows = dict[str, dict[str, Any]]
 # Status columns that the daemons write again after a restore.
 STATUS_COLUMNS = {"up", "status", "is_connected", "nb_cfg", "sb_cfg", "hv_cfg", "nb_cfg_timestamp", "sb_cfg_timestamp", "hv_cfg_timestamp"}
+MAX_LABEL = 60
 # The first of these columns that has a value identifies a row to the user.
 LABEL_COLUMNS = ("name", "match", "external_ip", "ip_prefix", "dst_ip", "cidr", "chassis_name", "target")
 
@@ -62,4 +63,5 @@ def _compare(table: str, current: Rows, saved: Rows) -> Iterator[str]:
 
 
 def _label(row: dict[str, Any]) -> str:
-    return next((row[column][:60] for column in LABEL_COLUMNS if row.get(column) and isinstance(row[column], str)), row["_uuid"][1][:8])
+    label: str = next((row[column] for column in LABEL_COLUMNS if row.get(column) and isinstance(row[column], str)), row["_uuid"][1][:8])
+    return label if len(label) <= MAX_LABEL else f"{label[:MAX_LABEL]}..."

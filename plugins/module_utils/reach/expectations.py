@@ -156,7 +156,7 @@ def _exposed(indirect: Iterable[Pair], verdicts: dict[Pair, Verdict]) -> dict[Pa
     for pair in indirect:
         if pair.via and not verdicts[pair].is_as(False):
             direct = replace(pair, via=None)
-            first = found.get(direct) or (replace(verdicts[direct], via=("its own address",)) if verdicts[direct].is_reached else verdicts[pair])
+            first = found.get(direct) or (replace(verdicts[direct], via=("a direct connection",)) if verdicts[direct].is_reached else verdicts[pair])
             found[direct] = replace(first, via=tuple(sorted({*first.via, pair.via.label})))
     return found
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Fail if the databases cannot be rebuilt
+- name: Validate the restore or recovery request
   ansible.builtin.fail:
     msg: "{{ __central_rebuild.faults }}"
   when: __central_rebuild.faults | length > 0

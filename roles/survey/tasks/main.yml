@@ -17,7 +17,7 @@
 - name: Validate the network and NIC configuration
   ansible.builtin.import_role:
     name: overlay.ovn.network
-    tasks_from: judge
+    tasks_from: validate
   run_once: true
   vars:
     __network_assumed_gateways: "{{ __survey_gateways }}"

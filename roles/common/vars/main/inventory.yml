@@ -128,7 +128,7 @@ __common_backup: "{{ ovn_undo_history | default(ovn_backup) | default(ovn_northb
 __common_undo_dir: "{{ ovn_undo_dir | default(ovn_backup_dir) | default('/var/lib/overlay-ovn/backups') }}"
 __common_undo_keep: "{{ ovn_undo_keep | default(ovn_backup_keep) | default(50) }}"
 __common_who: >-
-  {{ 'by ' ~ (awx_user_name | default(lookup('ansible.builtin.env', 'USER', default='somebody')))
+  {{ 'by ' ~ (awx_user_name | default(lookup('ansible.builtin.env', 'USER', default='an unknown user')))
      ~ (', job ' ~ awx_job_id if awx_job_id is defined else '') }}
 
 __common_rehearsing: >-
