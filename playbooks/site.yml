@@ -307,7 +307,7 @@
   gather_facts: false
   tasks:
     # In a run without tags the play before has named them.
-    - name: Skip the NIC failure report if it was already shown or the host is evacuated
+    - name: Skip hosts that have no NIC failures left to report
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated or __common_run_tags == ['all']
 

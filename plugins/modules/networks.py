@@ -115,7 +115,7 @@ options:
         choices: [uplinks, networks, network_address_sets, network_acls, network_forwards, network_load_balancers, network_peers, network_nics]
       chassis:
         description:
-          - The chassis (hosts) whose NICs may be deleted when the task no longer lists those NICs. The default is all chassis.
+          - Limits the pruning of NICs to these chassis (hosts). By default, NICs on all chassis are pruned.
           - A NIC is kept if its C(requested_chassis) option names a chassis outside this list.
         type: list
         elements: str

@@ -42,7 +42,7 @@ options:
     type: str
   previous_packages:
     description:
-      - With O(step=start), the package versions that a rollback returns to, by package name.
+      - A dictionary that maps package names to the versions that a later rollback reinstalls. Used only with O(step=start).
       - If the dictionary is empty, the versions that an earlier upgrade recorded are kept.
     type: dict
     default: {}

@@ -61,7 +61,7 @@ def _misfit(rest: str) -> str:
     remedies = {
         "=": "use == to compare values.", "&": "use && for logical AND.", "|": "use || for logical OR.", '"': "the string has no closing quote.",
         "'": "strings need double quotes.", "$": "expected an address set name after $.", "@": "expected a port group name after @.",
-        "/": "a mask must follow its value without a space, and a comment must use // or /* */ on a single line.",
+        "/": "remove any space before a prefix length or mask, as in 10.0.0.0/24. To write a comment, use // or /* */ on a single line.",
     }
     return remedies.get(rest[0], "this character is allowed only inside a double-quoted string.")
 

@@ -90,7 +90,7 @@ def _taking_back(params: dict) -> dict:
     owners = sorted({each["owner"] for each in kept})
     if len(owners) > 1:
         raise InvalidInput([Fault("rollback_since", (
-            f"the changes to roll back were made by tasks with different owners ({', '.join(owners)}). Roll them back one by one."
+            f"the selected changes were made with different values of the owner option ({', '.join(owners)}). Roll back one change at a time."
         ))])
     if len(kept) > 1 and any(entry.get("renamed_from") for each in kept for kind in ENTRIES for entry in each["document"].get(kind, ())):
         raise InvalidInput([Fault("rollback_since", (

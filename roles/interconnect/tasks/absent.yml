@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Remove the site from the interconnection
+- name: Disconnect this OVN site from all other sites
   ansible.builtin.include_tasks: leave.yml
   when: inventory_hostname in __common_central_hosts
   vars:

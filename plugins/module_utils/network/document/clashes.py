@@ -89,8 +89,8 @@ def check_bases(given: Iterable[Address], removed: Iterable[Address], readings: 
         elif not former and base in leaving:
             old = leaving[base]
             readings[address].fault("base_name", (
-                f"{base!r} is still in use as the OVN name prefix of network {old}, and this task also deletes that network. "
-                f"Rename that network instead (renamed_from: {old}), delete it in an earlier task, or choose another base_name."
+                f"one task cannot delete network {old} and also reuse its base_name {base!r} for another network. "
+                f"Rename network {old} instead (renamed_from: {old}), delete it in an earlier task, or choose another base_name."
             ))
 
 

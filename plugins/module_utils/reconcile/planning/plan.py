@@ -210,7 +210,7 @@ class _Planner:
         if renamed and not (row.ref.pinned or row.ref.is_uuid):
             present = existing.columns.get("name")
             self._fault(row, "name", (
-                f"the row created as {row.ref} ({existing.uuid}) was renamed to {present!r}. "
+                f"{row.ref} (UUID {existing.uuid}) was renamed to {present!r} in the database. "
                 f"Rename it back, or delete it by its current name (name: {present}, state: absent)."
             ))
             return False
