@@ -122,7 +122,7 @@ def test_a_network_that_would_have_the_rows_of_one_that_goes_is_refused(site, pu
     site.apply({"networks": [{**network("alpha", 1), "network": "none", "ipv4_nat": False, "ipv6_nat": False}]})
     before = site.rows()
     beta = {"name": "beta", "base_name": "overlay-alpha", "ipv4_address": "10.10.1.1/24", "ipv6_address": "none"}
-    with pytest.raises(InvalidInput, match=r"networks\[0\].base_name .network beta.: 'overlay-alpha' .* of network alpha"
+    with pytest.raises(InvalidInput, match=r"networks\[0\].base_name .network beta.: .*network alpha.*'overlay-alpha'"
                                            ".*renamed_from: alpha"):
         site.apply({"networks": [beta, *([] if purge else [{"name": "alpha", "state": "absent"}])]}, purge=purge)
     assert site.rows() == before
