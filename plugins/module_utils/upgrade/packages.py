@@ -41,6 +41,12 @@ def installed() -> dict[str, str]:
     return {name: version for name, version in versions.items() if name.startswith(prefixes)}
 
 
+def _damaged() -> list[str]:
+    """Return the packages that must be reinstalled, because dpkg was killed while it unpacked them."""
+    lines = run("dpkg-query", "--show", "--showformat=${db:Status-Eflag}\t${Package}\n").splitlines()
+    return [line.partition("\t")[2] for line in lines if line.startswith("reinstreq\t")]
+
+
 def _pinned(versions: dict[str, str]) -> list[str]:
     return [f"{name}={version}" for name, version in versions.items()]
 
@@ -107,4 +113,7 @@ def install(versions: dict[str, str], timeout: int) -> None:
         # dpkg cannot configure a package whose dependencies were not unpacked yet. apt repairs that.
         with suppress(OvnError):
             run("dpkg", *KEEP_CONFIGURATION, "--configure", "--pending", environment=ENVIRONMENT)
-        run("apt-get", *options, *INSTALL, *_pinned(versions), environment=ENVIRONMENT)
+        # Without --reinstall, apt only tries to configure a damaged package that already has the requested version.
+        damaged = _damaged()
+        repair = ["--reinstall", *(name for name in damaged if name not in versions)] if damaged else []
+        run("apt-get", *options, *INSTALL, *repair, *_pinned(versions), environment=ENVIRONMENT)

@@ -165,3 +165,22 @@ def test_paused_daemons_are_problems(tmp_path: Path, monkeypatch: pytest.MonkeyP
 ])
 def test_tunnel_gets_the_format_of_the_release(release: tuple[int, int], tunnel_id: str, options: list[str], expected: str) -> None:
     assert tunnels.tunnel_commands("t", tunnel_id, dict.fromkeys(options, ""), {"ovn-encap-ip": "198.18.0.1"}, release) == expected.split()
+
+
+@pytest.mark.skipif(not shutil.which("dpkg-query"), reason="dpkg-query reads the package status")
+@pytest.mark.parametrize("damaged, arguments", [
+    ("", ["ovn-host=2"]), ("ovn-host", ["--reinstall", "ovn-host=2"]), ("libxdp1", ["--reinstall", "libxdp1", "ovn-host=2"]),
+])
+def test_packages_that_a_killed_dpkg_damaged_are_reinstalled(tmp_path, monkeypatch, damaged, arguments):
+    (tmp_path / "status").write_text("".join(
+        f"Package: {name}\nStatus: install {'reinstreq unpacked' if name == damaged else 'ok installed'}\nVersion: 2\nArchitecture: all\n\n"
+        for name in ("libxdp1", "ovn-host")))
+    commands, real = [], packages.run
+
+    def run(program, *given, **_options):
+        return real(program, f"--admindir={tmp_path}", *given) if program == "dpkg-query" else commands.append(list(given))
+
+    monkeypatch.setattr(packages, "run", run)
+    monkeypatch.setattr(packages, "POLICY", tmp_path / "policy-rc.d")
+    packages.install({"ovn-host": "2"}, 1)
+    assert commands[-1][commands[-1].index(packages.INSTALL[-1]) + 1:] == arguments
