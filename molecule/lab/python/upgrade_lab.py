@@ -106,7 +106,8 @@ def background(name: str, unit: str, script: str) -> Iterator[None]:
 def nothing_lost() -> Iterator[None]:
     """Check that one TCP connection, the chassis records and all rows that are committed meanwhile survive."""
     def received() -> int:
-        return host("host3").file("/run/receiver").size
+        # The file appears only when the receiver has started.
+        return int(host("host3").run("stat -c %s /run/receiver").stdout or 0)
 
     records = chassis_records()
     writer = f"for i in `seq 3000`; do {NBCTL} create Address_Set name=w{uuid4().hex}_$i 2> /dev/null; sleep 1; done"
