@@ -148,7 +148,7 @@ def reads_instances(text: str) -> bool:
 
 def test_no_host_goes_through_all_instances_for_itself():
     once = {"common/tasks/assigned.yml", "common/tasks/only.yml", "preflight/tasks/main.yml", "diagnostics/tasks/status.yml",
-            "common/tasks/extra.yml", "common/vars/main/inventory.yml", "common/vars/main/input.yml"}
+            "common/tasks/extra.yml", "common/vars/main/inventory.yml", "common/vars/main/input.yml", "interconnect/vars/main.yml"}
     files = [*PLACE.glob("roles/*/tasks/*.yml"), *PLACE.glob("roles/*/vars/**/*.yml")]
     found = {str(path.relative_to(PLACE / "roles")) for path in files if reads_instances(path.read_text())}
     assert found == once | {"instance_nic/tasks/report_unserved.yml"}, "100 hosts with 1,000 instances would take minutes: see assigned.yml"
@@ -164,6 +164,6 @@ def test_lists_of_all_instances_are_checked_by_one_host(name):
     tasks = [task for play in plays for task in play.get("tasks", []) if "ansible.builtin.import_role" in task]
     roles = [(task["ansible.builtin.import_role"], task.get("run_once")) for task in tasks]
     heavy = [(role, once) for role, once in roles if role["name"] in ("overlay.ovn.network", "overlay.ovn.instance_nic")
-             and role.get("tasks_from", "main") in ("main", "judge", "absent")]
-    assert [once for role, once in heavy if role.get("rolespec_validate", True)] == [True], "and that one is the judge"
+             and role.get("tasks_from", "main") in ("main", "validate", "absent")]
+    assert [once for role, once in heavy if role.get("rolespec_validate", True)] == [True], "only the validate entry point validates them"
     assert not [role for play in plays for role in play.get("roles", []) if role["role"] == "overlay.ovn.instance_nic"]

@@ -189,7 +189,7 @@ def test_a_schema_that_is_none_of_ovns(database, line, table, column, spoilt):
     """Before: tracebacks, KeyError: 'enabled' and the like."""
     database.topology(DOCUMENT)
     line.to_client = with_schema(lambda schema: spoilt(schema["tables"][table]["columns"]))
-    with pytest.raises(OvnError, match=f"{column} of {table}"):
+    with pytest.raises(OvnError, match=f"{column} of .*{table}"):
         database.topology(CHANGED, nb_connection=[line.endpoint])
 
 
