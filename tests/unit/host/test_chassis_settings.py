@@ -195,7 +195,7 @@ def test_offload_says_that_a_restart_is_needed(host, options):
     planned, done, again = (host.run("chassis", check, hw_offload=True) for check in (True, False, False))
     assert planned["restart_needed"] and done["restart_needed"] and not again["restart_needed"]
     assert done["warnings"] == ["hw-offload takes effect when ovs-vswitchd is restarted. Run systemctl restart openvswitch-switch "
-    "(the unit is openvswitch on some distributions). The restart interrupts traffic on this host."]
+                                "(the unit is openvswitch on some distributions). The restart interrupts traffic on this host."]
 
 
 def test_version_pinning_of_an_upgrade_is_kept(host, options):
