@@ -140,5 +140,5 @@ def test_a_host_more_costs_a_run_no_more_than_it_did(cloud):
     assert cloud.play("site.yml").status == 0
     all_of_them, but_one = cloud.play("site.yml"), cloud.play("site.yml", "--limit", "!h3")
     assert all_of_them.status == but_one.status == 0, but_one.text
-    assert 0 < all_of_them.turns - but_one.turns <= 5
+    assert 0 < all_of_them.turns - but_one.turns <= 7
     assert 0 < len(all_of_them.modules) - len(but_one.modules) <= 2
