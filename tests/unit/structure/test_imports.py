@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The order of the folders: what may import what stands in guide_architecture.rst, and holds for every file."""
+"""Define and enforce the import layers of module_utils."""
 
 from __future__ import annotations
 
@@ -17,10 +17,141 @@ pytestmark = pytest.mark.once
 
 ROOT = Path(__file__).parents[3]
 UTILS = ROOT / "plugins" / "module_utils"
-PAGE = ROOT / "docs/docsite/rst/guide_architecture.rst"
-TABLE = PAGE.read_text().partition("- Allowed imports\n")[2].partition("\n\n")[0]
-ROWS = [row.split("\n     - ") for row in TABLE.split("   * - ")[1:]]
-RULES = {place.strip("`"): re.findall(r"``([\w/]+)``", allowed) for place, _purpose, allowed in ROWS}
+# The imports that each package or file of module_utils may use besides its own files. The longest matching key applies.
+ALLOWED = {
+    # Exception types
+    "errors": "",
+    # The result type of health checks
+    "finding": "",
+    # Memory-efficient data classes
+    "slotted": "",
+    # Progress messages of long tasks
+    "progress": "",
+    # Read-only commands that inspect a host in order to warn about problems
+    "probe": "",
+    # Warnings about OVN ports that firewalld blocks
+    "firewalld": "probe",
+    # Detection of strings that OVSDB cannot store
+    "sendable": "errors",
+    # Equivalent spellings of MAC addresses, choices and option names
+    "spelling": "",
+    # Input normalization and size limits
+    "normalize": "errors spelling",
+    # Size limits of module results
+    "report": "errors",
+    # The OVSDB client
+    "ovsdb": "errors progress",
+    # Table declarations and value validation
+    "model": "spelling errors slotted ovsdb",
+    # Data types for current rows, planned changes and row ownership, and the row counts above which reads are done in bulk
+    "reconcile/state": "errors slotted ovsdb model",
+    # Reading of the current rows
+    "reconcile/reading": "errors ovsdb model reconcile/state",
+    # Computation of changes and their preconditions
+    "reconcile/planning": "errors ovsdb model reconcile/state",
+    # Validation of planned rows
+    "reconcile/checking": "errors ovsdb model reconcile/state",
+    # The reconciliation engine
+    "reconcile": "errors progress ovsdb model reconcile/state reconcile/reading reconcile/planning reconcile/checking",
+    # Database monitoring for Event-Driven Ansible
+    "events": "ovsdb",
+    # Chassis liveness checks
+    "heartbeat": "ovsdb",
+    # Workarounds for ovn-northd bugs
+    "northd": "ovsdb reconcile",
+    # The combined change summary of a playbook run
+    "run_plan": "errors reconcile",
+    # Shared module options
+    "arguments": "model",
+    # Module options generated from a table declaration
+    "table_arguments": "model arguments",
+    # Database connections configured by task options
+    "connect": "ovsdb",
+    # Formatting of drift reports
+    "drift": "",
+    # Faster imports from Ansible's module archive
+    "zipped": "",
+    # The common module entry point and error handling
+    "run": "normalize errors sendable report zipped",
+    # Execution of many read-only host checks in one module run
+    "survey": "errors normalize run cluster pki tasks tasks/host",
+    # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
+    "prerequisites": "errors ovsdb model reconcile connect",
+    # Code that writes the desired rows to the northbound database
+    "apply": "prerequisites errors ovsdb model reconcile northd arguments table_arguments connect run zipped",
+    # Helpers for addresses, names, external_ids keys and option parsing
+    "network/base": "errors sendable model",
+    # Data classes for parsed resources
+    "network/state": "errors slotted model network/base",
+    # ACLs and address sets
+    "network/acl": "errors model network/base network/state",
+    # Forwards and load balancers
+    "network/listener": "errors model network/base network/state",
+    # Assignment of gateway chassis
+    "network/gateway": "errors model network/base network/state",
+    # Instance NICs
+    "network/nic": "errors model network/base network/state network/acl network/listener",
+    # Networks, uplinks and peers
+    "network/network": "errors model network/base network/state network/acl network/listener network/gateway network/nic",
+    # The compiler that translates resources into rows
+    "network/document": "errors model network",
+    # Kernel network interfaces and reversible changes to them
+    "host/links": "errors",
+    # The Open vSwitch database of a host
+    "host/ovs": "errors ovsdb model reconcile connect host/links",
+    # Uplinks on a host
+    "host/uplink": "errors probe ovsdb model host/links host/ovs",
+    # Managed uplink bridges with their forwarding settings, nftables rules and dnsmasq service
+    "host/bridge": "errors probe firewalld model network/base network/state host/links",
+    # NICs on a host
+    "host/nic": "errors ovsdb model host/links host/ovs",
+    # External interfaces and tunnels on a host
+    "host/external": "errors ovsdb model host/links host/ovs host/nic",
+    # Chassis configuration
+    "host/chassis": "errors ovsdb model reconcile connect host/links host/ovs host/nic",
+    # RAFT membership, database files and backups
+    "cluster": "errors finding firewalld ovsdb model/marks",
+    # Package installation, daemon restarts and schema conversion on a host. plugins/plugin_utils/upgrade.py plans their order.
+    "upgrade": "errors ovsdb cluster pki health",
+    # Keys, certificates and CAs
+    "pki": "errors ovsdb",
+    # The interconnection databases, ovn-ic, and peerings between sites
+    "interconnect": "errors firewalld ovsdb model reconcile arguments table_arguments connect cluster pki network/base "
+        "network/state network/gateway host_changes",
+    # The client for the API of LXD and Incus, and the modules that use it
+    "lxd": "errors ovsdb arguments connect host/ovs",
+    # The BGP daemon of a gateway host
+    "bgp": "errors reconcile host/links",
+    # Tunnel encryption on a chassis
+    "ipsec": "errors probe firewalld ovsdb model arguments connect pki host/ovs host_changes",
+    # Measurements for the health checks, which plugins/plugin_utils/health evaluates
+    "health": "errors ovsdb arguments connect cluster",
+    # The collector of Prometheus metrics, which runs on hosts without Ansible
+    "metrics": "errors ovsdb cluster pki health",
+    # File changes and commands on a host, with check mode and diff
+    "host_changes": "errors pki",
+    # The systemd timers for metrics and backups, and the packaging of their programs
+    "timers": "errors finding host_changes cluster pki health metrics",
+    # Reachability checks with ovn-trace, and simulation on database copies
+    "reach": "errors progress ovsdb model/marks connect network/base",
+    # Topology diagrams
+    "picture": "reach network/base",
+    # Inventory processing for filters
+    "inventory": "errors finding drift host/links network/base cluster",
+    # Argument specifications of the resource types
+    "tasks/options": "errors model arguments network",
+    # Code that loads the network configuration, translates it into rows and writes the rows
+    "tasks/document": "errors ovsdb model connect run apply network progress reconcile/state tasks/options",
+    # Modules that manage which chassis act as gateways for each network
+    "tasks/gateway": "errors ovsdb model reconcile arguments connect progress apply network tasks/options",
+    # Modules that configure a host
+    "tasks/host": "firewalld normalize errors ovsdb model reconcile arguments connect run host network/base network/state "
+        "tasks/options",
+    # The remaining modules that manage more than one table
+    "tasks": "normalize errors ovsdb model reconcile arguments table_arguments connect run progress report apply drift "
+        "network host/links reach picture tasks/options tasks/document tasks/gateway",
+}
+RULES = {place: allowed.split() for place, allowed in ALLOWED.items()}
 # Each file by its place, without the ending: network/nic/rows.
 FILES = {path.relative_to(UTILS).with_suffix("").as_posix(): path for path in UTILS.rglob("*.py") if path.name != "__init__.py"}
 
@@ -51,11 +182,11 @@ def test_what_imports_what():
     for place in sorted(FILES):
         rule = rule_of(place)
         if not rule:
-            wrong.append(f"{place}.py is missing from the import rules in guide_architecture.rst. Add a table row for it.")
+            wrong.append(f"{place}.py is missing from ALLOWED in this file. Add an entry for it.")
             continue
         for line, other in imports(place):
             if rule_of(other) != rule and not any(is_in(other, allowed) for allowed in RULES[rule]):
-                wrong.append(f"{place}.py:{line} imports {other}: by guide_architecture.rst, {rule} may import "
+                wrong.append(f"{place}.py:{line} imports {other}, but {rule} may import "
                              f"{', '.join(RULES[rule]) or 'nothing'} only. Move what is needed to where both may have it.")
     assert not wrong, "\n".join(wrong)
 
@@ -77,7 +208,7 @@ def test_no_import_runs_in_a_circle():
     """Each file can be read, and tried, with those below it alone."""
     imported = {place: {other for _line, other in imports(place)} & FILES.keys() for place in FILES}
     circle = min(filter(None, (way_back(place, imported) for place in FILES)), key=len, default=[])
-    assert not circle, f"{'.py imports '.join(circle)}.py. Move what both need below both (guide_architecture.rst)."
+    assert not circle, f"{'.py imports '.join(circle)}.py. Move what both need below both."
 
 
 def test_plugins_rest_on_module_utils_alone():
