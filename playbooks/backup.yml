@@ -29,7 +29,7 @@
       ansible.builtin.include_role:
         name: overlay.ovn.interconnect
         tasks_from: backup
-      when: ovn_interconnect_site | default('', true) | string | length > 0
+      when: ovn_interconnect_site | default('') | overlay.ovn._is_enabled
 
     - name: Copy the backup of the interconnection databases to the controller
       ansible.builtin.include_role:

@@ -68,4 +68,4 @@
       when:
         - inventory_hostname in __central_removal.answering
         - inventory_hostname in groups[ovn_chassis_group | default('ovn_chassis')] | default([])
-        - ovn_metrics | default(false, true) | bool
+        - ovn_metrics | default(false, true) | overlay.ovn._bool('ovn_metrics')

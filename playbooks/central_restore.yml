@@ -59,7 +59,9 @@
       vars:
         ipsec_enabled: >-
           {{ __common_chassis_hosts | map('extract', hostvars, ['ansible_local', 'ovn_ipsec', 'verified']) | map('default', false) is any }}
-      when: not ansible_check_mode and (ipsec_enabled or ovn_ipsec | default(none) is not none and not ovn_ipsec | bool)
+      when: >-
+        not ansible_check_mode
+        and (ipsec_enabled or ovn_ipsec | default(none) is not none and not ovn_ipsec | overlay.ovn._bool('ovn_ipsec'))
 
     - name: Update the prefixes that the gateway hosts announce by BGP
       ansible.builtin.include_role:

@@ -83,7 +83,8 @@
       when: answer.unreachable | default(false)
 
     - name: Remove the NICs, uplinks and chassis settings
-      check_mode: "{{ ansible_check_mode or not ovn_decommission_confirm | default(false) | bool }}"
+      check_mode: >-
+        {{ ansible_check_mode or not ovn_decommission_confirm | default(false) | overlay.ovn._bool('ovn_decommission_confirm') }}
       diff: true
       block:
         - name: Detach the instance NICs

@@ -53,7 +53,7 @@
   tasks:
     - name: Verify that this collection manages the ovn-controller service
       ansible.builtin.assert:
-        that: ovn_manage_services | default(true) | bool
+        that: ovn_manage_services | default(true) | overlay.ovn._bool('ovn_manage_services')
         fail_msg: >-
           Cannot stop ovn-controller on {{ inventory_hostname }} because ovn_manage_services is false. Omit ovn_evacuate_services, and stop
           the service afterwards with the tool that manages it. Nothing was changed.

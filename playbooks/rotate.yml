@@ -34,7 +34,7 @@
       ansible.builtin.include_role:
         name: overlay.ovn.interconnect
         tasks_from: require_reachable
-      when: ovn_interconnect_site | default('', true) | string | length > 0
+      when: ovn_interconnect_site | default('') | overlay.ovn._is_enabled
 
 - name: Rotate TLS certificates
   hosts: *certified
@@ -76,4 +76,4 @@
       ansible.builtin.include_role:
         name: overlay.ovn.interconnect
         tasks_from: rotate
-      when: ovn_interconnect_site | default('', true) | string | length > 0
+      when: ovn_interconnect_site | default('') | overlay.ovn._is_enabled

@@ -97,7 +97,9 @@
         tasks_from: preflight
         apply:
           tags: [central]
-      when: inventory_hostname in groups[ovn_central_group | default('ovn_central')] and ovn_manage_services | default(true) | bool
+      when: >-
+        inventory_hostname in groups[ovn_central_group | default('ovn_central')]
+        and ovn_manage_services | default(true) | overlay.ovn._bool('ovn_manage_services')
 
 - name: Configure TLS certificates
   vars:
@@ -197,7 +199,7 @@
         apply:
           tags: [networks]
       when:
-        - ovn_prune | default(false) | bool
+        - ovn_prune | default(false) | overlay.ovn._bool('ovn_prune')
         - __network_validated.orphans is not defined or __network_validated.orphans | selectattr('lsp', 'defined') | length > 0
       run_once: true
 

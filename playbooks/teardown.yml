@@ -56,15 +56,17 @@
         tasks_from: remove_optional_roles
       vars:
         common_removed_later: [ipsec]
-        common_origin: "{{ '' if ovn_teardown_central | default(false) | bool else ovn_origin | default('inventory', true) }}"
-        common_keep_central: "{{ not ovn_teardown_central | default(false) | bool }}"
+        common_origin: >-
+          {{ '' if ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central')
+             else ovn_origin | default('inventory', true) }}
+        common_keep_central: "{{ not ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central') }}"
 
     - name: Disconnect from other sites even though the central services are kept
       ansible.builtin.include_role:
         name: overlay.ovn.interconnect
         tasks_from: absent
       when:
-        - not ovn_teardown_central | default(false) | bool
+        - not ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central')
         - >-
           hostvars | overlay.ovn._role_removals([inventory_hostname], false, ovn_origin | default('inventory', true))
           | selectattr('name', 'eq', 'interconnect') | selectattr('remove') | length > 0
@@ -108,7 +110,7 @@
       overlay.ovn.upgrade_step:
         step: remove
         central: >-
-          {{ not ovn_teardown_central | default(false) | bool
+          {{ not ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central')
              and inventory_hostname in groups[ovn_central_group | default('ovn_central')] | default([]) }}
 
 - name: Remove the chassis configuration
@@ -128,4 +130,4 @@
     - name: Remove the OVN central services
       ansible.builtin.include_role:
         name: overlay.ovn.central
-      when: ovn_teardown_central | default(false) | bool
+      when: ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central')

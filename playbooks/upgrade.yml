@@ -120,7 +120,7 @@
       ansible.builtin.include_role:
         name: overlay.ovn.interconnect
         tasks_from: upgrade
-      when: ovn_interconnect_site | default('', true) | string | length > 0
+      when: ovn_interconnect_site | default('') | overlay.ovn._is_enabled
 
 - name: Finish the upgrade
   hosts: "{{ '!all' if ansible_check_mode else hostvars.localhost.__upgrade_planned.finish | default('!all', true) }}"

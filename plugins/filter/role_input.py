@@ -13,6 +13,7 @@ from ansible.errors import AnsibleFilterError
 from ansible.utils.display import Display
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import is_enabled, to_bool
 from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import corrected_settings, resource_list, variable_warnings
 
 # From ansible-core 2.19 on, an undefined variable inside a list only fails the tasks that use that value.
@@ -35,6 +36,14 @@ def _resource_errors(lists: Mapping[str, Any]) -> str:
     return str(InvalidInput(faults)) if faults else ""
 
 
+def _bool(value: Any, variable: str) -> bool:
+    """Return the meaning of a boolean variable, or fail with the variable's name."""
+    try:
+        return to_bool(value, variable)
+    except InvalidInput as exc:
+        raise AnsibleFilterError(exc.reason) from None
+
+
 def _review_variables(hostvars: Any, hosts: Iterable[str], other_names: Iterable[str] = ()) -> list[dict[str, Any]]:
     """Warn about misspelt and empty variables, and return the settings that have to be replaced by their canonical form."""
     corrections = []
@@ -52,4 +61,5 @@ class FilterModule:
     """Filters for role variables."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {"_resource_list": _resource_list, "_resource_errors": _resource_errors, "_review_variables": _review_variables}
+        return {"_bool": _bool, "_is_enabled": is_enabled, "_resource_list": _resource_list,
+                "_resource_errors": _resource_errors, "_review_variables": _review_variables}

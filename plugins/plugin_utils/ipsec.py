@@ -12,6 +12,7 @@ from typing import Any
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import is_enabled
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import facts_of, system_id, told, tunnel_addresses
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import tunnel_underlay
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.settings import IPSEC_OVERHEAD, OVERHEAD
@@ -129,5 +130,5 @@ def _host_faults(host: str, variables: Mapping[str, Any]) -> Iterator[tuple[str,
         yield "ovn_ipsec", f"the role supports only Debian and its derivatives, not {family}. Unset ovn_ipsec."
     if not boolean(told(variables, "ovn_manage_services", True), strict=False):
         yield "ovn_manage_services", "ovn_ipsec must manage the IPsec services. Set ovn_manage_services: true."
-    if told(variables, "ovn_interconnect_site"):
+    if is_enabled(told(variables, "ovn_interconnect_site")):
         yield "ovn_interconnect_site", "tunnels to other sites cannot be encrypted. Unset this variable, or set ovn_ipsec: false."

@@ -16,8 +16,8 @@ from typing import Any
 from urllib.parse import quote
 
 from ansible.errors import AnsibleFilterError
-from ansible.module_utils.parsing.convert_bool import BOOLEANS_FALSE
 
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import is_enabled
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
 
 from .bgp_keys import is_speaker
@@ -41,8 +41,7 @@ class Host:
 
     def is_on(self, name: str) -> bool:
         """Return whether a variable is set and not false. An invalid value counts as on, so that the role's validation rejects it."""
-        value = self.get(name)
-        return bool(value) and not (isinstance(value, str) and value.strip().lower() in BOOLEANS_FALSE)
+        return is_enabled(self.get(name))
 
     def is_unresolved(self, name: str) -> bool:
         """Return whether a variable is a template that references an undefined variable."""
@@ -86,7 +85,7 @@ def _uses_ipsec(host: Host) -> bool:
 OPTIONAL_ROLES: dict[str, OptionalRole] = {
     "external_ports": OptionalRole(lambda host: host.is_on("__network_has_external_ports") and host.is_in("ovn_chassis"), tags=("networks",)),
     "ipsec": OptionalRole(_uses_ipsec, tags=("chassis",), validation_tags=("networks", "nics"), early=True, while_evacuated=True),
-    "interconnect": OptionalRole(lambda host: host.is_in("ovn_central") and bool(host.get("ovn_interconnect_site")), tags=("networks",),
+    "interconnect": OptionalRole(lambda host: host.is_in("ovn_central") and host.is_on("ovn_interconnect_site"), tags=("networks",),
                                  while_evacuated=True, central=True),
     "lxd": OptionalRole(lambda host: host.is_in("ovn_lxd"), tags=("central", "chassis"), early=True, while_evacuated=True),
     "bgp": OptionalRole(lambda host: is_speaker(host.variables), tags=("uplinks", "networks", "nics"), while_evacuated=True),

@@ -9,6 +9,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from ..errors import Fault, first_few
+from .booleans import is_enabled
 from .hosts import facts_of, told
 
 # The fact that the package_facts module sets.
@@ -23,7 +24,7 @@ def manages(variables: Mapping, what: str) -> bool:
 
 
 def _is_on(variables: Mapping, name: str) -> bool:
-    return str(told(variables, name, True)).lower() not in ("false", "no", "off", "0")
+    return (value := told(variables, name, True)) == "" or is_enabled(value)
 
 
 def lacks_central(variables: Mapping) -> bool:

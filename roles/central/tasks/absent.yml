@@ -14,7 +14,7 @@
 - name: Stop the interconnection daemon ovn-ic
   overlay.ovn.interconnect_daemon:
     state: absent
-  when: ovn_interconnect_site | default('', true) | string | length > 0
+  when: ovn_interconnect_site | default('') | overlay.ovn._is_enabled
 
 - name: Stop the central services
   ansible.builtin.systemd_service:

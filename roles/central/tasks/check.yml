@@ -15,7 +15,7 @@
   when: __central_template_errors | length > 0
   vars:
     __central_template_errors: >-
-      {{ {'ovn_central_admitted': ovn_central_admitted, 'ovn_service_user': ovn_service_user | default(''),
+      {{ {'ovn_central_admitted': __central_extra_sources, 'ovn_service_user': ovn_service_user | default(''),
           'ovn_central_options_file': ovn_central_options_file | default(''),
           'ovn_central_options_variable': ovn_central_options_variable | default('')} | overlay.ovn._template_errors }}
 

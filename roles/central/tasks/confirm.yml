@@ -34,7 +34,7 @@
 
 - name: Show the expected data loss and require confirmation
   ansible.builtin.assert:
-    that: ansible_check_mode or ovn_central_confirm | bool
+    that: ansible_check_mode or ovn_central_confirm | default(false) | overlay.ovn._bool('ovn_central_confirm')
     success_msg: "{{ __central_losses }}"
     fail_msg: "{{ __central_losses | list + ['To continue, add -e ovn_central_confirm=true. Nothing was changed.'] }}"
   run_once: true

@@ -8,7 +8,7 @@
 
 - name: Fail if changing the southbound listener would disconnect chassis
   ansible.builtin.assert:
-    that: __central_left | length == 0 or ovn_central_force | bool
+    that: __central_left | length == 0 or __common_central_force
     fail_msg: >-
       The southbound database would stop listening on {{ __central_lost | join(', ') }}, but this run would not reconfigure these chassis:
       {{ __central_left | join(', ') }}. They would no longer receive network changes. Run the site playbook without --tags and --limit when

@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+__central_extra_options: "{{ ovn_central_options | default([]) }}"
+__central_extra_sources: "{{ ovn_central_admitted | default([]) }}"
 __central_packages: "{{ __common_central_packages + (['nftables'] if __central_guarded else []) }}"
 __central_address: "{{ __common_central_addresses[inventory_hostname] | default('') }}"
 __central_listen: "{{ __common_central.places[inventory_hostname] | default('') }}"
@@ -19,7 +21,7 @@ __central_services:
   - {name: ovn-northd}
 __central_units: {OVN_Northbound: ovn-ovsdb-server-nb, OVN_Southbound: ovn-ovsdb-server-sb, ovn-northd: ovn-northd}
 # Where the packages have one unit for all, which knows nothing of daemons that end, the role adds those that Debian has.
-__central_adds_units: "{{ ovn_central_units | default(__common_known.central_units) | bool }}"
+__central_adds_units: "{{ ovn_central_units | default(__common_known.central_units) | overlay.ovn._bool('ovn_central_units') }}"
 __central_added_units:
   - {path: ovn-central.service, template: ovn-central.service.j2}
   - {path: ovn-ovsdb-server-nb.service, template: ovn-ovsdb-server.service.j2, database: nb}
@@ -37,26 +39,26 @@ __central_files:
   - "{{ __central_northd_file }}"
   # The host may go on as a chassis, and is to have no more rights than one.
   - "{{ __common_pki }}/central"
-__central_backups: "{{ ovn_central_backup_dir }}"
 
 # One process serves chassis, ovn-northd and the cluster, and takes the same certificates on all its ports.
-__central_guarded: "{{ __common_tls and __central_several and ovn_central_firewall | bool }}"
+__central_guarded: >-
+  {{ __common_tls and __central_several and ovn_central_firewall | default(true) | overlay.ovn._bool('ovn_central_firewall') }}
 __central_firewall: /etc/overlay-ovn/central-firewall.nft
 __central_firewall_units:
   - /etc/systemd/system/ovn-ovsdb-server-sb.service.d/overlay-ovn-guarded.conf
   - /etc/systemd/system/nftables.service.d/overlay-ovn-central.conf
 __central_admitted: >-
-  {{ (__common_central_addresses.values() | list + __central_plan.sources + ovn_central_admitted) | select | unique | sort }}
+  {{ (__common_central_addresses.values() | list + __central_plan.sources + __central_extra_sources) | select | unique | sort }}
 __central_here: "{{ __central_looked.results | selectattr('item', 'equalto', inventory_hostname) | first }}"
-__central_faults: "{{ ovn_central_options | overlay.ovn.central_faults(__central_address, __common_tls) }}"
+__central_faults: "{{ __central_extra_options | overlay.ovn.central_faults(__central_address, __common_tls) }}"
 # The databases whose listeners somebody else makes, with nb_connection and sb_connection: nobody can wait for those.
-__central_listeners: "{{ ([] if __common_tls else ovn_central_options) | overlay.ovn.central_listeners }}"
+__central_listeners: "{{ ([] if __common_tls else __central_extra_options) | overlay.ovn.central_listeners }}"
 # A cluster on its way to plain TCP needs the certificates until its last member is there.
 __central_certificates: "{{ __common_central_files if __common_tls or __central_several and __central_here.has_certificate else '' }}"
 __central_arguments: >-
   {{ __central_listen | overlay.ovn.central_arguments(
        __central_others | map('extract', __common_central.places), __central_certificates, __common_tls)
-     + ovn_central_options }}
+     + __central_extra_options }}
 __central_northd_arguments: >
   --ovnnb-db={{ __common_central.admin.northbound | join(',') }}
   --ovnsb-db={{ __common_central.admin.southbound | join(',') }}
@@ -69,7 +71,7 @@ __central_info_arguments:
 __central_plan_arguments: >-
   {{ {
     'addresses': __common_central.places, 'running': ansible_play_hosts, 'tls': __common_tls,
-    'probe': ovn_central_inactivity_probe | int, 'rbac': ovn_rbac | bool,
+    'probe': ovn_central_inactivity_probe | default(60000) | int, 'rbac': ovn_rbac | overlay.ovn._bool('ovn_rbac'),
     'keep_transport': ovn_tls | default(none) is none,
   } }}
 

@@ -30,13 +30,13 @@ __chassis_arguments: >-
     'ovs_connection': ovn_ovs_connection | default(none),
     'system_id': __common_system_id,
     'remote': southbound,
-    'encap_type': [ovn_encap_type] | flatten,
+    'encap_type': [ovn_encap_type | default('geneve')] | flatten,
     'encap_ip': __chassis_encap_ips,
     'integration_bridge': ovn_integration_bridge | default('br-int'),
-    'datapath_type': ovn_bridge_datapath_type | default(none, true),
+    'datapath_type': __common_datapath_type or none,
     'force': ovn_chassis_force | default(none),
     'sb_connection': none if __common_northbound_missing or __chassis_unsigned else southbound,
-    'is_interconn': true if ovn_interconnect_site | default('')
+    'is_interconn': true if ovn_interconnect_site | default('') | overlay.ovn._is_enabled
                     and inventory_hostname in query('ansible.builtin.vars', '__common_interconnect_gateways')[0] else none,
     'rbac': __common_rbac,
     'ca_cert': ssl.ca_cert | default(none),

@@ -3,19 +3,7 @@
 ---
 # Defaults that several roles share. Every role depends on this one. Play keywords and hostvars cannot see role defaults, so the
 # playbooks repeat some of these values.
-ovn_central_group: ovn_central  # noqa: var-naming[no-role-prefix]
-ovn_chassis_group: ovn_chassis  # noqa: var-naming[no-role-prefix]
-ovn_gateways_group: ovn_gateways  # noqa: var-naming[no-role-prefix]
-ovn_clients_group: ovn_clients  # noqa: var-naming[no-role-prefix]
-ovn_dns_group: ovn_dns  # noqa: var-naming[no-role-prefix]
 ovn_lxd_group: ovn_lxd  # noqa: var-naming[no-role-prefix]
-ovn_manage_packages: true  # noqa: var-naming[no-role-prefix]
-ovn_manage_services: true  # noqa: var-naming[no-role-prefix]
-ovn_bridge_datapath_type: ""  # noqa: var-naming[no-role-prefix]
-ovn_central_backup_dir: /var/backups/ovn  # noqa: var-naming[no-role-prefix]
-ovn_central_force: false  # noqa: var-naming[no-role-prefix]
-ovn_pki_folder: /etc/overlay-ovn/authorities  # noqa: var-naming[no-role-prefix]
-ovn_wait: sb  # noqa: var-naming[no-role-prefix]
 
 # The variables below stay undefined, because the roles or modules distinguish "not set" from a value. Effective defaults:
 # ovn_state: present
@@ -33,3 +21,17 @@ ovn_wait: sb  # noqa: var-naming[no-role-prefix]
 # ovn_undo_history: true  # false if ovn_northbound_host is set
 # ovn_undo_dir: /var/lib/overlay-ovn/backups
 # ovn_undo_keep: 50
+
+# The variables below stay undefined, so that the defaults of a wrapper role apply. Effective defaults:
+# ovn_central_group: ovn_central
+# ovn_chassis_group: ovn_chassis
+# ovn_gateways_group: ovn_gateways
+# ovn_clients_group: ovn_clients
+# ovn_dns_group: ovn_dns
+# ovn_manage_packages: true
+# ovn_manage_services: true
+# ovn_bridge_datapath_type: ""
+# ovn_central_backup_dir: /var/backups/ovn
+# ovn_central_force: false
+# ovn_pki_folder: /etc/overlay-ovn/authorities
+# ovn_wait: sb

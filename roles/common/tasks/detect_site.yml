@@ -6,7 +6,9 @@
   overlay.ovn.cluster_info:
     configuration_only: true
     options_file: "{{ hostvars[item].ovn_central_options_file | default(ovn_central_options_file) | default(omit) }}"
-  loop: "{{ __common_central_hosts if hostvars[__common_central_hosts[0]].ovn_manage_services | default(true) | bool else [] }}"
+  loop: >-
+    {{ __common_central_hosts
+       if hostvars[__common_central_hosts[0]].ovn_manage_services | default(true) | overlay.ovn._bool('ovn_manage_services') else [] }}
   # The first host that uses TLS decides, so the remaining hosts are skipped.
   when: >-
     item == __common_central_hosts[0]

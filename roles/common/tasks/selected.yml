@@ -22,7 +22,7 @@
         'supported_tags': common_tags | default([]), 'supports_limit': common_limit | default(false),
         'imported': playbook_dir | overlay.ovn.is_imported, 'tags': ansible_run_tags, 'skip_tags': ansible_skip_tags,
         'limit': ansible_limit | default(''), 'hosts': ansible_play_hosts_all, 'groups': groups,
-        'central_group': ovn_central_group, 'chassis_group': ovn_chassis_group,
+        'central_group': __common_central_group, 'chassis_group': __common_chassis_group,
         'strings': hostvars | overlay.ovn.texts_for_lists(inventory_hostname),
       } | overlay.ovn._invocation_error }}
 

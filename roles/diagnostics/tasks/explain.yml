@@ -3,7 +3,7 @@
 ---
 - name: Check that the source and target of the connection to trace are set
   ansible.builtin.assert:
-    that: ovn_from | string | length > 0 and ovn_to | string | length > 0
+    that: ovn_from | default('') | string | length > 0 and ovn_to | default('') | string | length > 0
     fail_msg: >-
       Set the source and the target, for example -e ovn_from=c1 -e ovn_to=www. Each can be an instance, network, ACL, port, IP address or
       "outside". Add -e ovn_port=443 to trace a TCP connection instead of a ping.

@@ -3,18 +3,18 @@
 ---
 - name: Validate the variable ovn_graph_source
   ansible.builtin.assert:
-    that: ovn_graph_source in ['databases', 'inventory']
-    fail_msg: "ovn_graph_source: {{ ovn_graph_source }} is not valid. Use databases or inventory. Nothing was changed."
+    that: __diagnostics_graph_source in ['databases', 'inventory']
+    fail_msg: "ovn_graph_source: {{ __diagnostics_graph_source }} is not valid. Use databases or inventory. Nothing was changed."
     quiet: true
   run_once: true
 
 - name: Build the topology diagram from the OVN databases
   ansible.builtin.include_tasks: graph_databases.yml
-  when: ovn_graph_source == 'databases'
+  when: __diagnostics_graph_source == 'databases'
 
 - name: Write the topology diagram to a file on the Ansible controller
   ansible.builtin.copy:
-    content: "{{ __diagnostics_drawn.graph if ovn_graph_source == 'databases' else __diagnostics_inventory_graph }}"
+    content: "{{ __diagnostics_drawn.graph if __diagnostics_graph_source == 'databases' else __diagnostics_inventory_graph }}"
     dest: "{{ __diagnostics_graph }}"
     mode: "0644"
   run_once: true

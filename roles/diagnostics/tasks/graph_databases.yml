@@ -4,7 +4,7 @@
 - name: Draw a diagram of the networks and their hosts
   overlay.ovn.topology_graph:
     format: "{{ __diagnostics_graph_format }}"
-    view: "{{ ovn_graph_view }}"
+    view: "{{ __diagnostics_graph_view }}"
     expectations: "{{ ovn_expectations | default(omit, true) }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"

@@ -10,7 +10,7 @@
          | difference([] if __common_manages_services else ['northd', 'controller', 'vswitchd']) }}
     mtus: "{{ hostvars[__common_central_hosts[0]].__diagnostics_mtus | default([]) }}"
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
-    backup_folder: "{{ ovn_central_backup_dir }}"
+    backup_folder: "{{ __common_backup_dir }}"
     wait_timeout: "{{ ovn_status_wait }}"
   when: not __diagnostics_contact.unreachable | default(false)
   register: __diagnostics_health
@@ -19,7 +19,7 @@
 
 - name: Check the expiry of the certificates
   ansible.builtin.import_tasks: certificates.yml
-  when: ovn_tls | default(true) is not false and __diagnostics_reachable
+  when: (ovn_tls | default(none) is none or __common_tls) and __diagnostics_reachable
 
 - name: Check the optional features that the host uses
   ansible.builtin.include_role:

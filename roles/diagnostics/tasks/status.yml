@@ -49,7 +49,7 @@
 - name: Determine which test pings each host sends
   ansible.builtin.set_fact:
     __diagnostics_planned_pings: >-
-      {{ __diagnostics_status | overlay.ovn.status_pings(__common_input_instances, ovn_status_outside | overlay.ovn.names) }}
+      {{ __diagnostics_status | overlay.ovn.status_pings(__common_input_instances, ovn_status_outside | default('') | overlay.ovn.names) }}
     __diagnostics_mtus: "{{ __diagnostics_status.networks | default([]) | map(attribute='mtu') | select | unique }}"
     __diagnostics_evacuated: "{{ __diagnostics_status.evacuated | default([]) }}"
   run_once: true

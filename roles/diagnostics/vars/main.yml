@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Output files are relative to the working directory of ansible-playbook.
-__diagnostics_graph: "{{ ['.' | realpath, ovn_graph] | path_join }}"
-__diagnostics_support: "{{ ['.' | realpath, ovn_support] | path_join }}"
+__diagnostics_graph: "{{ ['.' | realpath, ovn_graph | default('ovn.html')] | path_join }}"
+__diagnostics_support: "{{ ['.' | realpath, ovn_support | default('ovn-support-%Y-%m-%d-%H%M%S.tar.gz' | strftime)] | path_join }}"
 
-__diagnostics_graph_format: "{{ __common_graph_formats[ovn_graph | splitext | last] | default('html') }}"
+__diagnostics_graph_source: "{{ ovn_graph_source | default('databases') }}"
+__diagnostics_graph_view: "{{ ovn_graph_view | default('logical') }}"
+__diagnostics_graph_format: "{{ __common_graph_formats[__diagnostics_graph | splitext | last] | default('html') }}"
 __diagnostics_inventory_graph: >-
   {{ hostvars[inventory_hostname]
-     | overlay.ovn.inventory_graph(__common_chassis_hosts, __common_gateway_hosts, __diagnostics_graph_format, ovn_graph_view) }}
+     | overlay.ovn.inventory_graph(__common_chassis_hosts, __common_gateway_hosts, __diagnostics_graph_format, __diagnostics_graph_view) }}
 
 # The hosts that contributed nothing to the support bundle.
 __diagnostics_silent: >-

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # meta/argument_specs.yml describes every variable. Defaults that several roles share are in the common role.
-ovn_dns_addresses: []  # noqa: var-naming[no-role-prefix]
-ovn_dns_packages: [nsd]  # noqa: var-naming[no-role-prefix]
-ovn_dns_zones: []  # noqa: var-naming[no-role-prefix]
+
+# The variables below stay undefined, so that the defaults of a wrapper role apply. Effective defaults:
+# ovn_dns_addresses: []
+# ovn_dns_packages: [nsd]
+# ovn_dns_zones: []

@@ -15,7 +15,7 @@
   when: __dns_zone_errors | length > 0
   vars:
     __dns_zone_errors: >-
-      {{ {'ovn_dns_zones': ovn_dns_zones, 'ovn_dns_addresses': ovn_dns_addresses} | overlay.ovn._template_errors }}
+      {{ {'ovn_dns_zones': __dns_zone_zones, 'ovn_dns_addresses': __dns_zone_addresses} | overlay.ovn._template_errors }}
 
 - name: Prepare the TLS certificates
   ansible.builtin.import_role:

@@ -24,7 +24,7 @@
     network_nics: "{{ __instance_nic_settled.moving }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
-    wait: "{{ ovn_wait }}"
+    wait: "{{ __common_wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
   when: __instance_nic_settled.moving | length > 0
   register: __instance_nic_rebound
@@ -39,7 +39,7 @@
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         nics: "{{ __instance_nic_served + __instance_nic_moved }}"
         integration_bridge: "{{ ovn_integration_bridge | default(omit) }}"
-        wait: "{{ ovn_wait != 'none' }}"
+        wait: "{{ __common_wait != 'none' }}"
         wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
       register: __instance_nic_let_go
       when:

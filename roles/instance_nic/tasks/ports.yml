@@ -14,7 +14,7 @@
     backup_comment: "{{ __common_who }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
-    wait: "{{ ovn_wait }}"
+    wait: "{{ __common_wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
   register: __instance_nic_made
   run_once: true

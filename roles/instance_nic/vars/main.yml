@@ -38,7 +38,7 @@ __instance_nic_served: >-
 # What was up and was not touched is up, and need not be waited for.
 __instance_nic_may_be_down: >-
   {{ __instance_nic_attached | default({}) is changed or (__instance_nic_attached | default({})).down | default([]) | length > 0 }}
-__instance_nic_awaited: "{{ ovn_wait != 'none' and __instance_nic_served | length > 0 }}"
+__instance_nic_awaited: "{{ __common_wait != 'none' and __instance_nic_served | length > 0 }}"
 
 # Whether a check run has only foreseen the bridge that NICs are attached to.
 __instance_nic_bridge_coming: >-

@@ -15,5 +15,5 @@
     msg: >-
       The interconnection database hosts {{ __interconnect_missed | join(', ') }} became unreachable during the rotation, and still trust
       this site's previous CA. Run the playbook overlay.ovn.site as soon as they are reachable.
-  when: __interconnect_missed | length > 0 and not ovn_interconnect_force | bool
+  when: __interconnect_missed | length > 0 and not ovn_interconnect_force | overlay.ovn._bool('ovn_interconnect_force')
   run_once: true

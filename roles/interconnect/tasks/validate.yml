@@ -25,4 +25,4 @@
     msg: >-
       /etc/systemd/system/ovn-ic.service was not created by the interconnect role, and may belong to another OVN interconnection.
       Remove the file, or let the role overwrite it with -e ovn_interconnect_force=true. Nothing was changed.
-  when: __interconnect_units.files | length > 0 and not ovn_interconnect_force | bool
+  when: __interconnect_units.files | length > 0 and not ovn_interconnect_force | overlay.ovn._bool('ovn_interconnect_force')

@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-__interconnect_site: "{{ ovn_interconnect_site | default('', true) | string }}"
+__interconnect_site: >-
+  {{ ovn_interconnect_site | default('') | string if ovn_interconnect_site | default('') | overlay.ovn._is_enabled else '' }}
 __interconnect_hosts: "{{ groups[ovn_interconnect_group | default('ovn_interconnect')] | default([]) }}"
 __interconnect_reachable: "{{ __interconnect_databases.results | selectattr('databases', 'defined') }}"
 __interconnect_missed: "{{ __interconnect_databases.results | rejectattr('databases', 'defined') | map(attribute='item') | list }}"
@@ -23,7 +24,7 @@ __interconnect_settings:
   ca_cert: "{{ ovn_interconnect_ca_cert }}"
   other_sites: "{{ ovn_interconnect_trusted_sites }}"
   tls: "{{ __common_tls }}"
-  ipsec: "{{ ovn_ipsec | default(false, true) | bool }}"
+  ipsec: "{{ ovn_ipsec | default(false, true) | overlay.ovn._bool('ovn_ipsec') }}"
   manages_services: "{{ __common_manages_services }}"
   central: "{{ __common_central_hosts }}"
   chassis: "{{ __common_system_ids }}"
@@ -31,7 +32,7 @@ __interconnect_settings:
   networks: "{{ __common_input_networks }}"
   uplinks: "{{ __common_input_uplinks }}"
   instances: "{{ __common_input_instances }}"
-  force: "{{ ovn_interconnect_force | bool }}"
+  force: "{{ ovn_interconnect_force | overlay.ovn._bool('ovn_interconnect_force') }}"
   existing_networks: "{{ __common_remembered.document.networks | default([]) | map(attribute='name') }}"
   local_peers: "{{ ovn_network_peers | default([]) | overlay.ovn._resource_list('ovn_network_peers') }}"
 __interconnect_request:
@@ -41,4 +42,4 @@ __interconnect_request:
   other_sites: "{{ ovn_interconnect_trusted_sites }}"
   renew: "{{ __interconnect_renew | default(false) }}"
   convert: "{{ __interconnect_convert | default(false) }}"
-  force: "{{ ovn_interconnect_force | bool }}"
+  force: "{{ ovn_interconnect_force | overlay.ovn._bool('ovn_interconnect_force') }}"

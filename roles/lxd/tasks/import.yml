@@ -15,8 +15,9 @@
 - name: Convert the network configuration to inventory variables
   ansible.builtin.set_fact:
     __lxd_imported: >-
-      {{ hostvars | overlay.ovn._lxd_import(ansible_play_hosts, __common_chassis_hosts, ovn_lxd_import_managed_bridges | bool,
-                                            __lxd_import_dir) }}
+      {{ hostvars | overlay.ovn._lxd_import(
+           ansible_play_hosts, __common_chassis_hosts,
+           ovn_lxd_import_managed_bridges | overlay.ovn._bool('ovn_lxd_import_managed_bridges'), __lxd_import_dir) }}
   run_once: true
   no_log: true
 

@@ -27,4 +27,4 @@
       only one of them in the group.
     __lxd_groups: >-
       LXD and Incus need a local ovn-controller and a client certificate. Put {{ inventory_hostname }} in both of the groups
-      {{ ovn_chassis_group }} and {{ ovn_lxd_group }}.
+      {{ __common_chassis_group }} and {{ ovn_lxd_group }}.

@@ -7,7 +7,7 @@
     interval: "{{ ovn_metrics_interval }}"
     central: "{{ inventory_hostname in __common_central_hosts }}"
     chassis: "{{ inventory_hostname in __common_chassis_hosts }}"
-    backup_folder: "{{ ovn_central_backup_dir }}"
+    backup_folder: "{{ __common_backup_dir }}"
     backup_schedule: "{{ __common_backup_schedule | default(omit, true) }}"
   check_mode: true
   diff: false

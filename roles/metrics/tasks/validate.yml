@@ -3,7 +3,7 @@
 ---
 - name: Validate the variable ovn_metrics
   ansible.builtin.assert:
-    that: ovn_metrics | default(true) | string | lower in ['true', 'yes', 'on', '1']
+    that: ovn_metrics | default(true) | string | trim | lower in __common_true_values
     fail_msg: "ovn_metrics: {{ ovn_metrics | default(true) }} is not a boolean. Use true or false. Nothing was changed."
     quiet: true
 

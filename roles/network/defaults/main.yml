@@ -2,12 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # meta/argument_specs.yml describes every variable. Defaults that several roles share are in the common role.
-ovn_decommission_confirm: false  # noqa: var-naming[no-role-prefix]
-ovn_evacuate_force: false  # noqa: var-naming[no-role-prefix]
 ovn_prune: false  # noqa: var-naming[no-role-prefix]
 ovn_prune_ignore: []  # noqa: var-naming[no-role-prefix]
 ovn_prune_max_deletes: 20  # noqa: var-naming[no-role-prefix]
-ovn_undo_confirm: false  # noqa: var-naming[no-role-prefix]
 
 # The variables below stay undefined, because the roles or modules distinguish "not set" from a value. Effective defaults:
 # ovn_network_acls: []
@@ -18,3 +15,8 @@ ovn_undo_confirm: false  # noqa: var-naming[no-role-prefix]
 # ovn_networks_force: false
 # ovn_prune_allow_empty: false
 # ovn_undo_since: false
+
+# The variables below stay undefined, so that the defaults of a wrapper role apply. Effective defaults:
+# ovn_decommission_confirm: false
+# ovn_evacuate_force: false
+# ovn_undo_confirm: false

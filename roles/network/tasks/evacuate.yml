@@ -8,7 +8,7 @@
     state: evacuated
     ha_chassis_groups: "{{ ovn_evacuate_ha_chassis_groups | default(omit) }}"
     router_ports: "{{ ovn_evacuate_router_ports | default(omit) }}"
-    force: "{{ ovn_evacuate_force }}"
+    force: "{{ __network_force }}"
     wait: true
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     nb_connection: "{{ __common_northbound }}"

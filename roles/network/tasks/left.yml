@@ -8,8 +8,8 @@
     state: absent
     networks: "{{ __network_unwired[item] | default(omit) }}"
     # Who a check run only foresees to join is not there yet.
-    force: "{{ ansible_check_mode or ovn_evacuate_force }}"
-    wait: "{{ ovn_wait != 'none' }}"
+    force: "{{ ansible_check_mode or __network_force }}"
+    wait: "{{ __common_wait != 'none' }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"

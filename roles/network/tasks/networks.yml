@@ -45,7 +45,7 @@
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
     # Judging waits for nothing, and the library that waiting needs may only come with the real run.
-    wait: "{{ 'none' if __network_judging or ansible_check_mode and __network_library_comes else ovn_wait }}"
+    wait: "{{ 'none' if __network_judging or ansible_check_mode and __network_library_comes else __common_wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     timeout: "{{ 1 if __network_judging and __common_remembered.document is not defined else omit }}"
   check_mode: "{{ ansible_check_mode or __network_judging }}"

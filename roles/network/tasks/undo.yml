@@ -35,7 +35,7 @@
     quiet: true
   any_errors_fatal: true
   when:
-    - ovn_undo_since | default(false) | bool
+    - ovn_undo_since | default(false) | overlay.ovn._bool('ovn_undo_since')
     - ovn_undo is defined and inventory_hostname != __network_keeper
 
 # Without a second word it is only shown.
@@ -50,7 +50,7 @@
     backup_comment: "{{ __common_who }}, rollback of {{ ovn_undo | default('?') }}"
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
-    wait: "{{ 'none' if __network_undo_shown else ovn_wait }}"
+    wait: "{{ 'none' if __network_undo_shown else __common_wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
   check_mode: "{{ __network_undo_shown }}"
   diff: true

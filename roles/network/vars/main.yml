@@ -19,7 +19,7 @@ __network_judging: false
 __network_finds_orphans: "{{ __common_origin is defined and ovn_state | default('present') == 'present' }}"
 # The input of the filter _prune_scope.
 __network_run:
-  requested: "{{ ovn_prune | bool }}"
+  requested: "{{ ovn_prune | overlay.ovn._bool('ovn_prune') }}"
   ignore: "{{ ovn_prune_ignore | default([], true) | overlay.ovn.names }}"
   only: "{{ __common_only }}"
   tags: "{{ __common_run_tags }}"
@@ -35,7 +35,7 @@ __network_run:
 # Whether the host of northbound tasks gets its packages from the roles.
 __network_library_comes: >-
   {{ __common_northbound_host in __common_central_hosts + __common_chassis_hosts
-     and hostvars[__common_northbound_host].ovn_manage_packages | default(true) | bool }}
+     and hostvars[__common_northbound_host].ovn_manage_packages | default(true) | overlay.ovn._bool('ovn_manage_packages') }}
 
 # Whether expectations are judged with this task: in a real run before any host is touched, in a check run when the gateways are known.
 __network_rehearsed: >-
@@ -60,17 +60,19 @@ __network_history: >-
      | map('first') | list }}
 __network_unreplicated: >-
   {{ __network_kept.files | map(attribute='path') | map('basename') | map('splitext') | map('first') | difference(__network_history) }}
-__network_undo_shown: "{{ ansible_check_mode or not ovn_undo_confirm | bool }}"
+__network_undo_shown: "{{ ansible_check_mode or not ovn_undo_confirm | default(false) | overlay.ovn._bool('ovn_undo_confirm') }}"
+__network_force: "{{ ovn_evacuate_force | default(false) | overlay.ovn._bool('ovn_evacuate_force') }}"
 # The instances that are on these hosts.
 __network_staying: "{{ __network_document | overlay.ovn.instances_on(__network_chosen) }}"
 # Whether a decommission only says what it would do.
-__network_dry: "{{ ansible_check_mode or not ovn_decommission_confirm | bool }}"
+__network_dry: "{{ ansible_check_mode or not ovn_decommission_confirm | default(false) | overlay.ovn._bool('ovn_decommission_confirm') }}"
 
 # What the tunnels leave to the networks.
 # A run that cannot disable IPsec, because of its tags, must not raise the MTU either.
 __network_underlay: >-
   {%- set stored = __common_membership.ipsec | default({}) -%}
-  {%- set ipsec = ovn_ipsec | bool if ovn_ipsec | default(none) is not none else stored.requested | default(none) -%}
+  {%- set ipsec = ovn_ipsec | overlay.ovn._bool('ovn_ipsec') if ovn_ipsec | default(none) is not none
+                  else stored.requested | default(none) -%}
   {%- set stays = stored.enabled | default(false) and __common_run_tags is subset([
         'central', 'uplinks', 'networks', 'nics', 'ovn_backup_schedule', 'ovn_bgp', 'ovn_interconnect', 'ovn_lxd', 'ovn_metrics']) -%}
   {{ hostvars | overlay.ovn.tunnel_underlay(__common_chassis_hosts) | combine({} if ipsec is none else {'encap_ipsec': ipsec or stays}) }}

@@ -13,7 +13,7 @@
 # With the certificate of a name that the role chassis then refuses, ovn-controller could write nothing.
 - name: Fail if the chassis system ID would change without the user's confirmation
   ansible.builtin.assert:
-    that: former | length == 0 or ovn_chassis_force | default(false) | bool
+    that: former | length == 0 or ovn_chassis_force | default(false) | overlay.ovn._bool('ovn_chassis_force')
     fail_msg: >-
       ovn_system_id: this host already has a certificate for the chassis {{ former | join }}. Revert to that system ID, or remove the
       chassis with the decommission playbook. To replace that chassis with {{ __common_system_id }}, add -e ovn_chassis_force=true. Nothing

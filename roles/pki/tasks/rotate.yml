@@ -4,7 +4,7 @@
 # To be run on all hosts with certificates. Each step is done on all before the next begins on any, so the run may end anywhere.
 - name: Require all hosts to be reachable for a CA rotation
   ansible.builtin.assert:
-    that: __pki_missed | length == 0 or __pki_force or ovn_rotate | default('') != 'authorities'
+    that: __pki_missed | length == 0 or __common_central_force or ovn_rotate | default('') != 'authorities'
     fail_msg: >-
       Cannot reach {{ __pki_missed | join(', ') }}. The rotation would invalidate the certificates of these hosts without replacing them.
       Run the playbook when all hosts are reachable. To rotate anyway, add -e ovn_central_force=true. These hosts then cannot connect to OVN

@@ -5,14 +5,13 @@ __pki_authorities: [central, chassis]
 # Who may have the authorities.
 __pki_keepers: "{{ (__common_central_hosts + [ovn_pki_host | default('')]) | select | unique }}"
 __pki_missed: "{{ __common_certified | difference(ansible_play_hosts) | sort }}"
-__pki_force: "{{ ovn_central_force | bool }}"
 
 # Who the host is towards others, each with the authorities whose hosts it lets in, or connects to.
 __pki_central:
   name: central
   common_name: "{{ inventory_hostname[:64] }}"
   names: >-
-    {{ ([__common_central_addresses[inventory_hostname] | default(''), inventory_hostname] + ovn_pki_names)
+    {{ ([__common_central_addresses[inventory_hostname] | default(''), inventory_hostname] + ovn_pki_names | default([]))
        | select | unique }}
   trusts: [central, chassis]
 __pki_chassis:
@@ -32,7 +31,7 @@ __pki_ipsec:
 # The northbound database knows no difference between those that it lets in. Name servers read the networks there.
 __pki_northbound: >-
   {{ __common_central_hosts + __common_client_hosts + [ovn_northbound_host | default('')]
-     + groups[ovn_dns_group] | default([]) + groups[ovn_lxd_group] | default([]) }}
+     + __common_dns_hosts + groups[ovn_lxd_group] | default([]) }}
 __pki_identities: >-
   {{ ([__pki_central] if inventory_hostname in __pki_northbound else [])
      + ([__pki_chassis] + (query('ansible.builtin.vars', '__pki_ipsec') if __common_uses_ipsec else [])
@@ -41,7 +40,7 @@ __pki_identities: >-
 # What all hosts of this run ask for.
 __pki_requests: "{{ hostvars | overlay.ovn.host_values(ansible_play_hosts, '__pki_looked', 'results') | overlay.ovn.pki_requests }}"
 
-__pki_plan_arguments: "{{ [__common_central_hosts, ovn_pki_host | default(''), __pki_missed, __pki_force] }}"
+__pki_plan_arguments: "{{ [__common_central_hosts, ovn_pki_host | default(''), __pki_missed, __common_central_force] }}"
 
 # The arguments of pki_certificate for each identity of this host. Without a CA host, a certificate is used until it expires.
 __pki_certificates: >-

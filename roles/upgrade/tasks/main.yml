@@ -21,7 +21,7 @@
     chassis: "{{ __upgrade_chassis }}"
     rollback: "{{ ovn_upgrade_rollback }}"
     manage_packages: "{{ __common_manages_packages }}"
-    backup_folder: "{{ ovn_central_backup_dir }}"
+    backup_folder: "{{ __common_backup_dir }}"
     timeout: "{{ ovn_upgrade_timeout }}"
   register: __upgrade_host
 
@@ -40,12 +40,14 @@
   ansible.builtin.set_fact:
     __upgrade_planned: >-
       {{ hostvars | overlay.ovn.host_values(ansible_play_hosts_all, '__upgrade_host', 'state') | overlay.ovn._upgrade_plan(
-           __upgrade_membership, now(true, '%Y%m%dT%H%M%SZ'), rollback=ovn_upgrade_rollback | bool, procedure=ovn_upgrade_procedure,
+           __upgrade_membership, now(true, '%Y%m%dT%H%M%SZ'),
+           rollback=ovn_upgrade_rollback | overlay.ovn._bool('ovn_upgrade_rollback'), procedure=ovn_upgrade_procedure,
            batch_size=ovn_upgrade_batch_size | int, stop_after=ovn_upgrade_stop_after, tasks=ovn_upgrade_tasks,
            ignore_chassis=ovn_upgrade_ignore_chassis | overlay.ovn.names,
            tasks_content=lookup('ansible.builtin.file', __upgrade_tasks_file) if __upgrade_has_tasks else '[]',
            ha_chassis_groups=ovn_evacuate_ha_chassis_groups | default([]) | overlay.ovn.names,
-           router_ports=ovn_evacuate_router_ports | default([]) | overlay.ovn.names, tls=ovn_tls | default(true) is not false) }}
+           router_ports=ovn_evacuate_router_ports | default([]) | overlay.ovn.names,
+           tls=ovn_tls | default(none) is none or __common_tls) }}
   run_once: true
   # The inventory may call the controller 127.0.0.1.
   delegate_to: "{{ hostvars.localhost.inventory_hostname }}"

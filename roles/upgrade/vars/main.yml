@@ -6,4 +6,4 @@ __upgrade_phase: "{{ hostvars.localhost.__upgrade_planned.phases[__upgrade_posit
 __upgrade_central: "{{ inventory_hostname in __common_central_hosts }}"
 __upgrade_chassis: "{{ inventory_hostname in __common_chassis_hosts }}"
 __upgrade_tasks_file: "{{ ovn_upgrade_tasks | expanduser | realpath }}"
-__upgrade_has_tasks: "{{ ovn_upgrade_tasks | length > 0 and not ovn_upgrade_rollback | bool }}"
+__upgrade_has_tasks: "{{ ovn_upgrade_tasks | length > 0 and not ovn_upgrade_rollback | overlay.ovn._bool('ovn_upgrade_rollback') }}"

@@ -2,4 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # meta/argument_specs.yml describes every variable. Defaults that several roles share are in the common role.
-ovn_uplink_parents: {}  # noqa: var-naming[no-role-prefix]
+
+# The variables below stay undefined, so that the defaults of a wrapper role apply. Effective defaults:
+# ovn_uplink_parents: {}

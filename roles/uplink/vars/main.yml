@@ -5,13 +5,13 @@ __uplink_is_gateway: "{{ inventory_hostname in __common_gateway_hosts }}"
 
 # The uplinks as this host has them.
 __uplink_wishes: >-
-  {{ __common_input_uplinks | overlay.ovn.uplink_wishes(ovn_uplink_parents, ovn_state | default('present') == 'absent') }}
+  {{ __common_input_uplinks | overlay.ovn.uplink_wishes(__common_uplink_parents, ovn_state | default('present') == 'absent') }}
 
 __uplink_managed: "{{ __uplink_wishes | selectattr('managed_bridge', 'defined') if __uplink_is_gateway else [] }}"
 # Debian's package dnsmasq would also start a DNS server on all interfaces.
 __uplink_packages: >-
   {{ ['nftables', 'dnsmasq-base' if __common_known.package_manager == 'apt' else 'dnsmasq']
-     + (['ethtool'] if ovn_bridge_datapath_type == 'netdev' else []) }}
+     + (['ethtool'] if __common_datapath_type == 'netdev' else []) }}
 
 # The uplinks that this run pruned from the northbound database.
 __uplink_pruned: >-
@@ -30,5 +30,5 @@ __uplink_checks: >-
   {%- endfor -%}
   {%- set installs = __common_manages_packages and __uplink_wishes | selectattr('managed_bridge', 'defined') | list -%}
   {{ ([{'names': query('ansible.builtin.vars', '__uplink_packages')[0]}] if installs else []) | overlay.ovn._checks('packages')
-     + __uplink_wishes | overlay.ovn._checks('uplink', datapath_type=ovn_bridge_datapath_type | default(none, true), **ovs)
+     + __uplink_wishes | overlay.ovn._checks('uplink', datapath_type=__common_datapath_type or none, **ovs)
      + detached | overlay.ovn._checks('uplink', state='absent', force=true, **ovs) if __uplink_is_gateway else [] }}

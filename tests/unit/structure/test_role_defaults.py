@@ -23,12 +23,21 @@ CONDITIONS = {"when", "that", "until", "failed_when", "changed_when"}
 # Variables without a default that a role reads only after setting them or after a separate condition.
 GUARDED = {
     "common": {"ovn_extra"},
-    "diagnostics": {"ovn_drift", "ovn_expectations"},
+    "diagnostics": {"ovn_drift", "ovn_expectations", "ovn_from", "ovn_to"},
     "instance_nic": {"ovn_expectations"},
     "network": {"ovn_expectations", "ovn_plan_graph", "ovn_undo"},
     "pki": {"ovn_pki_files"},
     "survey": {"ovn_pki_files"},
 }
+# Wrapper roles may set these in their own defaults, because they were released before the collection had defaults files.
+SET_BY_WRAPPERS = (
+    "ovn_bridge_datapath_type", "ovn_central_admitted", "ovn_central_backup_dir", "ovn_central_confirm", "ovn_central_firewall",
+    "ovn_central_force", "ovn_central_group", "ovn_central_inactivity_probe", "ovn_central_options", "ovn_chassis_group",
+    "ovn_clients_group", "ovn_decommission_confirm", "ovn_dns_addresses", "ovn_dns_group", "ovn_dns_packages", "ovn_dns_zones",
+    "ovn_encap_type", "ovn_evacuate_force", "ovn_from", "ovn_gateways_group", "ovn_graph", "ovn_graph_source", "ovn_graph_view",
+    "ovn_manage_packages", "ovn_manage_services", "ovn_pki_folder", "ovn_pki_names", "ovn_status_outside", "ovn_support", "ovn_to",
+    "ovn_undo_confirm", "ovn_uplink_parents", "ovn_wait",
+)
 
 
 def templates(value: Any, condition: bool = False) -> Iterator[str]:
@@ -82,3 +91,18 @@ def test_only_playbooks_and_hostvars_repeat_a_default_and_with_the_same_value() 
             if name in defaults:
                 assert attribute or file.parent.name == "playbooks", (file, name)
                 assert yaml.safe_load(fallback) == defaults[name], (file, name)
+
+
+@pytest.mark.parametrize("name", SET_BY_WRAPPERS)
+def test_the_default_of_a_variable_that_wrappers_set_is_a_comment_and_equals_its_fallback(name):
+    assert name not in dict(DEFAULTS)
+    (shown,) = [value for file in ROLES.glob("*/defaults/main.yml") for value in re.findall(rf"^# {name}: (.*)", file.read_text(), re.M)]
+    sources = [*ROLES.glob("*/tasks/*.yml"), *ROLES.glob("*/vars/**/*.yml"), *ROLES.parent.glob("playbooks/*.yml")]
+    for fallback in {value for file in sources for value in re.findall(rf"\b{name} \| default\(([^(),]*)", file.read_text())} - {"none"}:
+        assert fallback in shown or yaml.safe_load(shown) in (yaml.safe_load(fallback), [yaml.safe_load(fallback)])
+
+
+def test_no_variable_is_read_with_the_bool_filter():
+    """It reads y as false, while modules and argument validation read y as true."""
+    files = [*ROLES.rglob("*.yml"), *ROLES.rglob("*.j2"), *ROLES.parent.glob("playbooks/*.yml")]
+    assert not [file for file in files if re.search(r"\| *bool\b|map\('bool'", file.read_text())], "Use the filter overlay.ovn._bool."

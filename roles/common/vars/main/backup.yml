@@ -4,4 +4,4 @@
 # The calendar expression of the scheduled backups, or an empty string if there are none.
 __common_backup_schedule: >-
   {%- set given = ovn_central_backup_schedule | default('', true) | string | trim -%}
-  {{ 'daily' if given | lower in ['true', 'yes', 'on', '1'] else '' if given | lower in ['false', 'no', 'off', '0', 'n', 'f'] else given }}
+  {{ 'daily' if given | lower in __common_true_values else given if given | overlay.ovn._is_enabled else '' }}

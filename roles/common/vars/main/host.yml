@@ -12,8 +12,8 @@ __common_distribution: >-
      | default('Debian') }}
 __common_known: "{{ __common_distributions[__common_distribution] | default(__common_debian) }}"
 
-__common_manages_packages: "{{ ovn_manage_packages | bool }}"
-__common_manages_services: "{{ ovn_manage_services | bool }}"
+__common_manages_packages: "{{ ovn_manage_packages | default(true) | overlay.ovn._bool('ovn_manage_packages') }}"
+__common_manages_services: "{{ ovn_manage_services | default(true) | overlay.ovn._bool('ovn_manage_services') }}"
 # RHEL hosts that already have the ovn25.03 packages keep them: RDO's wrapper packages could select another release.
 __common_central_packages: >-
   {{ ovn_central_packages | default(['ovn25.03-central', 'python3-ovsdbapp']

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # What several roles derive from the inventory. Internal: set the variables that meta/argument_specs.yml of each role lists.
-__common_central_hosts: "{{ groups[ovn_central_group] | default([]) }}"
-__common_chassis_hosts: "{{ groups[ovn_chassis_group] | default([]) }}"
-__common_gateway_hosts: "{{ groups[ovn_gateways_group] | default([], true) or __common_chassis_hosts }}"
+__common_central_hosts: "{{ groups[__common_central_group] | default([]) }}"
+__common_chassis_hosts: "{{ groups[__common_chassis_group] | default([]) }}"
+__common_gateway_hosts: "{{ groups[ovn_gateways_group | default('ovn_gateways')] | default([], true) or __common_chassis_hosts }}"
 __common_bgp_hosts: "{{ hostvars | overlay.ovn._bgp_hosts(__common_gateway_hosts) }}"
 __common_interconnect_gateways: >-
   {{ groups[ovn_interconnect_gateways_group | default('ovn_interconnect_gateways')] | default([], true) or __common_gateway_hosts }}
@@ -46,16 +46,17 @@ __common_become_hint: "Run the playbook with --become (-b), or set ansible_becom
 # Whether the databases that this collection sets up speak TLS, and where the role "pki" keeps the files for that.
 # Ansible evaluates this dozens of times per task, so the usual case must not refer to other templates.
 __common_tls: >-
-  {{ ovn_tls | bool if ovn_tls | default(none) is not none
+  {{ ovn_tls | overlay.ovn._bool('ovn_tls') if ovn_tls | default(none) is not none
      else __common_detected_tls if __common_detected_tls is defined else lookup('ansible.builtin.vars', '__common_site_tls') }}
 __common_site_tls: "{{ __common_site.tls | default(__common_new_site_tls) }}"
 __common_pki: /etc/ovn/pki
 # Whether chassis connect with its certificates, and may change what is their own only.
 __common_rbac: "{{ __common_tls and 'ssl:' in ovn_southbound_connection | default('ssl:') | string }}"
 # Not below /etc/ovn: ovn-ctl gives all of that to the user of the daemons.
-__common_authorities: "{{ ovn_pki_folder }}"
+__common_authorities: "{{ ovn_pki_folder | default('/etc/overlay-ovn/authorities') }}"
 # The hosts that the playbook site gives certificates.
-__common_client_hosts: "{{ groups[ovn_clients_group] | default([]) }}"
+__common_client_hosts: "{{ groups[ovn_clients_group | default('ovn_clients')] | default([]) }}"
+__common_dns_hosts: "{{ groups[ovn_dns_group | default('ovn_dns')] | default([]) }}"
 __common_certified: "{{ (__common_central_hosts + __common_chassis_hosts + __common_client_hosts) | unique }}"
 # The environment of northbound tasks: what they show who they are with, on the host that they run on.
 __common_credentials: >-
@@ -124,7 +125,8 @@ __common_nic_entries: >-
      | overlay.ovn.nic_ports(__common_nic_places, __common_nic_hosts, __common_nic_leavers, ovn_state | default('present') == 'absent') }}
 
 # Whether the way back of a change is kept, and who makes it, for those who want to take it back.
-__common_backup: "{{ ovn_undo_history | default(ovn_backup) | default(ovn_northbound_host is not defined) | bool }}"
+__common_backup: >-
+  {{ ovn_undo_history | default(ovn_backup) | default(ovn_northbound_host is not defined) | overlay.ovn._bool('ovn_undo_history') }}
 __common_undo_dir: "{{ ovn_undo_dir | default(ovn_backup_dir) | default('/var/lib/overlay-ovn/backups') }}"
 __common_undo_keep: "{{ ovn_undo_keep | default(ovn_backup_keep) | default(50) }}"
 __common_who: >-

@@ -15,7 +15,8 @@ __survey_site:
   origin: "{{ ovn_origin | default('inventory', true) }}"
   central: >-
     {{ __common_central_hosts
-       if __common_central_hosts | map('extract', hostvars) | map(attribute='ovn_manage_services', default=true) | map('bool') is any
+       if __common_central_hosts | map('extract', hostvars) | map(attribute='ovn_manage_services', default=true)
+          | map('overlay.ovn._bool', 'ovn_manage_services') is any
        else [] }}
   chassis: "{{ __common_chassis_hosts }}"
   evacuated: "{{ __common_evacuated_hosts }}"
@@ -43,7 +44,7 @@ __survey_networks:
   nics: "{{ __common_assigned.nics }}"
   nic_places: "{{ __common_nic_places }}"
   required: >-
-    {{ ovn_wait in __common_remembered.pending | default([])
+    {{ __common_wait in __common_remembered.pending | default([])
        or ansible_check_mode and (__common_rehearsing or ovn_plan_graph is defined) }}
   expectations: "{{ ovn_expectations | default([], true) | length > 0 }}"
   removals: "{{ [__common_gateways_left, __network_unwired, __network_uplinks_gone] is any }}"
