@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
-import subprocess
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from .errors import REST, Refused
-from .pki.generations import create_directory
+from .errors import REST
+from .system.commands import run
+from .system.files import create_directory, write_file
+from .system.units import Systemd
 
 
 @dataclass
@@ -21,6 +22,11 @@ class Host:
     check_mode: bool
     timeout: int
     diff: list[dict[str, str]] = field(default_factory=list)
+
+    @property
+    def systemd(self) -> Systemd:
+        """The service manager, with the timeout of this task."""
+        return Systemd(self.timeout, left=REST)
 
     def announce(self, change: str) -> bool:
         """Record a change, and return whether to carry it out."""
@@ -35,21 +41,12 @@ class Host:
         self.diff.append({"before_header": str(path), "after_header": str(path), "before": before, "after": text})
         if not self.check_mode:
             create_directory(path.parent)
-            new = path.with_name(f".{path.name}.new")
-            new.write_text(text, encoding="utf-8")
-            new.chmod(0o644)
-            new.replace(path)
+            write_file(path, text, 0o644)
         return True
 
     def run(self, *command: str, check: bool = True) -> str:
         """Run a command and return its output. Raises Refused."""
-        try:
-            done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=self.timeout)
-        except subprocess.TimeoutExpired as exc:
-            raise Refused(f"{' '.join(command)} did not finish within {self.timeout} s.", REST) from exc
-        if check and done.returncode:
-            raise Refused(f"{' '.join(command)} failed: {done.stderr.strip()[-300:]}", REST)
-        return done.stdout
+        return run(*command, check=check, timeout=self.timeout, left=REST)
 
     def result(self) -> dict[str, Any]:
         """Return the module result."""

@@ -5,16 +5,6 @@
 
 from __future__ import annotations
 
-import os
-import subprocess
+from .system.commands import command_output
 
-TIMEOUT = 10
-
-
-def command_output(*command: str) -> str:
-    """Return the untranslated output of a command, or an empty string if it is missing, fails or times out."""
-    environment = {**os.environ, "LC_ALL": "C"}
-    try:
-        return subprocess.run(command, capture_output=True, text=True, errors="replace", check=True, timeout=TIMEOUT, env=environment).stdout
-    except (OSError, subprocess.SubprocessError):
-        return ""
+__all__ = ["command_output"]

@@ -12,7 +12,6 @@ from __future__ import annotations
 import json
 import os
 import shutil
-import subprocess
 import tempfile
 import time
 from collections.abc import Iterable
@@ -20,7 +19,9 @@ from pathlib import Path
 from typing import Any
 
 from ..errors import OvnError, Refused
-from ..host.links.files import replace_text
+from ..system import files
+from ..system.commands import CommandError, run
+from ..system.units import UNITS, Systemd
 from .config import FAMILIES, Config, parse, redact
 
 PATH_SPACE = "overlay-ovn"
@@ -28,7 +29,7 @@ SERVICE = "overlay-ovn-bgp.service"
 DIRECTORY = Path("/etc/frr", PATH_SPACE)
 CONFIG_FILE = DIRECTORY / "bgpd.conf"
 SETTINGS_FILE = DIRECTORY / "speaker.json"
-UNIT_FILE = Path("/etc/systemd/system", SERVICE)
+UNIT_FILE = UNITS / SERVICE
 # Without zebra, recent FRR releases need this option to announce IPv6 prefixes to an IPv4 peer. Older releases do not have it.
 MIXED_FAMILIES = "--v6-with-v4-nexthop"
 # vtysh sends the same two markers. Without them, bgpd commits each line separately, and its start time grows quadratically.
@@ -65,12 +66,13 @@ def find_bgpd() -> str | None:
 def write_file(path: Path, text: str) -> None:
     """Write a file of the instance atomically. Only root and FRR can read the files that contain passwords."""
     if path.parent == DIRECTORY:
-        DIRECTORY.mkdir(mode=0o750, exist_ok=True)
-        path.touch(mode=0o640)
-        for each, mode in ((DIRECTORY, 0o750), (path, 0o640)):
-            shutil.chown(each, "root", "frr")
-            each.chmod(mode)
-    replace_text(str(path), text)
+        files.create_directory(DIRECTORY, 0o750)
+        shutil.chown(DIRECTORY, "root", "frr")
+        DIRECTORY.chmod(0o750)
+    try:
+        files.write_file(path, text, *((0o640, "frr") if path.parent == DIRECTORY else (None, None)))
+    except OSError as exc:
+        raise OvnError(f"Cannot write {path}: {exc.strerror}.") from exc
 
 
 def _negotiated_families(peer: dict[str, Any]) -> list[str]:
@@ -88,6 +90,7 @@ class Daemon:
 
     def __init__(self, timeout: int) -> None:
         self.timeout = timeout
+        self.systemd = Systemd(timeout)
 
     def files(self, program: str, config: Config) -> dict[Path, str]:
         """Return the content of the files that start the instance with a configuration."""
@@ -97,11 +100,6 @@ class Daemon:
             CONFIG_FILE: CONFIG.format(commands=config.text()),
             UNIT_FILE: UNIT.format(program=program, space=PATH_SPACE, config=CONFIG_FILE, options=options),
         }
-
-    def state(self) -> tuple[bool, bool]:
-        """Return whether the service is running, and whether it starts at boot."""
-        lines = self._run("systemctl", "show", "--property=ActiveState,UnitFileState", SERVICE).split()
-        return "ActiveState=active" in lines, "UnitFileState=enabled" in lines
 
     def running_config(self) -> Config:
         """Return the configuration of the running daemon, waiting for a daemon that has just started."""
@@ -138,21 +136,9 @@ class Daemon:
         """Apply commands to the running daemon."""
         self._read_commands(lines, "--daemon", "bgpd")
 
-    def enable(self) -> None:
-        """Start the service at boot."""
-        self._run("systemctl", "enable", SERVICE)
-
-    def restart(self) -> None:
-        """Start or restart the service. Peers that support graceful restart keep the routes in the meantime."""
-        self._run("systemctl", "daemon-reload")
-        self._run("systemctl", "restart", SERVICE)
-
     def delete(self) -> None:
         """Stop the service and delete all its files."""
-        if UNIT_FILE.exists():
-            self._run("systemctl", "disable", "--now", SERVICE)
-            UNIT_FILE.unlink()
-            self._run("systemctl", "daemon-reload")
+        self.systemd.remove(UNIT_FILE)
         for directory in (Path("/run/frr", PATH_SPACE), Path("/var/lib/frr", PATH_SPACE), DIRECTORY):
             if directory.exists():
                 shutil.rmtree(directory)
@@ -165,15 +151,11 @@ class Daemon:
         with tempfile.TemporaryDirectory(dir="/run") as directory:
             Path(directory, "vtysh.conf").touch()
             path = Path(directory, "commands")
-            path.write_text("".join(f"{line}\n" for line in lines), encoding="utf-8")
+            files.write_file(path, "".join(f"{line}\n" for line in lines), 0o600)
             self._run("vtysh", "--config_dir", directory, "--vty_socket", f"/run/frr/{PATH_SPACE}", *options, "--inputfile", str(path))
 
     def _run(self, *command: str) -> str:
         try:
-            done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace", check=False,
-                                  timeout=self.timeout, env={**os.environ, "VTYSH_HISTFILE": os.devnull})
-        except (OSError, subprocess.TimeoutExpired) as exc:
-            raise OvnError(f"Cannot run {command[0]}: {exc}") from None
-        if done.returncode:
-            raise OvnError(f"{command[0]} exited with status {done.returncode}: {redact(done.stderr + done.stdout).strip()[:2000]}")
-        return done.stdout
+            return run(*command, timeout=self.timeout, environment={"VTYSH_HISTFILE": os.devnull})
+        except CommandError as exc:
+            raise OvnError(f"{command[0]} failed: {redact(exc.output or exc.reason)[:2000]}") from None

@@ -78,13 +78,14 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
         raise Refused("FRR's bgpd is not installed. Install the package frr, or use the role overlay.ovn.bgp.")
     files = {**daemon.files(program, desired), SETTINGS_FILE: json.dumps(asdict(speaker), indent=2) + "\n"}
     outdated = [path for path in ([CONFIG_FILE] if routes_only else files) if read_text(str(path)) != files[path]]
-    running, enabled = daemon.state()
+    state = daemon.systemd.state(SERVICE)
+    running = state.active
     current = daemon.running_config() if running else parse(read_text(str(CONFIG_FILE)))
     # A running daemon cannot change its ASN.
     new_asn = running and any(view.asn != speaker.asn for view in (*current.views.values(), *current.empty_views.values()))
     edits = list(commands(current, Config(current.route_maps) if new_asn else desired))
     restart = new_asn or not routes_only and (not running or UNIT_FILE in outdated)
-    enable = not routes_only and not enabled
+    enable = not routes_only and not state.enabled
     changed = bool(edits or outdated or restart or enable)
     if changed:
         daemon.validate([desired.text(), *edits])
@@ -95,9 +96,10 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
             for path in outdated:
                 write_file(path, files[path])
             if enable:
-                daemon.enable()
+                daemon.systemd.enable(SERVICE)
             if restart:
-                daemon.restart()
+                # Peers that support graceful restart keep the routes in the meantime.
+                daemon.systemd.restart(SERVICE)
             if running or restart:
                 _verify(daemon, desired)
         running = running or restart
@@ -118,7 +120,7 @@ def _verify(daemon: Daemon, desired: Config) -> None:
 def _remove(daemon: Daemon, check_mode: bool) -> dict[str, Any]:
     if not (UNIT_FILE.exists() or DIRECTORY.exists()):
         return _result(Config(), Config())
-    running = daemon.state()[0]
+    running = daemon.systemd.state(SERVICE).active
     current = daemon.running_config() if running else parse(read_text(str(CONFIG_FILE)))
     if not check_mode:
         if running:

@@ -8,13 +8,14 @@ from __future__ import annotations
 import json
 import re
 import shutil
-import subprocess
 import time
 from pathlib import Path
 
 from ..errors import UNTOUCHED, Fault, InvalidInput, Refused
 from ..ovsdb.transport import RpcError
-from .exchange import aside, draft, exchange, flush, locked, result, tool
+from ..system.commands import run
+from ..system.files import move_into_place, sync
+from .exchange import aside, draft, exchange, locked, result, tool
 from .files import CLUSTERED, STANDALONE, read_file, records
 from .places import ARGUMENTS as PLACES
 from .places import DATABASES, IC_DATABASES, Places, places
@@ -111,18 +112,15 @@ def _back_up(both: list[Places], backup: Path) -> None:
     try:
         for place in both:
             _fetch(place, new / place.file.name)
-        new.rename(backup)
+        move_into_place(new, backup)
     finally:
         shutil.rmtree(new, ignore_errors=True)
 
 
 def _fetch(place: Places, path: Path) -> None:
     command = ["ovsdb-client", f"--timeout={place.timeout}", "--no-leader-only", "backup", f"unix:{place.socket}", place.database]
-    with path.open("wb") as file:
-        done = subprocess.run(command, stdout=file, stderr=subprocess.PIPE, text=True, check=False)
-    if done.returncode:
-        raise Refused(f"{' '.join(command)}: {done.stderr.strip()[-300:]}.", NONE_MADE)
-    flush(path)
+    run(*command, stdout=path, left=NONE_MADE)
+    sync(path)
     _verified(path, place.database, NONE_MADE)
 
 

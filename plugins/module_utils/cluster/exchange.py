@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import fcntl
 import os
-import subprocess
 import tempfile
 import time
 from collections.abc import Iterator
@@ -16,6 +15,8 @@ from itertools import count
 from pathlib import Path
 
 from ..errors import UNTOUCHED, Refused
+from ..system.commands import CommandError, run
+from ..system.files import move_into_place
 from .places import Places
 
 BECOME = "Root privileges are required: use --become (-b) or set ansible_become: true."
@@ -55,23 +56,17 @@ def aside(place: Places) -> Path | None:
 
 def exchange(place: Places, new: Path, backup: Path | None) -> None:
     new.chmod(0o640)
-    flush(new)
     if backup:
         os.link(place.file, backup)
-    new.replace(place.file)
-
-
-def flush(path: Path) -> None:
-    with path.open("rb") as file:
-        os.fsync(file.fileno())
+    move_into_place(new, place.file)
 
 
 def tool(*words: object, left: str = UNTOUCHED) -> str:
     """Run ovsdb-tool(1) and return its output. Raise Refused with its error message if it fails."""
-    done = subprocess.run(["ovsdb-tool", "-vconsole:err", *map(str, words)], capture_output=True, text=True, check=False)
-    if done.returncode:
-        raise Refused(f"{done.stderr.strip()[-300:]}.", left)
-    return done.stdout
+    try:
+        return run("ovsdb-tool", "-vconsole:err", *words)
+    except CommandError as exc:
+        raise Refused(f"{exc.output[-300:]}." if exc.output else exc.reason, left) from exc
 
 
 def result(done: str = "", backup: Path | None = None) -> dict:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import re
 import shutil
 import socket
-import subprocess
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator
@@ -21,6 +20,7 @@ from ..firewalld import firewalld_warnings
 from ..model.marks import OWNER_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
+from ..system.commands import command_output
 from .configuration import DEBIAN_OPTIONS, read_configuration
 from .control import ask
 from .exchange import BECOME
@@ -230,9 +230,7 @@ def _is_guarded() -> bool | None:
     """Whether the kernel has the rules of the file, by the checksum that they have as a comment. None where there is no such file."""
     if not FIREWALL.exists():
         return None
-    loaded = ""
-    with suppress(OSError):
-        loaded = subprocess.run(["/usr/sbin/nft", "list table inet overlay_ovn_central"], capture_output=True, text=True, check=False).stdout
+    loaded = command_output("nft", "list table inet overlay_ovn_central")
     return any(each in loaded for each in re.findall(r'comment "\w+"', FIREWALL.read_text(encoding="utf-8")))
 
 

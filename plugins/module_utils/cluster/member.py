@@ -12,6 +12,7 @@ from pathlib import Path
 
 from ..errors import Fault, InvalidInput, NotReached, Refused
 from ..ovsdb.transport import RpcError
+from ..system.files import move_into_place
 from .exchange import STOPPED, aside, draft, exchange, locked, result, tool
 from .files import CLUSTERED, STANDALONE, has_rows, log_end, read_file, read_log, write_log
 from .places import ARGUMENTS as PLACES
@@ -122,7 +123,7 @@ def _leave(place: Places, params: dict, check_mode: bool) -> dict:
         if not params["force"]:
             _let_go(place, bool, "cluster/leave")
         place.stop()
-        place.file.rename(backup)
+        move_into_place(place.file, backup)
     return result(f"Remove {place.database} from this host, and keep a backup of its file.", backup)
 
 

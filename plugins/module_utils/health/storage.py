@@ -8,13 +8,13 @@ from __future__ import annotations
 import calendar
 import re
 import shutil
-import subprocess
 import time
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
 from ..cluster.backup import STAMP, STAMPED
+from ..system.commands import CommandError, run
 
 # A scheduled backup is overdue this long after its scheduled time.
 GRACE_SECONDS = 3600
@@ -43,10 +43,13 @@ def backup_deadline(folder: str, schedule: str) -> float:
 
 def next_elapse(schedule: str, after: float) -> float:
     """Return the first time after C(after) that matches a systemd calendar expression. Raise ValueError if there is none."""
-    done = subprocess.run(["systemd-analyze", "calendar", f"--base-time=@{int(after)}", "--", schedule], capture_output=True, text=True, check=False)
-    found = re.search(r"(?:Next elapse|\(in UTC\)): \w+ (\S+ \S+) (?:UTC|GMT)$", done.stdout, re.MULTILINE)
+    try:
+        output = run("systemd-analyze", "calendar", f"--base-time=@{int(after)}", "--", schedule)
+    except CommandError as exc:
+        raise ValueError(f"{schedule!r} is not a valid systemd calendar expression" if exc.output else exc.reason) from exc
+    found = re.search(r"(?:Next elapse|\(in UTC\)): \w+ (\S+ \S+) (?:UTC|GMT)$", output, re.MULTILINE)
     if not found:
-        raise ValueError(f"{schedule!r} {'is not a valid systemd calendar expression' if done.returncode else 'matches no future time'}")
+        raise ValueError(f"{schedule!r} matches no future time")
     return calendar.timegm(time.strptime(found[1], "%Y-%m-%d %H:%M:%S"))
 
 

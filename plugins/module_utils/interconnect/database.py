@@ -209,7 +209,8 @@ def _remove(host: Host, params: dict[str, Any]) -> None:
         _service(place).remove(host)
     if host.announce(f"Delete {HOME}."):
         # Debian enables this unit on installation. It would start empty databases at the next boot.
-        host.run("systemctl", "disable", "ovn-ic-db.service", check=False)
+        with suppress(Refused):
+            host.systemd.disable("ovn-ic-db.service")
         shutil.rmtree(HOME)
         with suppress(OSError):
             FOLDER.rmdir()

@@ -14,8 +14,9 @@ from pathlib import Path
 
 from ..errors import Fault, InvalidInput
 from ..host_changes import Host, read
+from ..system.units import UNITS
 
-FOLDER, UNITS, RUN = Path("/etc/overlay-ovn/interconnect"), Path("/etc/systemd/system"), Path("/var/run/ovn")
+FOLDER, RUN = Path("/etc/overlay-ovn/interconnect"), Path("/var/run/ovn")
 HEADER = "# Written by the role overlay.ovn.interconnect.\n"
 UNMANAGED = ("this file was not created by the interconnect role, and may belong to another OVN interconnection. Remove the file, or let "
              "the role take it over with force: true (-e ovn_interconnect_force=true).")
@@ -63,20 +64,17 @@ class Service:
     def start(self, host: Host, command: list[str], condition: Path, restart_after: Path) -> None:
         """Enable and start the service. Restart it if its unit, its program or the file C(restart_after) changed after it started."""
         rewritten = host.write(self.unit, UNIT.format(**vars(self), command=" ".join(command), condition=condition))
-        properties = host.run("systemctl", "show", "--property=ActiveState,UnitFileState", self.unit.name).split()
-        restart = rewritten or "ActiveState=active" not in properties or self._is_outdated(restart_after)
-        if (rewritten or "UnitFileState=enabled" not in properties) and host.announce(f"Enable {self.unit.name}."):
-            host.run("systemctl", "reenable", "--no-reload", self.unit.name)
+        state = host.systemd.state(self.unit.name)
+        restart = rewritten or not state.active or self._is_outdated(restart_after)
+        if (rewritten or not state.enabled) and host.announce(f"Enable {self.unit.name}."):
+            host.systemd.enable(self.unit.name, reset=True)
         if restart and host.announce(f"Start or restart {self.unit.name}."):
-            host.run("systemctl", "daemon-reload")
-            host.run("systemctl", "restart", self.unit.name)
+            host.systemd.restart(self.unit.name)
 
     def remove(self, host: Host) -> None:
         """Stop the service and delete its unit, if this collection wrote it."""
         if read(self.unit).startswith(HEADER) and host.announce(f"Stop and delete {self.unit.name}."):
-            host.run("systemctl", "disable", "--now", self.unit.name)
-            self.unit.unlink()
-            host.run("systemctl", "daemon-reload")
+            host.systemd.remove(self.unit)
 
     def _is_outdated(self, file: Path) -> bool:
         try:

@@ -10,7 +10,6 @@ contain a digest, because ovs-monitor-ipsec renegotiates the tunnels only when a
 from __future__ import annotations
 
 import hashlib
-import os
 from collections.abc import Collection
 from dataclasses import dataclass
 from pathlib import Path
@@ -19,6 +18,7 @@ from ..errors import Refused
 from ..host_changes import Host, read
 from ..pki.generations import CERTIFICATE, CURRENT, KEY, TRUSTED, read_files
 from ..pki.openssl import certificates, openssl
+from ..system.files import write_file
 
 SOURCE, TARGET = Path("/etc/ovn/pki/ipsec"), Path("/etc/ipsec.d")
 PREFIX = "overlay-ovn-"
@@ -54,8 +54,7 @@ def install(host: Host, files: dict[Path, str]) -> bool:
     written = [path for path, text in files.items() if read(path) != text and host.announce(f"Install {path}.")]
     for path in written:
         path.parent.mkdir(parents=True, exist_ok=True)
-        with open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="utf-8") as file:
-            file.write(files[path])
+        write_file(path, files[path], 0o600)
     return bool(written)
 
 

@@ -8,11 +8,12 @@ from __future__ import annotations
 from pathlib import Path
 
 from ..host_changes import Host
-from ..probe import command_output
+from ..system.commands import command_output
+from ..system.files import remove_empty_directories
+from ..system.units import UNITS, unit_state
 from . import strongswan, xfrm
 
 IKE, MONITOR, BLOCK = "strongswan-starter.service", "openvswitch-ipsec.service", "overlay-ovn-ipsec-required.service"
-UNITS = Path("/etc/systemd/system")
 HEADER = "# Written by the role overlay.ovn.ipsec.\n"
 FILES = {
     Path("/etc/strongswan.d/overlay-ovn.conf"): """\
@@ -87,20 +88,16 @@ RemainAfterExit=yes
 """ + "".join(f"ExecStart=ip xfrm policy update {each} action block priority {xfrm.BLOCK_PRIORITY}\n" for each in xfrm.BLOCK_SELECTORS)
 
 
-def _properties(unit: str) -> set[str]:
-    return set(command_output("systemctl", "show", "--property=ActiveState,UnitFileState", unit).split())
-
-
 def is_active(unit: str) -> bool:
     """Return whether a systemd unit is running."""
-    return "ActiveState=active" in _properties(unit)
+    return unit_state(unit).active
 
 
 def _start(host: Host, units: list[str], restart: bool) -> None:
-    pending = [unit for unit in units if restart or _properties(unit) != {"ActiveState=active", "UnitFileState=enabled"}]
+    pending = [unit for unit, state in zip(units, map(unit_state, units)) if restart or not (state.active and state.enabled)]
     if pending and host.announce(f"Enable and start {', '.join(pending)}."):
-        host.run("systemctl", "enable", *pending)
-        host.run("systemctl", "restart" if restart else "start", *pending)
+        host.systemd.enable(*pending)
+        (host.systemd.restart if restart else host.systemd.start)(*pending)
 
 
 def start_daemons(host: Host) -> None:
@@ -119,11 +116,12 @@ def wait_for_monitor() -> None:
 def remove_daemons(host: Host) -> None:
     """Stop the daemons and restore their previous configuration, if this collection configured them."""
     if any(path.exists() for path in FILES) and host.announce(f"Stop {MONITOR} and {IKE}, and restore their previous configuration."):
-        host.run("systemctl", "disable", "--now", MONITOR, IKE)
+        host.systemd.disable(MONITOR, IKE, stop=True)
         strongswan.restore_configuration()
         for path in FILES:
             path.unlink(missing_ok=True)
-        host.run("systemctl", "daemon-reload")
+        remove_empty_directories(UNITS / f"{IKE}.d", UNITS / f"{MONITOR}.d")
+        host.systemd.daemon_reload()
 
 
 def block_clear_text(host: Host) -> None:
@@ -134,6 +132,5 @@ def block_clear_text(host: Host) -> None:
 def allow_clear_text(host: Host) -> None:
     """Delete the policies and the service that block_clear_text() installed."""
     if (UNITS / BLOCK).exists() and host.announce("Allow unencrypted Geneve packets."):
-        host.run("systemctl", "disable", "--now", BLOCK)
         host.run("ip", "xfrm", "policy", "deleteall", "action", "block", "priority", str(xfrm.BLOCK_PRIORITY))
-        (UNITS / BLOCK).unlink()
+        host.systemd.remove(UNITS / BLOCK)

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import glob
 import re
-import shutil
+import stat
 from collections.abc import Iterator
 from pathlib import Path
 
 from ..errors import Fault
 from ..host_changes import Host
+from ..system.files import move_into_place, write_file
 
 ETC = Path("/etc")
 # ovs-monitor-ipsec overwrites these files, and begins them with GENERATED.
@@ -56,8 +57,7 @@ def save_configuration(host: Host, etc: Path = ETC) -> None:
     for name in OVERWRITTEN:
         path, saved = etc / name, etc / f"{name}{SAVED_SUFFIX}"
         if path.exists() and not saved.exists() and not _text(path).startswith(GENERATED) and host.announce(f"Save {path} as {saved}."):
-            saved.touch(mode=0o600)
-            shutil.copy2(path, saved)
+            write_file(saved, path.read_bytes(), stat.S_IMODE(path.stat().st_mode))
 
 
 def restore_configuration(etc: Path = ETC) -> None:
@@ -65,6 +65,6 @@ def restore_configuration(etc: Path = ETC) -> None:
     for name in OVERWRITTEN:
         path, saved = etc / name, etc / f"{name}{SAVED_SUFFIX}"
         if saved.exists():
-            saved.replace(path.resolve())
+            move_into_place(saved, path.resolve())
         elif _text(path).startswith(GENERATED):
-            path.write_text("", encoding="utf-8")
+            write_file(path.resolve(), "")

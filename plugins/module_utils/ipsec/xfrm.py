@@ -13,7 +13,7 @@ import socket
 from collections import Counter
 from contextlib import suppress
 
-from ..probe import command_output
+from ..system.commands import command_output
 
 GENEVE = 6081
 # The lowest number wins, so strongSwan's policies take precedence for as long as they exist.

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
@@ -18,6 +17,7 @@ from ..health.storage import backup_deadline, newest_backup, read_disks
 from ..ovsdb.transport import RpcError
 from ..pki.generations import AUTHORITY, CERTIFICATE, CURRENT, TRUSTED
 from ..pki.openssl import certificates, own_files, read_certificate
+from ..system.files import write_file
 from .daemons import controller_metrics, northd_metrics, switch_metrics
 from .databases import database_metrics
 from .exposition import Sample, render, sample
@@ -60,7 +60,7 @@ def collect(settings: dict[str, Any]) -> Iterator[Sample]:
         succeeded = True
         try:
             yield from collector(settings)
-        except (OSError, ValueError, LookupError, subprocess.SubprocessError, RpcError, OvnError) as exc:
+        except (OSError, ValueError, LookupError, RpcError, OvnError) as exc:
             sys.stderr.write(f"Cannot collect the {name} metrics: {type(exc).__name__}: {exc}\n")
             succeeded = False
         yield sample("metrics_collector_success", "Whether a collector read all of its metrics.", succeeded, collector=name)
@@ -70,10 +70,4 @@ def collect(settings: dict[str, Any]) -> Iterator[Sample]:
 
 def write_metrics(settings: dict[str, Any]) -> None:
     """Replace the textfile atomically, so that node_exporter never reads a partial file."""
-    draft = Path(settings["folder"], f".{TEXTFILE}.new")
-    text = render(collect(settings))
-    # Other users may have write access to the directory, so never follow an existing link.
-    draft.unlink(missing_ok=True)
-    with draft.open("x", encoding="utf-8") as file:
-        file.write(text)
-    draft.replace(draft.with_name(TEXTFILE))
+    write_file(Path(settings["folder"], TEXTFILE), render(collect(settings)), 0o644)

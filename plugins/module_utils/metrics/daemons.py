@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import re
-import subprocess
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
@@ -15,6 +14,7 @@ from ..cluster.status import read_northd
 from ..health.daemons import CONTROLLER, NORTHD, VERSION, Daemon, find_daemon, select
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS
+from ..system.commands import run
 from .exposition import Sample, sample
 
 NORTHD_STATES = {"standby": 0, "active": 1, "paused": 2}
@@ -104,5 +104,5 @@ def switch_metrics(settings: dict[str, Any]) -> Iterator[Sample]:
     yield sample("controller_integration_bridge_geneve_ports", "Number of Geneve tunnel ports on the host.", len(geneve))
     yield sample("controller_integration_bridge_patch_ports", "Number of patch ports on the host, counting both ends of each pair.", len(patches))
     command = ["ovs-ofctl", "--no-names", "--protocols=OpenFlow13,OpenFlow15", "dump-aggregate", f"unix:{folder}/{keys.get('ovn-bridge', 'br-int')}.mgmt"]
-    flows = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True, timeout=timeout).stdout.rpartition("flow_count=")[2]
+    flows = run(*command, timeout=timeout).rpartition("flow_count=")[2]
     yield sample("controller_integration_bridge_openflow_total", "Number of OpenFlow rules on the integration bridge.", int(flows))

@@ -11,7 +11,8 @@ import time
 from pathlib import Path
 
 from ..errors import InvalidInput, Refused
-from .generations import CERTIFICATE, CURRENT, KEY, create_directory, put
+from ..system.files import create_directory
+from .generations import CERTIFICATE, CURRENT, KEY, put
 from .openssl import TIMEOUT, alternative, name_faults, openssl, own_files
 
 REQUEST = {

@@ -10,7 +10,8 @@ import time
 from pathlib import Path
 
 from ..errors import InvalidInput, Refused
-from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, create_directory, put, read_files
+from ..system.files import create_directory, write_file
+from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, put, read_files
 from .openssl import TIMEOUT, Certificate, certificates, name_faults, objection, openssl, own_files, read_certificate, spelt
 
 ARGUMENTS = {
@@ -111,7 +112,7 @@ def _request(folder: Path, name: str, key_type: str) -> str:
     shutil.rmtree(coming, ignore_errors=True)
     coming.mkdir(mode=0o700)
     settings = coming / "settings"
-    settings.write_text(SETTINGS.format(name=name))
+    write_file(settings, SETTINGS.format(name=name))
     return openssl("req", "-new", "-config", str(settings), "-newkey", *NEW_KEY[key_type], "-nodes", "-keyout", str(coming / KEY))
 
 
@@ -137,5 +138,5 @@ def _put(folder: Path, had: dict[str, str], files: dict[str, str]) -> None:
     before = retired(folder)
     now = sorted({*before, *certificates(had[TRUSTED])} - set(certificates(files[TRUSTED])))
     if now != before:
-        (folder / RETIRED).write_text("".join(now))
+        write_file(folder / RETIRED, "".join(now))
     put(folder, files)

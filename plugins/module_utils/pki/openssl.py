@@ -8,7 +8,6 @@ from __future__ import annotations
 import ipaddress
 import re
 import ssl
-import subprocess
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -16,6 +15,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass
 
 from ..errors import Fault, Refused
+from ..system.commands import CommandError, CommandNotFound, CommandTimeout, run
 
 COMMON_NAME = re.compile(r"[\w.:-]{1,64}", re.ASCII)
 HOST_NAME = re.compile(r"[\w.-]{1,253}", re.ASCII)
@@ -40,14 +40,13 @@ class Certificate:
 def openssl(*arguments: str, given: str = "", cwd: str | None = None) -> str:
     """Run openssl and return its output. Raise Refused with its error message if it fails."""
     try:
-        done = subprocess.run(["openssl", *arguments], input=given, capture_output=True, text=True, check=False, timeout=_timeout.get(), cwd=cwd)
-    except FileNotFoundError:
+        return run("openssl", *arguments, stdin=given, timeout=_timeout.get(), directory=cwd)
+    except CommandNotFound:
         raise Refused("The openssl command was not found on this host. Install the openssl package.") from None
-    except subprocess.TimeoutExpired as exc:
+    except CommandTimeout as exc:
         raise TimeoutError(f"openssl {arguments[0]} did not finish within the timeout of {_timeout.get()} s") from exc
-    if done.returncode:
-        raise Refused(f"openssl {arguments[0]} failed: {' '.join(done.stderr.split())[:300]}.")
-    return done.stdout
+    except CommandError as exc:
+        raise Refused(f"openssl {arguments[0]} failed: {' '.join((exc.output or exc.reason).split())[:300]}.") from None
 
 
 @contextmanager

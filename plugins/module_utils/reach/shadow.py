@@ -11,10 +11,11 @@ import tempfile
 import time
 from pathlib import Path
 
-from ..errors import Refused
+from ..errors import UNTOUCHED, Refused
 from ..ovsdb.endpoint import Endpoint, Tls
 from ..ovsdb.transport import Transport
-from .programs import PATIENCE, Sweeper, credentials, program, remote, run
+from ..system.commands import run, spawn
+from .programs import PATIENCE, Sweeper, credentials, program, remote
 
 DATABASES = ("OVN_Northbound", "OVN_Southbound")
 LOOK = 0.02
@@ -45,7 +46,7 @@ class Shadow:
         try:
             for database, source in self._sources.items():
                 copied = [programs["ovsdb-client"], "--no-leader-only", *credentials(source, self._tls), "backup", remote(source), database]
-                run(copied, self._folder / database)
+                run(*copied, stdout=self._folder / database, timeout=PATIENCE, left=UNTOUCHED)
             self._start(programs["ovsdb-server"], f"--remote=p{self.endpoint}", f"--unixctl={self._folder}/db.ctl",
                         *(str(self._folder / database) for database in DATABASES))
             self._await_server()
@@ -59,15 +60,14 @@ class Shadow:
     def __exit__(self, *exc: object) -> None:
         for process in self._processes:
             process.kill()
-            process.wait()
+            process.communicate()
         shutil.rmtree(self._folder)
         self._sweeper.dismiss()
 
     def _start(self, *command: str) -> None:
         """Start a child process that is killed when this process dies."""
         bound = ["setpriv", "--pdeathsig", "KILL"] if shutil.which("setpriv") else []
-        self._processes.append(subprocess.Popen([*bound, *command, "-vconsole:off", "-vsyslog:off"], stdin=subprocess.DEVNULL,
-                                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+        self._processes.append(spawn(*bound, *command, "-vconsole:off", "-vsyslog:off"))
 
     def _await_server(self) -> None:
         """Wait until the server accepts connections, which is slightly after its socket appears."""

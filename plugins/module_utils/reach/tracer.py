@@ -11,10 +11,11 @@ import time
 from fractions import Fraction
 from pathlib import Path
 
-from ..errors import Refused
+from ..errors import UNTOUCHED, Refused
 from ..ovsdb.endpoint import Endpoint, Tls
 from ..ovsdb.transport import RpcError, Transport
-from .programs import PATIENCE, Sweeper, credentials, program, remote, run
+from ..system.commands import run
+from .programs import PATIENCE, Sweeper, credentials, program, remote
 from .trace import Trace, odds, read_trace
 
 PROGRAM = "ovn-trace"
@@ -81,7 +82,8 @@ class Tracer:
             folder = tempfile.mkdtemp(prefix="ovn-trace.")
             try:
                 socket, pid = Path(folder, "ctl"), Path(folder, "pid")
-                run([*self._command, "--detach", "--no-chdir", f"--unixctl={socket}", f"--pidfile={pid}", *[f"--ct={self._state}"] * STATES])
+                run(*self._command, "--detach", "--no-chdir", f"--unixctl={socket}", f"--pidfile={pid}", *[f"--ct={self._state}"] * STATES,
+                    timeout=PATIENCE, left=UNTOUCHED)
                 self._sweeper = Sweeper("/bin/sh", "-c", f"kill {int(pid.read_text(encoding='ascii'))}")
                 self._transport = Transport(Endpoint("unix", str(socket)), Tls(), time.monotonic() + PATIENCE)
             finally:

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 import socket
 import stat
-import subprocess
 from pathlib import Path
 from typing import Any
 
 from ..run import Task
+from ..system.commands import CommandError
+from ..system.units import Systemd
 from ..tasks.packages import ARGUMENTS as PACKAGE_ARGUMENTS
 from ..tasks.packages import run_package_facts
 
@@ -28,17 +29,15 @@ def _packages(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
 
 
 def _services(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
-    command = ["systemctl", "show", "--property=ActiveState,UnitFileState", "--", *(unit["name"] for unit in params["units"])]
     try:
-        output = subprocess.run(command, capture_output=True, text=True, check=True, timeout=params["timeout"]).stdout
-    except (OSError, subprocess.SubprocessError) as exc:
+        states = Systemd(params["timeout"]).states(*(unit["name"] for unit in params["units"]))
+    except CommandError as exc:
         return _result([f"cannot query systemd: {exc}"])
     differences = []
-    for unit, block in zip(params["units"], output.split("\n\n")):
-        properties = set(block.split())
-        if "ActiveState=active" not in properties:
+    for unit, state in zip(params["units"], states):
+        if not state.active:
             differences.append(f"service {unit['name']} is not running")
-        elif unit.get("enabled") and not properties & {"UnitFileState=enabled", "UnitFileState=static"}:
+        elif unit.get("enabled") and state.file_state not in ("enabled", "static"):
             differences.append(f"service {unit['name']} is not enabled")
     return _result(differences)
 

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from ..arguments import PREVIOUS
 from ..errors import Fault, InvalidInput, Refused
-from ..host.links.files import write_whole
+from ..system.files import write_file
 
 ARGUMENTS = {
     "backup": {"type": "bool", "default": False},
@@ -58,7 +58,7 @@ def _keep(params: dict, back: dict[str, list[dict]], kind: str) -> str:
     path = folder / f"{kind}{datetime.now(timezone.utc).strftime(FORM)}.json"
     kept = {"comment": params["backup_comment"], "owner": params["owner"], "document": back}
     try:
-        write_whole(str(path), json.dumps(kept, indent=1, sort_keys=True) + "\n")
+        write_file(path, json.dumps(kept, indent=1, sort_keys=True) + "\n")
         for old in history_files(folder, kind)[params["backup_keep"]:]:
             old.unlink()
     except OSError as exc:

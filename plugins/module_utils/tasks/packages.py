@@ -6,10 +6,10 @@
 from __future__ import annotations
 
 import shutil
-import subprocess
 from fnmatch import fnmatchcase
 
 from ..errors import Refused
+from ..system.commands import CommandError, CommandTimeout, run
 
 ARGUMENTS = {"names": {"type": "list", "elements": "str", "required": True}, "timeout": {"type": "int", "default": 60}}
 # Each query prints lines of a name and a state. rpm also lists provided names: on openSUSE, python313-pyroute2 provides python3-pyroute2.
@@ -31,10 +31,10 @@ def run_package_facts(params: dict, _check_mode: bool) -> dict:
 def _installed(query: tuple[str, ...], requested: list[str], timeout: int) -> list[str]:
     """Return the installed packages, and those of the `requested` names that an installed package provides."""
     try:
-        done = subprocess.run(query, capture_output=True, text=True, check=False, timeout=timeout)
-    except subprocess.TimeoutExpired:
+        output = run(*query, timeout=timeout)
+    except CommandTimeout:
         raise Refused(f"{query[0]} did not finish within {timeout} s. Run it manually on the host to find the cause.") from None
-    if done.returncode:
-        raise Refused(f"{query[0]} could not list the installed packages: {' '.join(done.stderr.split())}.")
-    states = (line.partition(" ") for line in done.stdout.splitlines())
+    except CommandError as exc:
+        raise Refused(f"{query[0]} could not list the installed packages: {' '.join((exc.output or exc.reason).split())}.") from exc
+    states = (line.partition(" ") for line in output.splitlines())
     return [name for name, _blank, state in states if state in INSTALLED or state == "provided" and name in requested]

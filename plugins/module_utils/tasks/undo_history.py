@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from ..errors import Fault, InvalidInput, Refused
-from ..host.links.files import write_whole
+from ..system.files import write_file
 from . import backup
 
 ARGUMENTS = {
@@ -38,7 +38,7 @@ def run_undo_history(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
         if after != before and not check_mode:
             directory.mkdir(mode=0o700, parents=True, exist_ok=True)
             for name, text in added.items():
-                write_whole(str(directory / name), text)
+                write_file(directory / name, text)
             for name in before - after:
                 (directory / name).unlink(missing_ok=True)
     except OSError as exc:

@@ -14,7 +14,7 @@ from ..errors import Fault, InvalidInput
 from ..finding import ERROR, Finding
 from ..host_changes import Host
 from ..metrics.collect import TEXTFILE, write_metrics
-from ..pki.generations import create_directory
+from ..system.files import create_directory
 from .timer import Timer, folder_faults
 
 SETTINGS = {

@@ -8,16 +8,17 @@ from __future__ import annotations
 import json
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from ..errors import Fault, Refused
 from ..finding import ERROR, Finding
 from ..host_changes import Host, read
+from ..system.files import remove_empty_directories, write_file
+from ..system.units import UNITS, UnitState
 from .program import build_program
 
-UNITS, PROGRAMS = Path("/etc/systemd/system"), Path("/usr/local/lib/overlay-ovn")
+PROGRAMS = Path("/usr/local/lib/overlay-ovn")
 HEADER = "# Written by the Ansible collection overlay.ovn.\n"
 SERVICE = HEADER + """\
 [Unit]
@@ -67,7 +68,7 @@ class Timer:
         """Yield a finding if the timer is stopped or its last run failed."""
         if not self._is_active():
             yield Finding("timer-failed", f"{self.timer.name} is not enabled and running", "Run the overlay.ovn.site playbook.", ERROR)
-        elif self._properties(self.service).get("Result") != "success":
+        elif self._state(self.service).result != "success":
             yield Finding("timer-failed", f"the last run of {self.service.name} failed", self.remedy, ERROR)
 
     def install(self, function: Callable[[dict[str, Any]], object], settings: dict[str, Any], timer: list[str], service: list[str]) -> None:
@@ -75,22 +76,18 @@ class Timer:
         self.host.write(self.settings, json.dumps(settings, indent=2, sort_keys=True) + "\n")
         program = build_program(function)
         if not (self.program.exists() and self.program.read_bytes() == program) and self.host.announce(f"Write {self.program}."):
-            draft = self.program.with_suffix(".new")
-            draft.write_bytes(program)
-            draft.chmod(0o644)
-            draft.replace(self.program)
+            write_file(self.program, program, 0o644)
         outdated = [self.host.write(unit, template.format(**vars(self), python=_interpreter(), options="\n".join(options)))
                     for unit, template, options in ((self.service, SERVICE, service), (self.timer, TIMER, timer))]
         if (any(outdated) or not self._is_active()) and self.host.announce(f"Enable and start {self.timer.name}."):
-            self.host.run("systemctl", "enable", "--no-reload", self.timer.name)
-            self.host.run("systemctl", "daemon-reload")
-            self.host.run("systemctl", "restart", self.timer.name)
+            self.host.systemd.enable(self.timer.name)
+            self.host.systemd.restart(self.timer.name)
 
     def run_now(self) -> None:
         """Run the service and wait for it. Raise Refused with its log messages if it fails."""
         if self.host.announce(f"Run {self.service.name}."):
             try:
-                self.host.run("systemctl", "restart", self.service.name)
+                self.host.systemd.restart(self.service.name)
             except Refused as exc:
                 log = self.host.run("journalctl", f"--identifier={self.name}", "--since=-1min", "--lines=1", "--output=cat", check=False)
                 raise Refused(f"{self.service.name} failed: {log.strip() or exc.reason}", "The timer is installed and will try again.") from exc
@@ -100,25 +97,17 @@ class Timer:
         files = [file for file in (self.timer, self.service, self.program, self.settings) if file.exists()]
         if not files or not self.host.announce(f"Stop {self.timer.name} and delete {', '.join(map(str, files))}."):
             return
-        if self.timer in files:
-            self.host.run("systemctl", "disable", "--now", "--no-reload", self.timer.name)
-            self.host.run("systemctl", "clean", "--what=state", self.timer.name, check=False)
-        if self.service in files:
-            self.host.run("systemctl", "stop", self.service.name)
-            self.host.run("systemctl", "reset-failed", self.service.name, check=False)
-        for file in files:
-            file.unlink()
-        with suppress(OSError):  # another timer still uses the directory
-            PROGRAMS.rmdir()
-        self.host.run("systemctl", "daemon-reload")
+        self.host.systemd.remove(self.timer, self.service)
+        for file in (self.program, self.settings):
+            file.unlink(missing_ok=True)
+        remove_empty_directories(PROGRAMS)
 
     def _is_active(self) -> bool:
-        state = self._properties(self.timer)
-        return (state.get("ActiveState"), state.get("UnitFileState")) == ("active", "enabled")
+        state = self._state(self.timer)
+        return state.active and state.enabled
 
-    def _properties(self, unit: Path) -> dict[str, str]:
-        output = self.host.run("systemctl", "show", "--property=ActiveState,UnitFileState,Result", unit.name) if unit.exists() else ""
-        return dict(line.split("=", 1) for line in output.splitlines())
+    def _state(self, unit: Path) -> UnitState:
+        return self.host.systemd.state(unit.name) if unit.exists() else UnitState()
 
 
 def _interpreter() -> str:

@@ -13,6 +13,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from ..errors import OvnError
+from ..system.files import move_into_place, write_file
 from .system import run
 
 POLICY = Path("/usr/sbin/policy-rc.d")
@@ -79,19 +80,17 @@ class Sources:
 @contextmanager
 def restarts_denied(policy: Path) -> Iterator[None]:
     """Forbid package scripts to start or stop services. The host's own policy is restored, even if an earlier run was killed."""
-    original, new = policy.with_suffix(".d.overlay-ovn-original"), policy.with_suffix(".d.overlay-ovn-new")
-    new.write_bytes(DENY_RESTARTS)
-    new.chmod(0o755)
+    original = policy.with_suffix(".d.overlay-ovn-original")
     if policy.is_symlink() or (policy.exists() and policy.read_bytes() != DENY_RESTARTS):
-        policy.replace(original)
-    new.replace(policy)
+        move_into_place(policy, original)
     try:
+        write_file(policy, DENY_RESTARTS, 0o755)
         yield
     finally:
         if os.path.lexists(original):
-            original.replace(policy)
+            move_into_place(original, policy)
         else:
-            policy.unlink()
+            policy.unlink(missing_ok=True)
 
 
 def restore_policy(policy: Path) -> None:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -20,6 +19,7 @@ from ..cluster.status import ask_status
 from ..errors import OvnError
 from ..ovsdb import operations as op
 from ..ovsdb.transport import RpcError
+from ..system.files import create_directory, write_file
 from . import packages
 from .daemons import (
     CONTROLLER,
@@ -35,7 +35,7 @@ from .daemons import (
     write_chassis_settings,
 )
 from .databases import conversion_problems, convert, database_problems, needs_conversion, transact, wait_for_propagation
-from .system import HOST_ARGUMENTS, Progress, run, wait_until_healthy
+from .system import HOST_ARGUMENTS, SYSTEMD, Progress, wait_until_healthy
 from .tunnels import convert_tunnels
 
 STEPS = ["resume", "start", "install", "controllers", "databases", "schemas", "northd", "settings", "begin_maintenance", "switch",
@@ -111,10 +111,7 @@ class Host:
             wait_until_healthy(problems, self.params["timeout"])
 
     def _restart(self, unit: str, daemon: str) -> None:
-        run("systemctl", "daemon-reload")
-        with suppress(OvnError):
-            run("systemctl", "reset-failed", unit)
-        run("systemctl", "restart", unit)
+        SYSTEMD.restart(unit)
         self._wait(partial(daemon_problems, self.daemons[daemon]))
 
     def _keep_chassis_on_stop(self, keep: bool) -> None:
@@ -124,11 +121,11 @@ class Host:
         if self.check_mode or not self.params["chassis"] or not (keep or file.exists()):
             return
         if keep:
-            file.parent.mkdir(exist_ok=True)
-            file.write_text(KEEP_CHASSIS, encoding="ascii")
+            create_directory(file.parent)
+            write_file(file, KEEP_CHASSIS, 0o644)
         else:
             file.unlink()
-        run("systemctl", "daemon-reload")
+        SYSTEMD.daemon_reload()
 
     def resume(self) -> None:
         """Complete an interrupted step, which may have left a daemon stopped or a package half installed."""
@@ -173,7 +170,7 @@ class Host:
         """Restart ovn-controller, keeping its flows, its tunnels and its chassis record."""
         def restart() -> None:
             self._keep_chassis_on_stop(True)
-            run("systemctl", "stop", self.params["controller_service"])
+            SYSTEMD.stop(self.params["controller_service"])
             try:
                 convert_tunnels()
             finally:
@@ -263,7 +260,7 @@ class Host:
             self._require_convertible_switch_database()
             self._do("Restart Open vSwitch", self._restart_switch, "switch")
         if self.params["chassis"] and ipsec_needs_restart():
-            self._do("Restart the IPsec monitor", partial(run, "systemctl", "restart", "openvswitch-ipsec"))
+            self._do("Restart the IPsec monitor", partial(SYSTEMD.restart, "openvswitch-ipsec"))
         if self.params["step"] == "switch":
             # The user's tasks may have rebooted the host.
             self._wait(partial(daemon_problems, *self.daemons.values()))
@@ -272,14 +269,13 @@ class Host:
 
     def _restart_switch(self) -> None:
         unit, both = self.params["ovs_service"], [self.daemons[name] for name in SWITCH]
-        run("systemctl", "daemon-reload")
         if daemon_problems(*both):
-            run("systemctl", "restart", unit)
+            SYSTEMD.restart(unit)
         elif any(daemon.needs_restart() for daemon in both):
             if self.progress.rollback:
                 disable_tap_checksum_offload()
             # Unlike a restart, a reload restores the OpenFlow tables before the new daemon touches the datapath.
-            run("systemctl", "reload", unit)
+            SYSTEMD.reload(unit)
         self._wait(lambda: daemon_problems(*both) or [f"{daemon.name} still runs the previous program" for daemon in both if daemon.needs_restart()])
         # A reload that was cut off leaves this key behind, and ovs-vswitchd then handles no packets. OVN 26.03 manages it on gateways.
         if not self._controller_manages_flow_restore():
@@ -309,7 +305,7 @@ class Host:
         """Delete what upgrades have left on a host that leaves the site. A host that stays a central host keeps its rollback record."""
         for drop_in in UNITS.glob(f"*.service.d/{DROP_IN}"):
             self._do(f"Delete {drop_in}", drop_in.unlink)
-            self._do("Reload systemd", partial(run, "systemctl", "daemon-reload"))
+            self._do("Reload systemd", SYSTEMD.daemon_reload)
         if self.params["central"]:
             if self.progress.active:
                 self._record("Discard the upgrade progress of the chassis", settings={}, maintenance="pending", evacuated=False,

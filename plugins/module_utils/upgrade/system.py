@@ -1,23 +1,23 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Run commands, wait for conditions, and store the progress of an upgrade on the host."""
+"""Wait for conditions, and store the progress of an upgrade on the host."""
 
 from __future__ import annotations
 
 import json
-import os
-import subprocess
-import tempfile
 import time
 from collections.abc import Callable
 from dataclasses import asdict, dataclass, field
+from functools import partial
 from pathlib import Path
 
-from ..cluster.exchange import flush
 from ..cluster.places import ARGUMENTS as PLACES
 from ..errors import NotReached, OvnError
 from ..ovsdb.transport import TIMEOUTS, RpcError
+from ..system import commands
+from ..system.files import create_directory, write_file
+from ..system.units import Systemd
 
 HOST_ARGUMENTS = {
     **PLACES,
@@ -27,22 +27,9 @@ HOST_ARGUMENTS = {
     "rollback": {"type": "bool", "default": False},
     "progress_file": {"type": "path", "default": "/var/lib/overlay-ovn/upgrade.json"},
 }
-
-
-def run(*command: object, environment: dict[str, str] | None = None, directory: Path | None = None) -> str:
-    """Return the output of a command, or raise OvnError. The command runs to its end even if the connection to the host is lost."""
-    words = [str(word) for word in command]
-    with tempfile.TemporaryFile() as output:
-        try:
-            status = subprocess.call(words, stdin=subprocess.DEVNULL, stdout=output, stderr=output, cwd=directory, start_new_session=True,
-                                     env={**os.environ, "LC_ALL": "C", **(environment or {})})
-        except FileNotFoundError as exc:
-            raise OvnError(f"The program {words[0]} is not installed. To deploy this host, run the overlay.ovn.site playbook.") from exc
-        output.seek(0)
-        text = output.read().decode(errors="replace")
-    if status:
-        raise OvnError(f"The command '{' '.join(words)}' failed: {text.strip()[-1500:]}")
-    return text
+# The commands of an upgrade run to their end even if the connection to the host is lost.
+run = partial(commands.run, detached=True)
+SYSTEMD = Systemd(detached=True)
 
 
 def wait_until_healthy(problems: Callable[[], list[str]], timeout: float) -> None:
@@ -89,8 +76,5 @@ class Progress:
 
     def save(self, path: str) -> None:
         """Replace the file atomically."""
-        new = Path(f"{path}.new")
-        new.parent.mkdir(parents=True, exist_ok=True)
-        new.write_text(json.dumps(asdict(self), indent=1), encoding="utf-8")
-        flush(new)
-        new.replace(path)
+        create_directory(Path(path).parent)
+        write_file(path, json.dumps(asdict(self), indent=1))

@@ -15,6 +15,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.bgp import speaker
 from ansible_collections.overlay.ovn.plugins.module_utils.bgp.daemon import Daemon
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError, Refused
+from ansible_collections.overlay.ovn.plugins.module_utils.system import units
 from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp import status_report
 
 pytestmark = pytest.mark.once
@@ -56,7 +57,8 @@ def frr(monkeypatch: pytest.MonkeyPatch) -> Frr:
 
     monkeypatch.setattr(Daemon, "_read_commands", simulated.read_commands)
     monkeypatch.setattr(Daemon, "_show", simulated.show)
-    monkeypatch.setattr(Daemon, "_run", lambda *_command: "ActiveState=active UnitFileState=enabled")
+    monkeypatch.setattr(Daemon, "_run", lambda *_command: "")
+    monkeypatch.setattr(units, "run", lambda *_command, **_options: "ActiveState=active UnitFileState=enabled")
     monkeypatch.setattr(speaker, "find_bgpd", lambda: "bgpd")
     monkeypatch.setattr(speaker, "read_text", lambda _path: "")
     monkeypatch.setattr(speaker, "write_file", write_file)

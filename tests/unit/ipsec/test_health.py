@@ -22,7 +22,7 @@ def count_packets(monkeypatch: pytest.MonkeyPatch, sent: int, received: int) -> 
     monkeypatch.setattr(xfrm, "packet_counts", lambda: (Counter({PEER: sent}), Counter({PEER: received})))
     monkeypatch.setattr(xfrm, "probe", lambda _peer: None)
     monkeypatch.setattr(xfrm, "block_policies", lambda: len(xfrm.BLOCK_SELECTORS))
-    monkeypatch.setattr(services, "command_output", lambda *_command: "ActiveState=active")
+    monkeypatch.setattr(services, "is_active", lambda _unit: True)
     monkeypatch.setattr(info, "HEALTH_WAIT", 0)
 
 

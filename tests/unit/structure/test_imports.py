@@ -21,6 +21,8 @@ UTILS = ROOT / "plugins" / "module_utils"
 ALLOWED = {
     # Exception types
     "errors": "",
+    # Commands, atomic file writes and systemd units. Every package may import it, except those in WITHOUT_IO.
+    "system": "errors",
     # The result type of health checks
     "finding": "",
     # Memory-efficient data classes
@@ -129,7 +131,7 @@ ALLOWED = {
     # The collector of Prometheus metrics, which runs on hosts without Ansible
     "metrics": "errors ovsdb cluster pki health",
     # File changes and commands on a host, with check mode and diff
-    "host_changes": "errors pki",
+    "host_changes": "errors",
     # The systemd timers for metrics and backups, and the packaging of their programs
     "timers": "errors finding host_changes cluster pki health metrics",
     # Reachability checks with ovn-trace, and simulation on database copies
@@ -151,7 +153,8 @@ ALLOWED = {
     "tasks": "normalize errors ovsdb model reconcile arguments table_arguments connect run progress report apply drift "
         "network host/links reach picture tasks/options tasks/document tasks/gateway",
 }
-RULES = {place: allowed.split() for place, allowed in ALLOWED.items()}
+WITHOUT_IO = ("errors", "model", "network")
+RULES = {place: allowed.split() + ([] if place.startswith(WITHOUT_IO) else ["system"]) for place, allowed in ALLOWED.items()}
 # Each file by its place, without the ending: network/nic/rows.
 FILES = {path.relative_to(UTILS).with_suffix("").as_posix(): path for path in UTILS.rglob("*.py") if path.name != "__init__.py"}
 

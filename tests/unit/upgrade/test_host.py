@@ -16,6 +16,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import Places, places
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.system import units
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import databases, info, packages, steps, tunnels
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.daemons import Daemon
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.system import Progress
@@ -138,7 +139,7 @@ def test_failed_installation_continues_with_the_versions_that_are_offered_later(
 def test_host_that_leaves_during_an_upgrade_keeps_nothing_temporary(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, central: bool) -> None:
     file, drop_in, policy = tmp_path / "upgrade.json", tmp_path / "ovn-controller.service.d" / steps.DROP_IN, tmp_path / "policy-rc.d"
     monkeypatch.setattr(steps, "UNITS", tmp_path)
-    monkeypatch.setattr(steps, "run", lambda *_command: "")
+    monkeypatch.setattr(units, "SYSTEMCTL", "true")
     monkeypatch.setattr(packages, "POLICY", policy)
     drop_in.parent.mkdir()
     drop_in.touch()

@@ -11,15 +11,14 @@ from __future__ import annotations
 import os
 import re
 import shutil
-import subprocess
 
 from ...errors import Fault
+from ...system.commands import command_output
 from .keys import KEYS
 
 PROGRAM = "ovn-controller"
 FOLDERS = ("/usr/bin", "/usr/sbin", "/usr/local/bin", "/usr/local/sbin")
 VERSION = re.compile(rf"^{PROGRAM} (\d+\.\d+[\w.-]*)", re.MULTILINE)
-PATIENCE = 10
 # The tunnels that ovn-controller made up to this release.
 STT_UNTIL = "25.03"
 # The key in external_ids that exists while the upgrade playbook depends on version pinning.
@@ -31,11 +30,7 @@ def installed_version() -> str | None:
     path = shutil.which(PROGRAM, path=os.pathsep.join([os.environ.get("PATH", ""), *FOLDERS]))
     if path is None:
         return None
-    try:
-        text = subprocess.run([path, "--version"], capture_output=True, text=True, timeout=PATIENCE, check=False).stdout
-    except (OSError, subprocess.TimeoutExpired):
-        return None
-    found = VERSION.search(text)
+    found = VERSION.search(command_output(path, "--version"))
     return found[1] if found else None
 
 

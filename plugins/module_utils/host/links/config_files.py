@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from ...errors import Refused
+from ...system.files import create_directory, remove_empty_directories
 from .actions import DeleteFile, Step, WriteFile
 from .files import delete_file, read_text, write_file
 from .links import HostError, Links
@@ -37,24 +38,15 @@ class SetFile:
 
     def perform(self, _links: Links) -> None:
         if self.text:
-            _create_directory(self.path.parent)
+            try:
+                create_directory(self.path.parent)
+            except OSError as exc:
+                raise HostError(f"cannot create the directory {exc.filename}: {exc.strerror}.") from exc
             write_file(WriteFile(str(self.path), self.text))
             return
         delete_file(DeleteFile(str(self.path)))
         if self.own_directory:
-            with suppress(OSError):  # not empty
-                self.path.parent.rmdir()
-
-
-def _create_directory(path: Path) -> None:
-    """Create a directory and its parents, readable by all users whatever the umask is."""
-    if not path.is_dir():
-        _create_directory(path.parent)
-        try:
-            path.mkdir(exist_ok=True)
-            path.chmod(0o755)
-        except OSError as exc:
-            raise HostError(f"cannot create the directory {path}: {exc.strerror}.") from exc
+            remove_empty_directories(self.path.parent)
 
 
 def etc(*parts: str) -> Path:

@@ -5,25 +5,13 @@
 
 from __future__ import annotations
 
-import os
 import shlex
-import shutil
-import subprocess
 from dataclasses import dataclass
 
+from ...system.commands import CommandError, find_program, run  # noqa: F401
 from .links import HostError, Links
 
 TIMEOUT = 120
-
-
-def find_program(name: str) -> str | None:
-    """Return the path of a program, or None if it is not installed."""
-    return shutil.which(name, path=_search_path())
-
-
-def _search_path() -> str:
-    """Return PATH with the sbin directories, which some become methods leave out."""
-    return os.pathsep.join((*os.get_exec_path(), "/usr/sbin", "/sbin"))
 
 
 @dataclass(frozen=True)
@@ -37,11 +25,10 @@ class Run:
         return shlex.join(self.argv)
 
     def perform(self, _links: Links) -> None:
-        environment = {**os.environ, "PATH": _search_path()}
         try:
-            subprocess.run(self.argv, env=environment, capture_output=True, text=True, errors="replace", check=True, timeout=TIMEOUT)
-        except (OSError, subprocess.SubprocessError) as exc:
-            reason = " ".join(str(getattr(exc, "stderr", None) or exc).split()).rstrip(".")
+            run(*self.argv, timeout=TIMEOUT)
+        except CommandError as exc:
+            reason = " ".join((exc.output or exc.reason).split()).rstrip(".")
             raise HostError(f"{self.command()!r} failed: {reason}. {self.remedy}".rstrip()) from exc
 
 

@@ -9,11 +9,11 @@ The kernel tells in /proc which container a process is in. What podman and Docke
 from __future__ import annotations
 
 import re
-import subprocess
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
+from ...system.commands import CommandError, run
 from ..links.actions import Netns
 from ..links.links import find_netns
 
@@ -84,9 +84,9 @@ def _running(engine: str) -> dict[str, str]:
     """The ids of an engine's containers, by the names that it has for them."""
     command = [engine, "ps", "--no-trunc", "--format", "{{.ID}} {{.Names}}"]
     try:
-        listed = subprocess.run(command, check=True, capture_output=True, text=True, timeout=PATIENCE).stdout
-    except (OSError, subprocess.SubprocessError) as exc:
-        raise ValueError(f"could not list the {engine} containers: {exc}.") from exc
+        listed = run(*command, timeout=PATIENCE)
+    except CommandError as exc:
+        raise ValueError(f"could not list the {engine} containers: {exc}") from exc
     return {name: line.split()[0] for line in listed.splitlines() for name in line.split()[1].split(",")}
 
 

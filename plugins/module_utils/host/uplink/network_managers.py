@@ -9,7 +9,7 @@ import re
 from contextlib import suppress
 from pathlib import Path
 
-from ...probe import command_output
+from ...system.commands import command_output
 from ..links.links import Link
 
 RUN = Path("/run")

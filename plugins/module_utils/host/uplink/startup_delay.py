@@ -13,7 +13,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from ...ovsdb.endpoint import Endpoint
-from ...probe import command_output
+from ...system.commands import command_output
 
 
 def end_startup_delay(ovs: Endpoint) -> None:
