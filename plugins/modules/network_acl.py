@@ -36,15 +36,14 @@ notes:
     multicast membership reports, DNS to the network's name servers, ping to the router, ICMP errors with a TTL of 255, and TCP resets.
     Explicit rules take precedence over these exceptions, so a V(drop) rule without conditions can block some of them. If a rule blocks the
     reset or ICMP error of a V(reject), the sender sees a timeout instead.
-  - B(Addresses.) Rules identify a sending NIC, and the NICs of a named ACL, by the IP addresses of the NIC's OVN port. Other addresses, such as
-    prefixes routed to the NIC or IPv6 privacy addresses, are not included. Packets from such addresses match egress rules only with
-    O(flavor=lxd), and only toward the router or a NIC on the same chassis. Default actions apply to all addresses.
-  - B(Spoofing.) The router of a network that uses ACLs drops packets from the uplink whose source address is in the network's subnet.
-    ACLs do not prevent an instance from using the address of another NIC in its own network.
-  - In a network with C(ipv4_l3only) or C(ipv6_l3only), packets between NICs go through the router and must pass both checks. All egress rules
-    of the sender also apply in the second check. With O(flavor=lxd), V(@external) matches these packets.
-  - With either value of O(flavor), rules also match packets from NICs on other chassis. The rules that LXD itself writes do not recognize
-    such senders.
+  - B(Addresses.) A NIC's rules and default actions apply to its port, whatever addresses it uses. ACL names and V(@internal) also identify
+    the other end by port if a packet goes directly from NIC to NIC. Behind the router, a NIC is identified by its assigned addresses, shared
+    addresses and routed prefixes. V(@external) matches only routed packets whose other end is outside the network's subnets and routed prefixes.
+  - B(Spoofing.) The router of a network that uses ACLs drops packets from the uplink whose source address belongs to the network.
+    Set C(port_security) on the network or NIC to prevent an instance from using the address of another NIC.
+  - B(Routed packets within one network,) as with C(ipv4_l3only), forwards and routed prefixes, must pass both checks. The sender's egress
+    rules with V(allow) or V(allow-stateless) also apply in the second check.
+  - B(Stateless rules.) A packet is not tracked if it, or a reply to it, matches an V(allow-stateless) rule. Each direction is then evaluated separately.
   - With O(flavor=lxd), OVN stores the ACL as one port group that holds all NICs that use the ACL. With O(flavor=incus), the ACL also has
     two port groups for ingress rules and two for egress rules.
   - When you take over an ACL from LXD or Incus, take over all networks and NICs that use the ACL in the same task. A NIC that is left out
