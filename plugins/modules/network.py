@@ -24,7 +24,8 @@ notes:
   - A rollback uses O(chassis_absent) to remove newly added gateways from the network's HA chassis group. A network without gateways cannot
     reach its uplink.
   - The gateways form an HA chassis group, in which the available chassis with the highest priority is active. Priorities are derived from
-    the network and chassis names, unless O(chassis_order) lists the chassis.
+    the network and chassis names, unless O(chassis_order) lists the chassis. On a managed bridge, existing gateways keep their ranking, and
+    a new gateway comes last.
   - A chassis that M(overlay.ovn.chassis_membership) has evacuated for maintenance is not added as a gateway. Use that module to remove a
     chassis from all networks.
   - Unlike O(flavor=lxd), O(flavor=incus) reserves the last address of the IPv4 subnet and enables multicast snooping. It also sends the DNS

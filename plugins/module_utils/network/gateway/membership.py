@@ -14,7 +14,7 @@ from ...model.edits import Merge
 from ...model.rows import Guard, Ref, Row, Want, row
 from ..state.document import Notes
 from ..state.evacuation import Left, mark
-from .priorities import priorities
+from .priorities import priorities, standby_priorities
 
 
 @dataclass(frozen=True)
@@ -35,6 +35,7 @@ class GatewayGroup:
     uuid: str = ""
     rows: tuple[str, ...] = ()
     marks: dict[str, str] = field(default_factory=dict)
+    on_managed_bridge: bool = False
 
     @property
     def name(self) -> str:
@@ -183,7 +184,7 @@ class Joining:
             if self.name not in place.members
             and (left.has(place.is_group, place.name) or (place.network and place.network in self.networks))
         ]
-        rows = [place.member(self.name, self._number(place, left)) for place in joined]
+        rows = [place.member(name, number) for place in joined for name, number in self._priorities(place, left).items()]
         notes = [] if before is None else [_note(self.name, None)]
         return Want([*rows, *notes], guards=gateways.unchanged(self.name, joined)), faults
 
@@ -199,10 +200,15 @@ class Joining:
     def goal(self) -> str:
         return f"not active on the expected chassis after {self.name} rejoined"
 
-    def _number(self, place: GatewayGroup, left: Left) -> int:
+    def _priorities(self, place: GatewayGroup, left: Left) -> dict[str, int]:
+        """Return the priority of this chassis, and of the members that must make room for it."""
+        previous = {self.name: left.of(place.is_group)[place.name]} if left.has(place.is_group, place.name) else {}
+        if place.on_managed_bridge:
+            numbers = standby_priorities(place.name, [self.name], {**place.members, **previous}, place.order)
+            return {name: number for name, number in numbers.items() if number != place.members.get(name)}
         if place.network:
-            return priorities(place.name, [self.name], place.members, place.order)[self.name]
-        return left.of(place.is_group)[place.name]
+            return {self.name: priorities(place.name, [self.name], place.members, place.order)[self.name]}
+        return previous
 
 
 def _note(name: str, text: str | None) -> Row:

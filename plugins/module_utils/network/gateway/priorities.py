@@ -29,6 +29,23 @@ def priorities(group: str, joining: list[str], members: dict[str, int], order: t
     return {name: number for name, number in result.items() if name in members or name in joining}
 
 
+def standby_priorities(group: str, joining: list[str], members: dict[str, int], order: tuple[str, ...] = ()) -> dict[str, int]:
+    """Return priorities that keep the ranking of the members and put joining chassis last, unless C(order) lists them.
+
+    Each host has its own managed bridge, so moving the gateway would change the network's source address and cut off its forwards.
+    """
+    if not members:
+        return priorities(group, joining, members, order)
+    result = {name: HIGHEST - index for index, name in enumerate(order) if name in members or name in joining}
+    ranked = sorted({*members, *joining} - {*order}, key=lambda name: (members.get(name, -1), name), reverse=True)
+    ceiling = HIGHEST - len(order)
+    for index, name in enumerate(ranked, 1):
+        # A member's priority changes only to make room for the chassis above or below it.
+        result[name] = max(min(members.get(name, ceiling), ceiling), len(ranked) - index)
+        ceiling = result[name] - 1
+    return result
+
+
 def _draw(group: str, name: str) -> int:
     digest = hashlib.sha256(f"{group}/{name}".encode()).digest()
     return int.from_bytes(digest[:4], "big") % (HIGHEST + 1)

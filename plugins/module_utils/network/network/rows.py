@@ -16,7 +16,7 @@ from ..acl.rows import acl_network_scopes, network_acl_rows
 from ..base.addresses import Prefix
 from ..base.names import Names, base_name
 from ..base.refs import NETWORK_TABLES, Refs, network_marks, refs_of
-from ..gateway.priorities import priorities
+from ..gateway.priorities import priorities, standby_priorities
 from ..gateway.turnover import turnover
 from ..listener.addresses import reserved
 from ..nic.dhcp import dhcp_rows
@@ -95,7 +95,8 @@ def _chassis_group(network: Network, refs: Refs, former: Settings | None, evacua
         return []
     joining, leaving = turnover(network, former, evacuated)
     staying = {name: number for name, number in network.members.items() if name not in leaving}
-    numbers = priorities(settings.names.chassis_group, joining, staying, settings.chassis_order)
+    assign = standby_priorities if settings.uplink and settings.uplink.bridge else priorities
+    numbers = assign(settings.names.chassis_group, joining, staying, settings.chassis_order)
     return [
         _group(settings, refs),
         *(_member(settings, refs, name, number) for name, number in sorted(numbers.items())),

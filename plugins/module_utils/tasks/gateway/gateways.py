@@ -22,24 +22,27 @@ from ...ovsdb.database import Database
 from ...ovsdb.watch import watch_until
 from ...progress import PROGRESS
 from ..options.network import OPTIONS
+from ..options.uplink import OPTIONS as UPLINK_OPTIONS
 
 NETWORK = ["external_ids", "includes", ["map", [[KIND_MARK, "networks"]]]]
+UPLINK = ["external_ids", "includes", ["map", [[KIND_MARK, "uplinks"]]]]
 # What OVN binds to the gateway of a router port.
 REDIRECT = "cr-"
 
 
 def read_gateways(database: Database, registered: frozenset[str]) -> Gateways:
     """What the northbound database says, in one request."""
-    settings, switches, groups, members, ports, chassis, external = database.read([
+    settings, switches, uplinks, groups, members, ports, chassis, external = database.read([
         op.select("NB_Global", [], ["_uuid", "external_ids"]),
         op.select("Logical_Switch", [NETWORK], ["external_ids"]),
+        op.select("Copp", [UPLINK], ["external_ids"]),
         op.select("HA_Chassis_Group", [], ["_uuid", "name", "ha_chassis", "external_ids"]),
         op.select("HA_Chassis", [], ["_uuid", "chassis_name", "priority"]),
         op.select("Logical_Router_Port", [], ["_uuid", "name", "ha_chassis_group", "gateway_chassis", "external_ids"]),
         op.select("Gateway_Chassis", [], ["_uuid", "chassis_name", "priority", "external_ids"]),
         op.select("Logical_Switch_Port", [["type", "==", "external"]], ["name", "ha_chassis_group"]),
     ])
-    networks = _networks(switches)
+    networks = _networks(switches, uplinks)
     standing = {each["_uuid"]: each for each in [*members, *chassis]}
     users: dict[str, list[str]] = {}
     for port in ports:
@@ -55,15 +58,16 @@ def read_gateways(database: Database, registered: frozenset[str]) -> Gateways:
     )
 
 
-def _networks(switches: list[dict]) -> dict[str, tuple[str, tuple[str, ...]]]:
-    """Name and order of each network of the document, by the name of its group."""
+def _networks(switches: list[dict], uplinks: list[dict]) -> dict[str, tuple[str, tuple[str, ...], bool]]:
+    """Return each network's name, its chassis_order and whether its uplink is a managed bridge, by HA chassis group."""
+    managed = {uplink["name"] for each in uplinks if (uplink := recalled(each["external_ids"], UPLINK_OPTIONS)) and uplink.get("managed")}
     found = {}
     for each in switches:
         options = recalled(each["external_ids"], OPTIONS)
         if options:
             with suppress(ValueError):
                 base = base_name(options["name"], options.get("base_name"))
-                found[Names(base).chassis_group] = options["name"], tuple(options.get("chassis_order") or ())
+                found[Names(base).chassis_group] = options["name"], tuple(options.get("chassis_order") or ()), options.get("network") in managed
     return found
 
 
@@ -81,11 +85,11 @@ def _members(uuids, standing: dict) -> dict[str, int]:
 
 
 def _group(each: dict, standing: dict, users: dict, networks: dict) -> GatewayGroup:
-    name, order = networks.get(each["name"], (None, ()))
+    name, order, on_managed_bridge = networks.get(each["name"], (None, (), False))
     return GatewayGroup(
         Ref(nb.HA_CHASSIS_GROUP, (each["name"],)), _members(each["ha_chassis"], standing), tuple(sorted(users.get(each["_uuid"], ()))),
         name, order, _is_ours(each["external_ids"]), each["_uuid"], tuple(sorted(each["ha_chassis"])),
-        _network_marks(each["external_ids"]),
+        _network_marks(each["external_ids"]), on_managed_bridge,
     )
 
 
