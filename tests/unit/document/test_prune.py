@@ -47,6 +47,21 @@ def test_resources_from_other_sources_survive_with_their_dependencies(site, sour
     assert [each["instance"] for each in site.info()["nics"]] == ["theirs"] and not site.info()["drift"]
 
 
+@pytest.mark.parametrize("user", [
+    {"network_forwards": [{"network": "net1", "listen_address": "198.18.2.30", "target_address": "10.10.1.2"}]},
+    {"network_load_balancers": [{"network": "net1", "listen_address": "198.18.2.30",
+                                 "pools": [{"name": "p", "target_port": 80, "instances": [{"name": "web"}]}]}]},
+], ids=["forward", "pool"])
+def test_a_nic_that_another_source_sends_traffic_to_survives(site, user):
+    site.apply({"network_nics": [{"network": "net1", "instance": "web"}]}, origin="inventory")
+    site.apply(user)
+    replaced = {**WHOLE, "network_nics": [*WHOLE["network_nics"], {"network": "net1", "instance": "db"}]}
+    result = site.apply(replaced, **PRUNE)
+    assert kept(result) == {"NIC net1 web eth0": "in_use"} and result["network_nics"][-1]["ipv4_address"] == "10.10.1.3"
+    replaced["network_nics"].append(nic("web", 2, name="eth1"))
+    assert site.apply(replaced, **PRUNE)["plan"]["entries"]["names"]["destroy"] == ["NIC net1 web eth0"]
+
+
 def test_a_resource_without_stored_origin_is_kept_until_an_origin_lists_it(site):
     site.write([op.mutate(kind.home.name, [], [["external_ids", "delete", "overlay_origin"]]) for kind in KINDS.values()])
     assert not site.apply(WHOLE)["changed"] and not site.info()["drift"]

@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+import json
 import uuid
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import pytest
 
@@ -92,7 +94,8 @@ def test_a_manual_edit_is_repaired(tasks):
     lambda tasks: edit_port(tasks, "other", addresses=f"{OTHER_MAC} 10.10.1.2"),
     lambda tasks: edit_port(tasks, "other", dynamic_addresses=f"{OTHER_MAC} 10.10.1.2"),
     lambda tasks: (tasks.nic(instance="old", state="absent"), tasks.nic(instance="old")),
-], ids=["NIC", "new port", "edited port", "ovn-northd", "recreated NIC"])
+    lambda tasks: apply(tasks, **FORWARD),
+], ids=["NIC", "new port", "edited port", "ovn-northd", "recreated NIC", "forward"])
 def test_an_address_taken_just_before_the_commit_is_not_used(tasks, monkeypatch, take):
     add_port(tasks, "other", addresses="dynamic")
     apply(tasks, network_nics=nics("old"), nic_addresses={"overlay-net1-instance-old-eth0": "10.10.1.9"})
@@ -169,3 +172,64 @@ def test_dns_mode_none_has_no_dns_rows_but_fills_zones(tasks, tmp_path):
     assert "c2.lab.example. 300 IN A 10.10.1.3" in (tmp_path / "zone").read_text()
     tasks.network()
     assert len(tasks.rows("DNS")) == 2
+
+
+FORWARD = {"network_forwards": [{"network": "net1", "listen_address": "10.10.1.100", "target_address": "10.10.1.2"}]}
+
+
+def guarded_by(source: str, action: str = "allow", of: str = "net1") -> dict:
+    """Return a NIC with an ACL that matches a source."""
+    return {"network_acls": [{"name": "admin", "ingress": [{"action": action, "source": source}]}],
+            "network_nics": nics("db", network=of, ipv4_address=f"10.10.{of[-1]}.50", security_acls=["admin"])}
+
+
+NET2 = {"networks": [{"name": "net2", "ipv4_address": "10.10.2.1/24"}], **guarded_by("10.10.1.2", of="net2")}
+
+
+@pytest.mark.parametrize(("resources", "expected", "warns"), [
+    (FORWARD, "10.10.1.3", True),
+    ({"network_load_balancers": [{"network": "net1", "listen_address": "10.10.1.100", "backends": [{"name": "b", "target_address": "10.10.1.2"}]}]},
+     "10.10.1.3", True),
+    ({"networks": [{"name": "net1", "ipv4_address": "10.10.1.1/24", "dns_nameservers": ["10.10.1.2"]}]}, "10.10.1.3", True),
+    ({"network_nics": nics("client", ipv4_address="10.10.1.50", ipv4_gateway="10.10.1.2")}, "10.10.1.3", True),
+    ({**guarded_by("$admins"), "network_address_sets": [{"name": "admins", "addresses": ["10.10.1.2"]}]}, "10.10.1.3", True),
+    ({**NET2, "network_peers": [{"network": "net1", "target_network": "net2"}]}, "10.10.1.3", True),
+    (NET2, "10.10.1.2", False),
+    (guarded_by("10.10.1.0/28"), "10.10.1.2", False),
+    (guarded_by("10.10.1.2", "drop"), "10.10.1.2", True),
+], ids=["forward", "backend", "DNS server", "gateway", "address set", "ACL of a peer", "unrelated ACL", "subnet", "blocked"])
+def test_a_new_nic_does_not_inherit_a_referenced_address(tasks, resources, expected, warns):
+    apply(tasks, **resources)
+    result = tasks.nic()
+    assert (result["ipv4_address"], "10.10.1.2" in str(result.get("warnings"))) == (expected, warns)
+
+
+def test_a_forward_reaches_only_the_nic_that_was_created_with_it(tasks):
+    assert "10.10.1.2" in apply(tasks, **FORWARD, network_nics=nics("web"), strict=True)["warnings"][0]
+    assert addresses(tasks) == {"web": "10.10.1.2"} and not apply(tasks, **FORWARD, network_nics=nics("web")).get("warnings")
+    replaced = apply(tasks, **FORWARD, network_nics=nics("web", state="absent") + nics("db"), return_previous=True)
+    assert addresses(tasks) == {"db": "10.10.1.3"} and any("web" in each and "10.10.1.100" in each for each in replaced["warnings"])
+    apply(tasks, **replaced["previous"])
+    assert addresses(tasks) == {"web": "10.10.1.2"}
+
+
+def test_an_exhausted_range_names_the_referenced_address(tasks):
+    tasks.network(ipv4_dhcp_ranges=["10.10.1.2-10.10.1.2"])
+    apply(tasks, **FORWARD)
+    with pytest.raises(InvalidInput, match=r"forward 10\.10\.1\.100"):
+        tasks.nic()
+    assert tasks.nic(ipv4_address="10.10.1.2")["changed"]
+
+
+@pytest.mark.parametrize(("has_addresses", "has_origin", "expected"), [(True, False, "10.10.1.9"), (False, True, "10.10.1.9"), (False, False, "10.10.1.2")])
+def test_rollback_of_a_static_address_with_the_data_of_each_release(tasks, tmp_path, has_addresses, has_origin, expected):
+    apply(tasks, network_nics=nics("c1"), nic_addresses={PORT: "10.10.1.9"})
+    file = Path(apply(tasks, network_nics=nics("c1", ipv4_address="10.10.1.9"), backup=True, backup_dir=str(tmp_path))["backup_file"])
+    if not has_addresses:
+        record = json.loads(file.read_text())
+        del record["document"]["nic_addresses"]
+        file.write_text(json.dumps(record))
+    if not has_origin:
+        tasks.write([op.mutate(PORTS, [], [["external_ids", "delete", "overlay_origin"]])])
+    result = apply(tasks, restore="last", backup_dir=str(tmp_path))
+    assert addresses(tasks) == {"c1": expected} and bool(result.get("warnings")) != has_addresses

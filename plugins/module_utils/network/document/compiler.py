@@ -30,10 +30,11 @@ from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
 from ..network.options import ISOLATED, PASSING, read_network
-from ..nic.allocate import allocate_nics, released_addresses
+from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
 from ..state.document import Document, Network, Observed
 from ..state.known import Known, Missing
 from ..state.looks import WHOLE, Entries, Looks
+from ..state.nic_addresses import is_dynamic
 from ..state.settings import Settings
 from .changes import entry_changes, way_back
 from .clashes import check_bases, check_leaving, check_names, look_at_names
@@ -243,7 +244,8 @@ class _Compiler:
         touched = self._touched(document, former)
         self._raise(touched)
         self._allocate(document, touched)
-        self.address_guards = allocate_nics(document, touched, self.readings, self.change.nic_addresses)
+        self.address_guards = allocate_nics(document, touched, self.readings, self._restored_addresses(document), former)
+        report_abandoned(document, (*touched, *self.removed))
         # The server has each of these names once.
         with self.looks.aside():
             look_at_names(touched, document, former)
@@ -255,6 +257,25 @@ class _Compiler:
             check_leaving(touched, self.removed, self.readings, document, former)
         self._raise(touched)
         return touched
+
+    def _restored_addresses(self, document: Document) -> dict[str, IpAddress | None]:
+        """Return the addresses that a rollback gives to NICs, by port name. None releases a static address.
+
+        Releases that stored no origins recorded no addresses. Later ones omitted only an address that was made static without changing.
+        """
+        restored: dict[str, IpAddress | None] = dict(self.change.nic_addresses)
+        for kind, identity in self.given if self.change.in_place else ():
+            before = document.former_nic(identity) if kind == "network_nics" and identity[0] in document.networks else None
+            nic = document.entries[kind][identity]
+            if before and 4 in before.fixed and nic.port not in restored and is_dynamic(nic, document.networks[nic.network].settings):
+                if stored_origin(self.homes[kind, identity]) == UNKNOWN_ORIGIN:
+                    restored[nic.port] = None
+                document.notices.append(
+                    f"The rollback data lacks the earlier automatic address of {_words((kind, identity))}, so the NIC "
+                    f"{'gets the lowest free address instead of' if nic.port in restored else 'keeps'} {before.fixed[4]}. "
+                    "To choose its address, set ipv4_address."
+                )
+        return restored
 
     def survey(self, chosen: Iterable[Address]) -> Compiled:
         document, former = self._document(self.readings), self._document(self.former)
@@ -380,7 +401,7 @@ class _Compiler:
                     if address in self.readings and address not in self.given and not self._is_ignored(address)}
         if not unlisted:
             return
-        self.orphans = classify(scope, unlisted, self.readings, self._document(self.readings))
+        self.orphans = classify(scope, unlisted, self.readings, self.given, self._document(self.readings))
         deleted = [orphan.address for orphan in self.orphans if orphan.status == DELETED]
         listed = sum(self._origin(address) == scope.origin for address in self.given)
         self.faults += limit_faults(scope, self.change.limits, deleted, list(origins.values()).count(scope.origin), listed)

@@ -14,7 +14,9 @@ from ...model.purge import PurgeLimits
 from ...model.rows import Guard
 from ..base.memory import Remembered
 from ..base.uses import Address
+from ..listener.kinds import LISTENERS
 from ..state.document import Document
+from ..state.nic_addressing import addressing
 from .kinds import KINDS
 from .users import needs
 
@@ -69,19 +71,32 @@ def origins_in_scope(scope: PruneScope, homes: Mapping[Address, list[Remembered]
             if rows[0].owner == scope.owner and (origin := stored_origin(rows)) in (scope.origin, UNKNOWN_ORIGIN)}
 
 
-def classify(scope: PruneScope, unlisted: Mapping[Address, str], resources: Collection[Address], document: Document) -> list[Orphan]:
+def classify(scope: PruneScope, unlisted: Mapping[Address, str], resources: Collection[Address], listed: Collection[Address],
+             document: Document) -> list[Orphan]:
     """Decide which C(unlisted) resources, given with their origins, are deleted. C(resources) are all that exist before pruning."""
     orphans = {address: _orphan(scope, address, origin, document) for address, origin in unlisted.items()}
     deleted = {address for address, orphan in orphans.items() if orphan.status == DELETED}
     kept = sorted(set(resources) - deleted)
     while kept and deleted:
         user = kept.pop()
-        for needed in deleted.intersection(needs(user, document, KINDS)):
+        # The task decides about the targets of the forwards and load balancers that it lists.
+        targets = _target_nics(user, listed, document) if user[0] in LISTENERS and user not in listed else []
+        for needed in deleted.intersection([*needs(user, document, KINDS), *targets]):
             if not any((kind, needed[1]) in resources for kind in KINDS[needed[0]].replaced_by):
                 orphans[needed] = replace(orphans[needed], status="in_use", used_by=_label(user))
                 deleted.remove(needed)
                 kept.append(needed)
     return [orphans[address] for address in sorted(orphans, key=lambda address: (list(KINDS).index(address[0]), address[1]))]
+
+
+def _target_nics(resource: Address, listed: Collection[Address], document: Document) -> list[Address]:
+    """Return the NICs to which a forward or load balancer sends traffic, except those that a C(listed) NIC replaces."""
+    listener = document.entries[resource[0]][resource[1]]
+    nics = document.nics_of(listener.network) if listener.network in document.networks else []
+    successors = [nic for nic in nics if (NICS, nic.identity) in listed]
+    addresses = set(listener.target_addresses).difference(*(nic.fixed.values() for nic in successors))
+    instances = listener.instances() - {nic.instance for nic in successors}
+    return [(NICS, nic.identity) for nic in nics if nic.instance in instances or addresses.intersection(addressing(nic, document).known)]
 
 
 def _orphan(scope: PruneScope, address: Address, origin: str, document: Document) -> Orphan:

@@ -37,6 +37,10 @@ class Forward(Listener):
     vips: tuple[Vip, ...] = ()
     targets: tuple[tuple[str, Address], ...] = ()
 
+    @property
+    def target_addresses(self) -> list[Address]:
+        return [address for _option, address in self.targets]
+
 
 def read_forward(reading: Reading, _things: dict | None = None) -> Forward:
     """The forward of an entry; what is wrong with it goes to the reading."""

@@ -16,6 +16,8 @@ from ..state.document import Document, Network
 COUNT = range(1, 2**31)
 # From this release on northd probes from an address that a router has.
 FROM_ROUTER = (25, 9, 90)
+# The first version of ovn-northd that monitors IPv6 backends, which became 23.03.
+IPV6_PROBES = (22, 12, 90)
 
 
 @dataclass(frozen=True)
@@ -53,6 +55,14 @@ def reserved_source(network: Network, version: int, document: Document) -> Addre
     """The same, where no host may have it."""
     source = probe_source(network, version, document)
     return None if source == network.settings.sides[version].router else source
+
+
+def require_probe_support(version: int, document: Document) -> None:
+    """Raise ValueError if ovn-northd ignores health checks of this IP version."""
+    release = _release(document.observed.northd)
+    if version == 6 and release and release < IPV6_PROBES:
+        raise ValueError(f"IPv6 health checks need OVN 23.03 or newer; ovn-northd {document.observed.northd.partition('-')[0]} ignores them, "
+                         "so a failed backend is not detected. Upgrade OVN, or set healthcheck: false.")
 
 
 def _from_router(network: Network, document: Document) -> bool:

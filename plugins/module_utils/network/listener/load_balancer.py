@@ -21,7 +21,7 @@ from ..state.nic_addressing import addressing
 from .addresses import listen_address, read_addresses
 from .check import check_listener, check_targets
 from .forward import listener_absent, listener_scopes, refuse_twice
-from .health import Probe, probe_source, read_probe
+from .health import Probe, probe_source, read_probe, require_probe_support
 from .peers import peer_switch_rows
 from .rows import marks, memory, responder, route_rows
 from .vips import Balancers, Vip, written
@@ -85,6 +85,10 @@ class LoadBalancer(Listener):
     def follows_nics(self) -> bool:
         """Whether its rows change when a NIC of the network comes, goes or gets another address."""
         return self.is_probed or bool(self.pools)
+
+    @property
+    def target_addresses(self) -> list[Address]:
+        return [backend.address for backend in self.backends]
 
     def instances(self) -> set[str]:
         return {member.instance for pool in self.pools for member in pool.members}
@@ -188,6 +192,8 @@ def check_load_balancer(balancer: LoadBalancer, document: Document, reading: Rea
         return
     check_targets(balancer, [(each.where, each.address) for each in balancer.backends], network, reading)
     _check_instances(balancer, document, reading)
+    if balancer.is_probed:
+        reading.warn_unless("healthcheck" if balancer.probe else "pools", require_probe_support, balancer.address.version, document)
     if balancer.is_probed and probe_source(network, balancer.address.version, document) is None:
         subnet = network.settings.sides[balancer.address.version].subnet
         reading.fault("healthcheck", f"{subnet} has no free source address for health checks. Use a larger subnet, or disable healthcheck.")

@@ -18,16 +18,18 @@ from ..state.nic_addresses import is_assignable, is_dynamic
 from ..state.nic_addressing import addressing, former_addressing
 from ..state.settings import Settings
 from ..state.switch_port import SwitchPort
+from .references import Reference, all_references, service_references
 
 # A resource's type and identity.
 Resource = tuple[str, tuple]
 
 
 def allocate_nics(document: Document, touched: Iterable[Resource], readings: Mapping[Resource, Reading],
-                  preferred: Mapping[str, Address]) -> list[Guard]:
+                  preferred: Mapping[str, Address | None], former: Document | None = None) -> list[Guard]:
     """Store new addresses for the NICs among C(touched) in C(document.allocated), and return the transaction's preconditions.
 
-    C(preferred) maps port names to the addresses that a rollback restores. An exhausted range is recorded as an error in C(readings).
+    C(preferred) maps port names to the addresses that a rollback restores; None releases the current one. C(former) is the stored
+    configuration. An exhausted range is recorded as an error in C(readings).
     """
     by_network: dict[str, list[Nic]] = {}
     for kind, identity in touched:
@@ -40,8 +42,10 @@ def allocate_nics(document: Document, touched: Iterable[Resource], readings: Map
         pending = [nic for nic in dynamic if nic.port in preferred or not _keeps_address(nic, document)]
         if pending:
             rewritten = {nic.port for nic in nics}
-            _allocate(pending, settings, _used_addresses(settings, pending, rewritten, document), preferred, document)
-            _report_exhaustion([nic for nic in pending if document.allocated[nic.port] is None], settings, readings, document)
+            used = _used_addresses(settings, pending, rewritten, document)
+            _reuse(pending, settings, used, preferred, document)
+            withheld = _allocate([nic for nic in pending if nic.port not in document.allocated], settings, used, document, former)
+            _report_exhaustion([nic for nic in pending if document.allocated[nic.port] is None], settings, readings, document, withheld)
             guards += _preconditions(settings, document)
         else:
             # ovn-northd must not reassign an address between reading it and making it permanent.
@@ -50,15 +54,38 @@ def allocate_nics(document: Document, touched: Iterable[Resource], readings: Map
 
 
 def released_addresses(document: Document, changed: Iterable[Resource]) -> dict[str, str]:
-    """Return the allocated IPv4 addresses that the NICs among C(changed) lose, by port name."""
+    """Return the allocated IPv4 addresses that the NICs among C(changed) lose or make static, by port name."""
     released = {}
     for kind, identity in changed:
         former = document.former_nic(identity) if kind == KIND else None
         if former and (address := _former_allocation(former, document)):
             nic = document.entries[KIND].get(identity)
-            if nic is None or address not in addressing(nic, document).known:
+            if nic is None or 4 in nic.fixed or address not in addressing(nic, document).known:
                 released[former.port] = str(address)
     return released
+
+
+def report_abandoned(document: Document, changed: Iterable[Resource]) -> None:
+    """Warn about addresses that the NICs among C(changed) lose while the network still sends traffic to them."""
+    lost: dict[str, dict[Address, Nic]] = {}
+    for kind, identity in changed:
+        former = document.former_nic(identity) if kind == KIND and identity[0] in document.networks else None
+        if former and (before := former_addressing(former, document)):
+            nic = document.entries[KIND].get(identity)
+            kept = addressing(nic, document).known if nic else []
+            for address in (each for each in before.known if each not in kept):
+                lost.setdefault(former.network, {})[address] = former
+    for network, holders in lost.items():
+        references = [each for each in dict.fromkeys(service_references(network, document)) if each.address in holders]
+        held = {address for nic in document.nics_of(network) for address in addressing(nic, document).known} if references else set()
+        document.notices += [
+            f"{_label(holders[each.address])} no longer has the address {each.address}, which is still used by {each.user}. "
+            "Update that resource, or give the address to another NIC." for each in references if each.address not in held
+        ]
+
+
+def _label(nic: Nic) -> str:
+    return f"NIC {nic.instance} {nic.device} of network {nic.network}"
 
 
 def check_kept(settings: Settings, document: Document, reading: Reading) -> None:
@@ -114,17 +141,43 @@ def _used_addresses(settings: Settings, pending: list[Nic], rewritten: set[str],
     }
 
 
-def _allocate(nics: list[Nic], settings: Settings, used: set[Address], preferred: Mapping[str, Address], document: Document) -> None:
-    """Give each NIC its preferred address, else its current one, else the lowest free one, else None."""
-    current = {nic.port: document.observed.ipv4_address((document.former_nic(nic.identity) or nic).port) for nic in nics}
+def _reuse(nics: list[Nic], settings: Settings, used: set[Address], preferred: Mapping[str, Address | None], document: Document) -> None:
+    """Give each NIC its preferred address, else its current one, if that is available. Add these addresses to C(used)."""
+    current = {nic.port: document.observed.ipv4_address((document.former_nic(nic.identity) or nic).port)
+               for nic in nics if nic.port not in preferred or preferred[nic.port]}
     for candidates in (preferred, current):
         for nic in nics:
             address = candidates.get(nic.port)
             if address and nic.port not in document.allocated and address not in used and is_assignable(address, settings):
                 document.allocated[nic.port] = address
                 used.add(address)
+
+
+def _allocate(nics: list[Nic], settings: Settings, used: set[Address], document: Document, former: Document | None) -> str:
+    """Give each NIC the lowest free address, else None. Return a description of the free addresses that were skipped.
+
+    An address that a stored resource refers to belongs to some other host. A reference that this task adds may be meant for a new NIC.
+    """
+    if not nics:
+        return ""
+    references = list(all_references(settings.name, document))
+    stored = {each.address for each in all_references(settings.name, former) if each.grants} if former and references else set()
+    withheld = {each.address: each for each in references if each.grants and each.address in stored}
+    users = {each.address: each.user for each in references}
     free = _free_addresses(settings, used)
-    document.allocated.update({nic.port: next(free, None) for nic in nics if nic.port not in document.allocated})
+    skipped: list[Reference] = []
+    for nic in nics:
+        while (address := next(free, None)) and address in withheld:
+            skipped.append(withheld[address])
+        document.allocated[nic.port] = address
+        if address and address in users:
+            document.notices.append(f"{_label(nic)} gets the automatic address {address}, which is used by {users[address]}. "
+                                    "Set ipv4_address on the intended NIC, because automatic addresses depend on the order of creation.")
+    description = first_few(f"{each.address} ({each.user})" for each in skipped)
+    if skipped:
+        document.notices.append(f"New NICs of network {settings.name} do not get these addresses, because other resources refer to them: "
+                                f"{description}. If a NIC should have one of them, set its ipv4_address.")
+    return description
 
 
 def _free_addresses(settings: Settings, used: set[Address]) -> Iterator[Address]:
@@ -143,7 +196,7 @@ def _preconditions(settings: Settings, document: Document) -> list[Guard]:
     return [switch.unchanged(), *(port.unchanged() for port in _ports(settings, document) if not port.is_managed)] if switch else []
 
 
-def _report_exhaustion(nics: list[Nic], settings: Settings, readings: Mapping[Resource, Reading], document: Document) -> None:
+def _report_exhaustion(nics: list[Nic], settings: Settings, readings: Mapping[Resource, Reading], document: Document, withheld: str) -> None:
     """Record one error for all NICs that got no address, except unlisted ones that an earlier release already left without one."""
     listed = [reading for nic in nics if not (reading := readings[KIND, nic.identity]).is_remembered]
     if not listed and not any((before := former_addressing(nic, document)) and before.addresses is not None for nic in nics):
@@ -153,4 +206,5 @@ def _report_exhaustion(nics: list[Nic], settings: Settings, readings: Mapping[Re
     reading.fault("ipv4_dhcp_ranges" if side.ranges and not listed else "ipv4_address", (
         f"no free IPv4 address is left in {', '.join(map(str, side.ranges)) or side.subnet} of network {settings.name} "
         f"for {len(nics)} NIC(s): {names}. Extend the network's subnet or ipv4_dhcp_ranges, or delete unused NICs or ports."
+        + (f" Other resources refer to these addresses, so a NIC gets them only through ipv4_address: {withheld}." if withheld else "")
     ))

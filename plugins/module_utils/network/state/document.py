@@ -163,6 +163,8 @@ class Document:
     outdated_acls: frozenset[str] = frozenset()
     # The IPv4 addresses that this task allocates, by port name; None if the range is exhausted (nic/allocate.py).
     allocated: dict[str, IpAddress | None] = field(default_factory=dict)
+    # Warnings about the effects of valid input. The option strict does not turn them into errors.
+    notices: list[str] = field(default_factory=list)
 
     def __post_init__(self) -> None:
         self._users: dict[str, dict[Address, list[tuple]]] = {}

@@ -46,6 +46,15 @@ class Listener:
         return False
 
     @property
+    def target_addresses(self) -> list[Address]:
+        """Return the targets that are given by address."""
+        return []
+
+    def instances(self) -> set[str]:
+        """Return the targets that are given by instance name."""
+        return set()
+
+    @property
     def is_probed(self) -> bool:
         """Whether those behind it are asked if they are well."""
         return False

@@ -59,7 +59,7 @@ def _doubts(last: Compiled) -> list[str]:
     document = last.document
     networks = sorted(identity for kind, identity in last.given if kind == "networks")
     gateways = (kept(document.networks[name], document.former_network((name,)), document.observed.evacuated) for name, in networks)
-    return [*map(damage, document.observed.unread), *chain.from_iterable(gateways)]
+    return [*map(damage, document.observed.unread), *chain.from_iterable(gateways), *document.notices]
 
 
 def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: bool) -> tuple[dict, Compiled]:
