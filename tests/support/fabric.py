@@ -18,6 +18,9 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack
 from itertools import count
 from pathlib import Path
+from uuid import uuid4
+
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from .chassis import Controller, Vswitchd
 from .frames import Segment, parse
@@ -93,9 +96,10 @@ class DummyChassis:
         self.vsctl("init", *(f"wait-until Interface {name} external_ids:ovn-installed=true" for name in interfaces))
 
     def transmitted(self) -> Iterator[tuple[str, Segment]]:
-        """Yield the interface and the segment of each TCP packet that was delivered since the last call."""
+        """Yield the interface and the segment of each test packet that was delivered since the last call."""
         for name, offset in self._offsets.items():
-            data = (self.folder / f"{name}.pcap").read_bytes()
+            capture = self.folder / f"{name}.pcap"
+            data = capture.read_bytes() if capture.stat().st_size > offset else b""
             while offset + PCAP_RECORD <= len(data) and (end := offset + PCAP_RECORD + struct.unpack_from("I", data, offset + 8)[0]) <= len(data):
                 if segment := parse(data[offset + PCAP_RECORD:end]):
                     yield name, segment
@@ -109,6 +113,7 @@ class Fabric:
         self.northbound = northbound
         northd = Northd(northbound, folder, root)
         stack.callback(northd.stop)
+        self.southbound = northd.southbound
         one, two = (DummyChassis(number, folder, root, northd.southbound, stack, f"{stream}:{folder}/wire")
                     for number, stream in enumerate(("pstream=punix", "stream=unix")))
         self._cabling = (one, two), (two, one)
@@ -132,8 +137,18 @@ class Fabric:
             chassis.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
             chassis.appctl("revalidator/purge")
 
+    def learn(self, neighbors: Iterable[tuple[dict, str]]) -> None:
+        """Replace the routers' neighbor caches with these NICs and addresses, because no instance answers ARP or ND. Call it before attach()."""
+        wait_for_chassis(self.northbound)
+        with self.southbound.session() as session:
+            datapaths = {row["logical_port"]: row["datapath"] for row in session.read([op.select("Port_Binding", [], ["logical_port", "datapath"])])[0]}
+            rows = [{"logical_port": f"overlay-{nic['network']}-lr-lrp-int", "ip": address, "mac": nic["hwaddr"], "timestamp": int(time.time() * 1000)}
+                    for nic, address in neighbors]
+            session.commit([op.delete("MAC_Binding", []),
+                            *(op.insert("MAC_Binding", str(uuid4()), {**row, "datapath": ["uuid", datapaths[row["logical_port"]]]}) for row in rows)])
+
     def connect(self, interface: str, syn: Segment) -> int:
-        """Send a SYN with an unused source port and sequence number, and return the number that identifies the connection."""
+        """Send a request with an unused source port and sequence number, and return the number that identifies the connection."""
         number = next(self._numbers)
         self.send(interface, syn._replace(source_port=number, sequence=number))
         return number
