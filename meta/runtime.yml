@@ -113,6 +113,7 @@ action_groups:
     - ovs_patch
     - ovs_port
     - ovs_ssl
+    - tunnel_info
     - uplink
 plugin_routing:
   # Northbound tasks run in the controller's process where they can: plugins/action/northbound.py

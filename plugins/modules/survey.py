@@ -43,11 +43,12 @@ options:
           - V(port) checks that the address C(host) accepts TCP connections on C(port).
           - V(managed_bridges) checks that managed bridges conflict neither with each other nor with the host's interfaces and routes.
             Each item of the argument C(uplinks) has the options of M(overlay.ovn.uplink).
+          - V(ufw) warns if ufw blocks ports. The argument C(ports) maps each source address to a list of ports such as V(6081/udp).
           - You can also use the name of a module in this collection. The check then runs that module in check mode.
         type: str
         required: true
         choices: [packages, services, file, port, pki_info, pki_certificate, cluster_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
-                  ovs_patch, ovs_manager, uplink, nics, managed_bridges]
+                  ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw]
       args:
         description:
           - The arguments of the check, such as the package names for a V(packages) check. If O(checks[].type) is a module name, pass the

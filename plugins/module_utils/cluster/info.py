@@ -16,7 +16,7 @@ from pathlib import Path
 
 from ..errors import Refused
 from ..finding import UNKNOWN, Finding
-from ..firewalld import firewalld_warnings
+from ..firewall.firewalld import firewalld_warnings
 from ..model.marks import OWNER_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError

@@ -30,19 +30,24 @@ def read_tunnels(database: Database, settle_seconds: float) -> list[Tunnel]:
         time.sleep(0.5)
 
 
-def _tunnels(database: Database) -> list[Tunnel]:
+def tunnel_interfaces(database: Database) -> list[tuple[str, dict[str, Any]]]:
+    """Return the remote chassis and the Interface row of each tunnel of ovn-controller."""
     ports, *by_type = database.read([
         op.select("Port", [], ["name", "external_ids"]),
-        *(op.select("Interface", [["type", "==", kind]], ["name", "type", "options", "error", "bfd", "bfd_status"]) for kind in OVERHEAD),
+        *(op.select("Interface", [["type", "==", kind]], ["name", "type", "ofport", "options", "error", "bfd", "bfd_status"]) for kind in OVERHEAD),
     ])
     peers = {port["name"]: port["external_ids"].get("ovn-chassis-id", "").rpartition("@")[0] for port in ports}
+    return [(peers[row["name"]], row) for rows in by_type for row in sorted(rows, key=lambda row: row["name"])
+            if peers.get(row["name"]) and row["options"].get("remote_ip", "flow") != "flow"]
+
+
+def _tunnels(database: Database) -> list[Tunnel]:
     return [{
-        "chassis": peers[row["name"]], "type": row["type"], "error": row["error"],
+        "chassis": chassis, "type": row["type"], "error": row["error"],
         **({"ipsec": True} if "remote_name" in row["options"] else {}),
         "local_ip": row["options"].get("local_ip", ""), "remote_ip": row["options"]["remote_ip"],
         "bfd": row["bfd_status"].get("state", "down") if row["bfd"].get("enable") == "true" else None,
-    } for rows in by_type for row in sorted(rows, key=lambda row: row["name"])
-        if peers.get(row["name"]) and row["options"].get("remote_ip", "flow") != "flow"]
+    } for chassis, row in tunnel_interfaces(database)]
 
 
 def probe_paths(tunnels: list[Tunnel], mtus: Collection[int]) -> list[dict[str, Any]]:

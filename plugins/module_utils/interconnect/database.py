@@ -26,7 +26,7 @@ from ..cluster.places import IC_CLUSTER_PORTS, IC_DATABASES, IC_PORTS, Places, p
 from ..cluster.schema import installed_version, served_version, version_findings
 from ..cluster.status import ask_status
 from ..errors import REST, Fault, InvalidInput, NotReached, Refused, Unreachable
-from ..firewalld import firewalld_warnings
+from ..firewall.firewalld import firewalld_warnings
 from ..ovsdb.endpoint import Endpoint
 from ..ovsdb.session import Session
 from ..pki import authority, identity

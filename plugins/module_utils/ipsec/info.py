@@ -14,7 +14,9 @@ from typing import Any
 from ..arguments import OPEN_VSWITCH_CONNECTION
 from ..connect import Connection
 from ..errors import Fault, InvalidInput, NotReached, first_few
-from ..firewalld import firewalld_warnings
+from ..firewall.firewalld import firewalld_warnings
+from ..firewall.ports import IKE_PORTS, source_address
+from ..firewall.ufw import ufw_warnings
 from ..host_changes import read
 from ..ovsdb import operations as op
 from ..pki.info import FINDING, WARNING
@@ -83,7 +85,7 @@ def run_ipsec_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     address = spelt(params["address"] or "")
     if faults := [*switch_faults(switch), *_host_faults(address, peers)]:
         raise InvalidInput(faults)
-    return {"changed": False, "warnings": firewalld_warnings([address], ["500/udp", "4500/udp"])}
+    return {"changed": False, "warnings": firewalld_warnings([address], [*IKE_PORTS]) + ufw_warnings(dict.fromkeys(peers, [*IKE_PORTS, "esp"]))}
 
 
 def _silent_peers(peers: list[str], receiving: bool, timeout: float) -> list[str]:
@@ -119,7 +121,7 @@ def _host_faults(address: str, peers: list[str]) -> Iterator[Fault]:
         if Path(program).exists():
             yield Fault("", f"The package {package} is installed, and a host can run only one IKE daemon. Remove the package first.")
     for peer in peers if address else ():
-        if (source := xfrm.source_address(peer)) not in (address, None):
+        if (source := source_address(peer)) not in (address, None):
             yield Fault(f"route to {peer}", (
                 f"strongSwan would use the route's source address {source}, but the tunnel address is {address}. "
                 f"Add 'src {address}' to the route, or change ovn_encap_ip."

@@ -47,14 +47,6 @@ def probe(peer: str) -> None:
         sender.sendto(b"", socket.MSG_DONTWAIT, (peer, GENEVE))
 
 
-def source_address(peer: str) -> str | None:
-    """Return the source address of the route to a peer, or None without a route. No packet is sent."""
-    with suppress(OSError), _udp_socket(peer) as sender:
-        sender.connect((peer, 500))
-        return str(sender.getsockname()[0])
-    return None
-
-
 def supports_esp(ipv6: bool) -> bool:
     """Return whether the kernel accepts an ESP security association with AES-GCM in a temporary network namespace."""
     addresses = "src fd42::1 dst fd42::2" if ipv6 else "src 10.0.0.1 dst 10.0.0.2"

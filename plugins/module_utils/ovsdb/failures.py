@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+import errno
 import ssl
 from dataclasses import dataclass
 
+from ..firewall.ports import opening_commands, source_address
 from .endpoint import Endpoint, Tls
 from .server_state import NotLeader, NotReady, RelayDisconnected
 from .transport import TIMEOUTS, NotSent, TlsFileError, TlsRecord
@@ -23,6 +25,7 @@ class Failure:
     endpoint: Endpoint | None
     error: Exception
     remedy: str = ""
+    connected: bool = True
 
     def __str__(self) -> str:
         return f"{self.endpoint}: {reason(self.error)}{self.remedy and f' ({self.remedy})'}"
@@ -52,6 +55,18 @@ def remedy(endpoint: Endpoint, tls: Tls, exc: Exception, *, connected: bool) -> 
                 "or set ovn_tls: true for the roles")
     if endpoint.scheme == "ssl" and isinstance(exc, (ssl.SSLError, ConnectionResetError, BrokenPipeError, NotSent)):
         return _tls_remedy(endpoint, tls, exc, connected)
+    return ""
+
+
+def firewall_advice(failures: list[Failure]) -> str:
+    """Return how to open the port if a connection attempt was dropped, as ufw does, or prohibited, as firewalld does."""
+    for each in failures:
+        filtered = isinstance(each.error, TIMEOUTS) or getattr(each.error, "errno", None) == errno.EHOSTUNREACH
+        if filtered and not each.connected and each.endpoint and each.endpoint.scheme != "unix":
+            port, source = f"{each.endpoint.port}/tcp", source_address(each.endpoint.host) or "CLIENT_ADDRESS"
+            if source != each.endpoint.host:
+                return (f" If the address is correct and the server is running, a firewall probably blocks {port}. "
+                        f"Open the port on each database host, with {opening_commands(source, [port])}.")
     return ""
 
 

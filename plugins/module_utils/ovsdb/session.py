@@ -18,7 +18,7 @@ from itertools import chain, islice, tee
 from ..errors import BrokenRule, Conflict, OutcomeUnknown, Refused, Unreachable, sure
 from .answers import MALFORMED, results_of, rows_of
 from .endpoint import Endpoint, Tls
-from .failures import Failure, reason, remedy
+from .failures import Failure, firewall_advice, reason, remedy
 from .schema import Schema
 from .server_state import NotLeader, NotServed, Role, server_role
 from .transport import TIMEOUTS, Garbled, NotSent, RpcError, Transport
@@ -310,7 +310,7 @@ class Session:
         except (OSError, RpcError) as exc:
             if transport:
                 transport.close()
-            return Failure(endpoint, exc, remedy(endpoint, self.tls, exc, connected=transport is not None))
+            return Failure(endpoint, exc, remedy(endpoint, self.tls, exc, connected=transport is not None), connected=transport is not None)
         if role is Role.LEADER:
             self._use(role, transport, endpoint)
             return None
@@ -323,6 +323,7 @@ class Session:
 
     def _unreachable(self, failures: list[Failure]) -> Unreachable:
         advice = "" if all(each.remedy for each in failures) else f" Check that the server is running, or correct {self._option}."
+        advice = firewall_advice(failures) or advice
         # Open vSwitch's database is that of the task's own host.
         if self.database != "Open_vSwitch" and failures and all(isinstance(each.error, FileNotFoundError) for each in failures):
             advice += (f" This task runs on {os.uname().nodename}. If the database is elsewhere, delegate the task to that host, or run it with "

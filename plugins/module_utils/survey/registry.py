@@ -31,6 +31,12 @@ def _cluster() -> dict[str, Task]:
     return {"cluster_info": Task(info.ARGUMENTS, info.run_cluster_info)}
 
 
+def _firewall() -> dict[str, Task]:
+    from ..firewall import ufw
+
+    return {"ufw": Task(ufw.CHECK_ARGUMENTS, ufw.run_check)}
+
+
 def _chassis() -> dict[str, Task]:
     from ..tasks.host import bonds, bridges, chassis, managed_bridge, managers, nics, patches, uplink
 
@@ -53,4 +59,5 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     "cluster_info": _cluster,
     **dict.fromkeys(("ovs_ssl", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"), _chassis),
     "managed_bridges": _chassis,
+    "ufw": _firewall,
 }

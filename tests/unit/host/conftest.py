@@ -16,8 +16,7 @@ from pathlib import Path
 import pytest
 from pyroute2 import netns
 
-from ansible_collections.overlay.ovn.plugins.module_utils import firewalld
-from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge import systemd
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall import firewalld
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links import boot, config_files
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink import network_managers
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
@@ -170,7 +169,7 @@ def host(tmp_path, schema_root, namespaces, monkeypatch):
     units.mkdir()
     monkeypatch.setattr(boot, "UNITS", str(units))
     monkeypatch.setattr(config_files, "ETC", tmp_path / "etc")
-    monkeypatch.setattr(systemd, "SYSTEMCTL", "true")
+    monkeypatch.setattr("ansible_collections.overlay.ovn.plugins.module_utils.system.units.SYSTEMCTL", "true")
     monkeypatch.setattr(network_managers, "RUN", tmp_path / "run")
     monkeypatch.setattr(firewalld, "RUN_DIRECTORY", tmp_path / "run" / "firewalld")
     with ExitStack() as stack:

@@ -10,7 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils import firewalld
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall import firewalld
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink import network_managers
 
 pytestmark = pytest.mark.once

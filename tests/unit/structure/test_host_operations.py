@@ -12,7 +12,7 @@ import pytest
 
 pytestmark = pytest.mark.once
 UTILS = Path(__file__).parents[3] / "plugins" / "module_utils"
-PENDING = ("host/bridge/", "lxd/")
+PENDING = ("lxd/",)
 
 
 @pytest.mark.parametrize(("pattern", "allowed"), [

@@ -29,10 +29,8 @@ ALLOWED = {
     "slotted": "",
     # Progress messages of long tasks
     "progress": "",
-    # Read-only commands that inspect a host in order to warn about problems
-    "probe": "",
-    # Warnings about OVN ports that firewalld blocks
-    "firewalld": "probe",
+    # Detection of blocked ports, and the commands that open them
+    "firewall": "errors",
     # Detection of strings that OVSDB cannot store
     "sendable": "errors",
     # Equivalent spellings of MAC addresses, choices and option names
@@ -42,7 +40,7 @@ ALLOWED = {
     # Size limits of module results
     "report": "errors",
     # The OVSDB client
-    "ovsdb": "errors progress",
+    "ovsdb": "errors firewall/ports progress",
     # Table declarations and value validation
     "model": "spelling errors slotted ovsdb",
     # Data types for current rows, planned changes and row ownership, and the row counts above which reads are done in bulk
@@ -76,7 +74,7 @@ ALLOWED = {
     # The common module entry point and error handling
     "run": "normalize errors sendable report zipped",
     # Execution of many read-only host checks in one module run
-    "survey": "errors normalize run cluster pki tasks tasks/host",
+    "survey": "errors firewall normalize run cluster pki tasks tasks/host",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
     # Code that writes the desired rows to the northbound database
@@ -102,9 +100,9 @@ ALLOWED = {
     # The Open vSwitch database of a host
     "host/ovs": "errors ovsdb model reconcile connect host/links",
     # Uplinks on a host
-    "host/uplink": "errors probe ovsdb model host/links host/ovs",
+    "host/uplink": "errors ovsdb model host/links host/ovs",
     # Managed uplink bridges with their forwarding settings, nftables rules and dnsmasq service
-    "host/bridge": "errors probe firewalld model network/base network/state host/links",
+    "host/bridge": "errors firewall model network/base network/state host/links",
     # NICs on a host
     "host/nic": "errors ovsdb model host/links host/ovs",
     # External interfaces and tunnels on a host
@@ -112,22 +110,24 @@ ALLOWED = {
     # Chassis configuration
     "host/chassis": "errors ovsdb model reconcile connect host/links host/ovs host/nic",
     # RAFT membership, database files and backups
-    "cluster": "errors finding firewalld ovsdb model/marks",
+    "cluster": "errors finding firewall ovsdb model/marks",
     # Package installation, daemon restarts and schema conversion on a host. plugins/plugin_utils/upgrade.py plans their order.
     "upgrade": "errors ovsdb cluster pki health",
     # Keys, certificates and CAs
     "pki": "errors ovsdb",
     # The interconnection databases, ovn-ic, and peerings between sites
-    "interconnect": "errors firewalld ovsdb model reconcile arguments table_arguments connect cluster pki network/base "
+    "interconnect": "errors firewall ovsdb model reconcile arguments table_arguments connect cluster pki network/base "
         "network/state network/gateway host_changes",
     # The client for the API of LXD and Incus, and the modules that use it
     "lxd": "errors ovsdb arguments connect host/ovs",
     # The BGP daemon of a gateway host
     "bgp": "errors reconcile host/links",
     # Tunnel encryption on a chassis
-    "ipsec": "errors probe firewalld ovsdb model arguments connect pki host/ovs host_changes",
+    "ipsec": "errors firewall ovsdb model arguments connect pki host/ovs host_changes",
     # Measurements for the health checks, which plugins/plugin_utils/health evaluates
     "health": "errors ovsdb arguments connect cluster",
+    # Test packets through the tunnels of a chassis
+    "tunnel_probe": "errors firewall ovsdb arguments connect health ipsec/xfrm",
     # The collector of Prometheus metrics, which runs on hosts without Ansible
     "metrics": "errors ovsdb cluster pki health",
     # File changes and commands on a host, with check mode and diff
@@ -147,7 +147,7 @@ ALLOWED = {
     # Modules that manage which chassis act as gateways for each network
     "tasks/gateway": "errors ovsdb model reconcile arguments connect progress apply network tasks/options",
     # Modules that configure a host
-    "tasks/host": "firewalld normalize errors ovsdb model reconcile arguments connect run host network/base network/state "
+    "tasks/host": "firewall normalize errors ovsdb model reconcile arguments connect run host network/base network/state "
         "tasks/options",
     # The remaining modules that manage more than one table
     "tasks": "normalize errors ovsdb model reconcile arguments table_arguments connect run progress report apply drift "

@@ -16,11 +16,10 @@ from typing import Any
 
 from ...errors import Fault
 from ...network.base.addresses import Prefix
-from ...probe import command_output
+from ...system.commands import command_output
 from ..links.config_files import read_record
 from ..links.ip_config import IpConfig
 from ..links.links import read_sysctl
-from ..links.programs import find_program
 from .dnsmasq import syntax_errors
 from .spec import Bridge
 
@@ -90,7 +89,7 @@ def _prefixes(bridge: Bridge) -> Iterator[tuple[str, Prefix]]:
 def _overlapping_routes(prefix: Prefix, own_device: str | None) -> Iterator[str]:
     """Yield the routes in any table that contain the prefix or lie in it."""
     for selector in ("match", "root"):
-        output = command_output(find_program("ip") or "ip", "-json", f"-{prefix.version}", "route", "show", "table", "all", selector, str(prefix))
+        output = command_output("ip", "-json", f"-{prefix.version}", "route", "show", "table", "all", selector, str(prefix))
         for route in json.loads(output or "[]"):
             if route["dst"] == "default" or route.get("type", "unicast") not in ROUTE_TYPES or route.get("dev", "") == own_device:
                 continue

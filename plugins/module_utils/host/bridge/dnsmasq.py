@@ -5,17 +5,18 @@
 
 from __future__ import annotations
 
-import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
 from ...errors import Fault
+from ...system.commands import CommandError, find_program, run
+from ...system.units import unit_state
 from ..links import boot
 from ..links.actions import AddSymlink, DeleteFile, Step
-from ..links.config_files import HEADER, file_steps
-from ..links.programs import TIMEOUT, find_program
+from ..links.config_files import HEADER, etc, file_steps
+from ..links.programs import TIMEOUT
 from .spec import Bridge, Names
-from .systemd import active_state, stop, systemctl
+from .systemd import stop, systemctl
 
 
 def configuration(bridge: Bridge) -> str:
@@ -27,6 +28,11 @@ def configuration(bridge: Bridge) -> str:
     if dhcp := [*_dhcp4(bridge), *_dhcp6(bridge)]:
         lines += ["dhcp-authoritative", "quiet-ra", f"dhcp-leasefile={_lease_file(bridge.names)}", *dhcp]
     return "\n".join([*lines, bridge.settings.raw_dnsmasq])
+
+
+def _configuration_file(names: Names) -> Path:
+    """Return a path that AppArmor's dnsmasq profile allows, and that the host's own dnsmasq does not load."""
+    return etc("dnsmasq.d-available", f"{names.boot_unit}.conf")
 
 
 def _lease_file(names: Names) -> str:
@@ -76,9 +82,11 @@ def syntax_errors(bridge: Bridge) -> list[Fault]:
     program = find_program("dnsmasq")
     if not program or not bridge.settings.raw_dnsmasq:
         return []
-    done = subprocess.run([program, "--test", "--conf-file=-"], input=bridge.settings.raw_dnsmasq + "\n",
-                          capture_output=True, text=True, errors="replace", check=False, timeout=TIMEOUT)
-    return [Fault("raw_dnsmasq", f"{done.stderr.strip()}. Correct that line, see dnsmasq(8).")] if done.returncode else []
+    try:
+        run(program, "--test", "--conf-file=-", stdin=bridge.settings.raw_dnsmasq + "\n", timeout=TIMEOUT)
+    except CommandError as exc:
+        return [Fault("raw_dnsmasq", f"{exc.output or exc.reason}. Correct that line, see dnsmasq(8).")]
+    return []
 
 
 def _unit(names: Names) -> str:
@@ -93,7 +101,7 @@ def _unit(names: Names) -> str:
         "[Service]",
         "Type=forking",
         f"PIDFile={pid_file}",
-        f"ExecStart=dnsmasq --conf-file={names.file('conf')} --pid-file={pid_file}",
+        f"ExecStart=dnsmasq --conf-file={_configuration_file(names)} --pid-file={pid_file}",
         "Restart=on-failure",
         "RestartSec=5",
         "ProtectSystem=full",
@@ -108,14 +116,15 @@ def dnsmasq_steps(names: Names, text: str, restart: bool = False) -> list[Step]:
     """Return the steps that run dnsmasq with the configuration `text`, or that remove the service if `text` is empty."""
     unit = f"{names.dnsmasq_unit}.service"
     path, link = Path(boot.UNITS, unit), Path(boot.UNITS, f"{boot.WANTED_BY}.wants", unit)
-    steps = file_steps(names.file("conf"), text) + file_steps(path, text and _unit(names), own_directory=False)
+    steps = file_steps(_configuration_file(names), text) + file_steps(path, text and _unit(names), own_directory=False)
+    steps += file_steps(names.file("conf"), "")  # the path of earlier releases
     if link.is_symlink() != bool(text):
         enable, disable = (AddSymlink(str(link), str(path)),), (DeleteFile(str(link)),)
         steps.append(Step(f"unit {unit}", {"enabled": not text}, {"enabled": bool(text)}, *((enable, disable) if text else (disable, enable))))
-    if not steps and (not text or not restart and active_state(unit) == "active"):
+    if not steps and (not text or not restart and unit_state(unit).active):
         return []
     label, reload = f"service {unit}", systemctl("daemon-reload")
-    start = systemctl("start", unit, remedy="Check whether another DNS or DHCP server on the host listens on all interfaces.")
+    start = systemctl("start", unit, remedy=f"Read journalctl -u {unit}. Another DNS or DHCP server may be using the port.")
     # Stopping first ensures that an interrupted task never leaves dnsmasq running with an outdated configuration.
     if stopping := stop(unit):
         steps.insert(0, Step(label, {"running": True}, {"running": False}, stopping, (reload, start)))

@@ -9,73 +9,26 @@ looks for chains that drop by default, and for rules that accept the bridge's in
 
 from __future__ import annotations
 
-import ipaddress
 import json
-import re
 import socket
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
-from dataclasses import dataclass, field
-from fnmatch import fnmatchcase
 from typing import Any
 
-from ... import firewalld
-from ...probe import command_output
-from ..links.programs import find_program
+from ...firewall import firewalld
+from ...firewall.rules import IPTABLES, Packet, Rule, Table, read_iptables
+from ...system.commands import command_output
 from .spec import Bridge
 
-IPTABLES = {4: "iptables", 6: "ip6tables"}
 NFT_FAMILIES = {4: "ip", 6: "ip6"}
-# The nftables names of iptables options. Options without a name do not restrict a rule.
-IPTABLES_KEYS = {"-i": "iifname", "-o": "oifname", "-s": "saddr", "-d": "daddr", "-p": "l4proto", "--dport": "dport", "--dports": "dport",
-                 "--ctstate": "state", "--state": "state", "-m": ""}
 NFT_KEYS = {"iif": "iifname", "oif": "oifname"}
 # The types of traffic that are checked, each with its netfilter hook and its description.
 TRAFFIC = {"outbound": ("forward", "forwarded traffic"), "inbound": ("forward", "inbound connections to the routed prefixes"),
            "services": ("input", "DNS and DHCP requests")}
-Packet = Mapping[str, str]
-
-
-@dataclass(frozen=True)
-class Rule:
-    """A verdict or jump target, and its conditions: a packet field, its possible values and whether the condition is negated."""
-
-    target: str
-    conditions: list[tuple[str, list[str], bool]]
-
-    def matches(self, packet: Packet) -> bool:
-        """Return whether the rule applies. A condition on a field that `packet` lacks is assumed to fail."""
-        return all(key in packet and any(_covers(value, packet[key]) for value in values) != negated for key, values, negated in self.conditions)
-
-
-@dataclass
-class Table:
-    """The rules of a table, and the policies of its base chains."""
-
-    rules: dict[str, list[Rule]] = field(default_factory=dict)
-    policies: dict[str, str] = field(default_factory=dict)
-    # Whether iptables read the table from nftables, unlike iptables-legacy.
-    in_nftables: bool = False
-
-    def drops(self, chain: str, packet: Packet) -> bool:
-        verdicts = set(self._verdicts(chain, packet))
-        return "accept" not in verdicts and bool({self.policies.get(chain), *verdicts} & {"drop", "reject"})
-
-    def _verdicts(self, chain: str, packet: Packet) -> Iterator[str]:
-        for rule in self.rules.get(chain, ()):
-            if rule.matches(packet):
-                yield from self._verdicts(rule.target, packet) if rule.target in self.rules else [rule.target.lower()]
-
-
-def _covers(pattern: str, value: str) -> bool:
-    with suppress(ValueError):
-        return ipaddress.ip_address(value) in ipaddress.ip_network(pattern)
-    return fnmatchcase(value.lower(), pattern.lower().replace("+", "*"))
 
 
 def firewall_warnings(bridge: Bridge) -> list[str]:
     """Return one warning for each firewall that drops the bridge's traffic."""
-    tables = {version: _read_iptables(IPTABLES[version]) for version in bridge.settings.families}
+    tables = {version: read_iptables(version) for version in bridge.settings.families}
     found = dict.fromkeys([*_firewalld(bridge), *_iptables(bridge, tables), *_nftables(bridge, tables)])
     return [f"On {socket.gethostname()}, {name} drops {effect} of the managed bridge {bridge.name}. {remedy}" for name, effect, remedy in found]
 
@@ -89,7 +42,7 @@ def _packets(bridge: Bridge, version: int, traffic: str) -> list[Packet]:
         return [{**request, "daddr": address, "l4proto": "udp", "dport": "53"}] if bridge.serves_dns else []
     if version not in bridge.routed_versions:
         return []
-    routes = json.loads(command_output(find_program("ip") or "ip", "-json", f"-{version}", "route", "show", "default") or "[]")
+    routes = json.loads(command_output("ip", "-json", f"-{version}", "route", "show", "default") or "[]")
     outside = routes[0].get("dev", "") if routes else ""
     inbound = {**new, "iifname": outside, "oifname": bridge.name}
     if traffic == "inbound":
@@ -117,7 +70,7 @@ def _iptables(bridge: Bridge, tables: Mapping[int, Table]) -> Iterator[tuple[str
 def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -> tuple[str, str]:
     """Return the name of the firewall that wrote the table, and the remedy."""
     device, prefixes, program, hook = bridge.name, bridge.uplink.sides[version].routes, IPTABLES[version], TRAFFIC[traffic][0]
-    if any(re.fullmatch("ufw6?-before-input", chain) for chain in table.rules):
+    if table.is_ufw:
         rules = {
             "outbound": [f"route allow in on {device}"],
             "inbound": [f"route allow out on {device} to {prefix}" for prefix in prefixes],
@@ -132,22 +85,6 @@ def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -
     docker = hook == "forward" and "DOCKER-USER" in table.policies
     commands = " && ".join(f"{program} -I {'DOCKER-USER' if docker else hook.upper()} {rule} -j ACCEPT" for rule in rules)
     return "Docker's firewall" if docker else program, f"To allow the traffic, now and after every reboot, run: {commands}"
-
-
-def _read_iptables(program: str) -> Table:
-    """Return the table filter. It is empty if iptables is not installed, or cannot show the table because it has native nftables rules."""
-    output = command_output(find_program(f"{program}-save") or f"{program}-save")
-    text = output.partition("*filter\n")[2].partition("\nCOMMIT")[0]
-    text = re.sub(r' --comment ("(\\.|[^"\\])*"|\S+)', "", text)
-    policies = {chain: policy.lower() for chain, policy in re.findall(r"^:(\S+) (\S+)", text, re.MULTILINE)}
-    table = Table(policies=policies, in_nftables="(nf_tables)" in output)
-    for chain, options, target in re.findall(r"^-A (\S+)(.*?) -[jg] (\S+)", text, re.MULTILINE):
-        conditions = [
-            (key, values.split(","), bool(negated))
-            for negated, option, values in re.findall(r"( !)? (-\S+)(?: ([^-!\s]\S*))?", options) if (key := IPTABLES_KEYS.get(option, option))
-        ]
-        table.rules.setdefault(chain, []).append(Rule(target, conditions))
-    return table
 
 
 def _nftables(bridge: Bridge, iptables: Mapping[int, Table]) -> Iterator[tuple[str, str, str]]:
@@ -180,7 +117,7 @@ def _nft_rules(bridge: Bridge, versions: list[int], traffic: str) -> list[str]:
 
 def _nft_list(kind: str, *what: str) -> list[dict[str, Any]]:
     try:
-        items = json.loads(command_output(find_program("nft") or "nft", "--json", "--terse", "list", *what))["nftables"]
+        items = json.loads(command_output("nft", "--json", "--terse", "list", *what))["nftables"]
     except ValueError:
         return []
     return [item[kind] for item in items if kind in item]

@@ -5,6 +5,9 @@
 
 All bridges share one record. For each IP version, it has the `uplinks` that need forwarding, the `original` values of the settings that
 enabling it changed, and the other Linux `bridges` that the host had at that time.
+
+Docker sets the policy of the FORWARD chain to DROP only if it finds forwarding disabled. With `after_docker` in the record, forwarding is
+therefore enabled at boot by a unit that runs after Docker, instead of by the sysctl file.
 """
 
 from __future__ import annotations
@@ -15,14 +18,22 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from ...system.units import unit_state
 from ..links.actions import SetSysctl, Step
+from ..links.boot import Unit, unit_steps
 from ..links.config_files import HEADER, etc, file_steps, read_record, record_steps
 from ..links.links import SYSCTLS, Links, read_sysctl
 from ..links.names import MARK, read_nic_alias
 from ..links.programs import Run
+from .systemd import unit_removal_steps
 
 # Settings are named INTERFACE/KEY. This one overwrites the key forwarding of every interface, and for IPv4 also all/accept_redirects.
 SWITCH = "all/forwarding"
+DOCKER_UNITS, LATE_UNIT = ("docker.service", "snap.docker.dockerd.service"), "overlay-ovn-forwarding"
+DOCKER_STARTS_LATE = (
+    "Docker does not start at boot. When it starts after the managed bridge has enabled IP forwarding, it no longer sets the policy of the "
+    "FORWARD chain to DROP. Enable docker.service, or restrict forwarding in the host's firewall."
+)
 
 
 @dataclass(frozen=True)
@@ -77,17 +88,21 @@ class Kernel:
                 yield link.name
 
 
-def forwarding_steps(links: Links, uplink: str, versions: Collection[int]) -> tuple[list[Step], list[str]]:
-    """Return the steps and warnings for an uplink that needs forwarding for these IP versions and no others."""
+def forwarding_steps(links: Links, uplink: str, versions: Collection[int]) -> tuple[list[Step], list[str], list[Run]]:
+    """Return the steps, warnings and boot actions for an uplink that needs forwarding for these IP versions and no others."""
     path = etc("overlay-ovn", "bridges", "forwarding.json")
     record = read_record(path)
     enabling: list[Step] = []
     restoring: list[Step] = []
-    warnings = []
+    docker = [state for state in map(unit_state, DOCKER_UNITS if versions else ()) if state.file_state not in ("", "masked")]
+    warnings = [DOCKER_STARTS_LATE for state in docker if state.active and not state.enabled]
     for version in (4, 6):
         kernel = Kernel(links, f"ipv{version}")
         if version in versions:
             entry = record.setdefault(kernel.family, {"uplinks": [], "original": {}, "bridges": kernel.other_bridges()})
+            # If Docker was installed after a bridge enabled forwarding, it has never dropped packets, and must not begin to at a reboot.
+            if (entry.pop("after_docker", False) or not entry["original"]) and docker:
+                entry["after_docker"] = True
             entry.update(uplinks=sorted({*entry["uplinks"], uplink}), original=entry["original"] or kernel.snapshot())
             enabling += _enable(kernel, entry["original"])
         elif uplink in (entry := record.get(kernel.family, {})).get("uplinks", ()):
@@ -101,7 +116,16 @@ def forwarding_steps(links: Links, uplink: str, versions: Collection[int]) -> tu
                 )
             else:
                 restoring += kernel.steps({SWITCH: "0", **entry["original"]}, undo=_enabled(entry["original"]))
-    return [*restoring, *record_steps(path, record), *file_steps(_sysctl_file(), _persistent(record), own_directory=False), *enabling], warnings
+    late = [version for version in (4, 6) if record.get(f"ipv{version}", {}).get("after_docker")]
+    persistence = [*_late_unit_steps(late), *file_steps(_sysctl_file(), _persistent(record), own_directory=False)]
+    at_boot = list(_boot_actions([version for version in versions if version not in late]))
+    return [*restoring, *record_steps(path, record), *persistence, *enabling], warnings, at_boot
+
+
+def _late_unit_steps(versions: Collection[int]) -> list[Step]:
+    unit = Unit(LATE_UNIT, "IP forwarding for managed OVN uplink bridges", tuple(_boot_actions(versions)),
+                before="", after=" ".join(("network.target", *DOCKER_UNITS)))
+    return unit_steps(unit) if versions else unit_removal_steps(LATE_UNIT)
 
 
 def _enabled(original: Mapping[str, str]) -> dict[str, str]:
@@ -124,11 +148,12 @@ def _sysctl_file() -> Path:
 
 
 def _persistent(record: Mapping[str, Any]) -> str:
-    lines = [f"net/{family}/conf/{key} = {value}" for family in sorted(record) for key, value in _enabled(record[family]["original"]).items()]
-    return "\n".join([HEADER, *lines]) if lines else ""
+    lines = [f"net/{family}/conf/{key} = {value}" for family in sorted(record) for key, value in _enabled(record[family]["original"]).items()
+             if key != SWITCH or not record[family].get("after_docker")]
+    return "\n".join([HEADER, *lines]) if record else ""
 
 
-def boot_actions(versions: Collection[int]) -> Iterator[Run]:
+def _boot_actions(versions: Collection[int]) -> Iterator[Run]:
     """Yield the actions that repeat the settings after the network has started, because ifupdown or a later sysctl file can reset them."""
     if 6 in versions:
         yield Run(("sysctl", "--ignore", "--pattern", "accept_ra", f"--load={_sysctl_file()}"))

@@ -8,10 +8,10 @@ from __future__ import annotations
 import hashlib
 import re
 
-from ...probe import command_output
+from ...system.commands import command_output
 from ..links.actions import Step
 from ..links.config_files import HEADER, file_steps
-from ..links.programs import Run, find_program
+from ..links.programs import Run
 from .spec import Bridge, Names
 from .systemd import systemctl
 
@@ -52,7 +52,7 @@ def nftables_steps(names: Names, script: str) -> list[Step]:
         Step(step.label, step.before, step.after, (*step.actions, systemctl("daemon-reload")), step.undo)
         for step in file_steps(names.nftables_drop_in, script and _drop_in(names))
     ]
-    listing = command_output(find_program("nft") or "nft", "list", "table", "inet", names.table)
+    listing = command_output("nft", "list", "table", "inet", names.table)
     if _fingerprint(listing) == _fingerprint(script):
         return files + drop_in
     table = f"table inet {names.table}"

@@ -24,14 +24,14 @@ from ..links.ip_config import IpConfig, ip_steps, read_ip_config
 from ..links.library import pyroute2
 from ..links.links import Link, Links, read_sysctl, refusal
 from ..links.names import MARK, short, uplink_pair
-from ..links.programs import disable_checksum_offload
+from ..links.programs import Run, disable_checksum_offload
 from ..links.steps import delete_step, set_steps, sysctl_steps
 from .conflicts import name_in_use
 from .dnsmasq import configuration, dnsmasq_steps
-from .forwarding import boot_actions, forwarding_steps
+from .forwarding import forwarding_steps
 from .nftables import load_rules, nftables_steps, ruleset
 from .spec import Bridge, Names
-from .systemd import stop, systemctl
+from .systemd import unit_removal_steps
 
 
 @dataclass
@@ -84,13 +84,13 @@ def plan_bridge(links: Links, bridge: Bridge, userspace: bool) -> BridgePlan:
     setup = _setup_actions(bridge, userspace)
     current = read_ip_config(links, link, with_routes=bool(applied.routes or desired.routes)) if link else IpConfig()
     addresses = ip_steps(bridge.name, None, current=current, applied=applied, desired=desired)
-    forwarding, warnings = forwarding_steps(links, names.uplink, bridge.routed_versions)
+    forwarding, warnings, at_boot = forwarding_steps(links, names.uplink, bridge.routed_versions)
     steps = [
         *(_repair_steps(bridge, link) if link else [_creation_step(bridge, setup)]),
         *addresses,
         *(recording if record else ()),
         *nftables_steps(names, ruleset(bridge)),
-        *unit_steps(_boot_unit(bridge, setup)),
+        *unit_steps(_boot_unit(bridge, setup, at_boot)),
         *dnsmasq_steps(names, configuration(bridge), restart=bool(addresses)),
     ]
     first = forwarding if record else recording + forwarding
@@ -135,14 +135,14 @@ def _repair_steps(bridge: Bridge, link: Link) -> list[Step]:
     return sysctl_steps(link.name, different, current) + set_steps(link, {**native, "up": True})
 
 
-def _boot_unit(bridge: Bridge, setup: tuple[object, ...]) -> Unit:
+def _boot_unit(bridge: Bridge, setup: tuple[object, ...], forwarding: list[Run]) -> Unit:
     names, is_ovs = bridge.names, bridge.settings.is_ovs
     # A nested tuple may fail, as this action does if the bridge exists.
     create = [] if is_ovs else [(AddBridge(bridge.name, bridge.settings.hwaddr),)]
     rules = [load_rules(names)] if ruleset(bridge) else []
     return Unit(
         names.boot_unit, f"Managed bridge of the OVN uplink {names.uplink}",
-        (*boot_actions(bridge.routed_versions), *rules, *create, *setup, *bridge.ip_config.actions(bridge.name)),
+        (*forwarding, *rules, *create, *setup, *bridge.ip_config.actions(bridge.name)),
         before=f"overlay-ovn-uplink-{names.key}.service ovn-controller.service",
         after="network.target nftables.service ovs-vswitchd.service",
         needs=bridge.name if is_ovs else None,
@@ -160,8 +160,8 @@ def plan_removal(links: Links, uplink: str, new_parent: str | None) -> BridgePla
             f"{new_parent} was created as a managed bridge, and is deleted when the uplink no longer manages it. "
             "Set managed: true on the uplink again, or choose another parent."
         ))])
-    forwarding, warnings = forwarding_steps(links, uplink, ())
-    unit = [replace(step, actions=(*stop(names.boot_unit), *step.actions, systemctl("daemon-reload"))) for step in unit_steps(Unit(names.boot_unit, ""))]
+    forwarding, warnings, _at_boot = forwarding_steps(links, uplink, ())
+    unit = unit_removal_steps(names.boot_unit)
     steps = [
         *dnsmasq_steps(names, ""), *unit, *forwarding, *nftables_steps(names, ""), *_deletion_steps(links, names, record["name"]),
         *record_steps(names.file("json"), {}),

@@ -1,27 +1,29 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Query and control the systemd units of managed bridges."""
+"""The actions that control the systemd units of managed bridges."""
 
 from __future__ import annotations
 
-from ...probe import command_output
-from ..links.programs import Run
+from dataclasses import replace
 
-SYSTEMCTL = "systemctl"
+from ...system.units import systemctl_command, unit_state
+from ..links.actions import Step
+from ..links.boot import Unit, unit_steps
+from ..links.programs import Run
 
 
 def systemctl(*arguments: str, remedy: str = "") -> Run:
     """Return the action that runs systemctl."""
-    return Run((SYSTEMCTL, *arguments), remedy)
-
-
-def active_state(unit: str) -> str:
-    """Return the state of a unit, such as active, activating or inactive."""
-    return command_output(SYSTEMCTL, "show", "--property=ActiveState", "--value", unit).strip() or "inactive"
+    return Run(systemctl_command(*arguments), remedy)
 
 
 def stop(unit: str) -> tuple[Run, ...]:
     """Return the actions that make a unit inactive. systemctl fails for a unit that it does not know."""
-    state = active_state(unit)
+    state = unit_state(unit).active_state
     return () if state == "inactive" else (systemctl("reset-failed" if state == "failed" else "stop", unit),)
+
+
+def unit_removal_steps(name: str) -> list[Step]:
+    """Return the steps that stop and delete a boot unit, if it exists."""
+    return [replace(step, actions=(*stop(name), *step.actions, systemctl("daemon-reload"))) for step in unit_steps(Unit(name, ""))]

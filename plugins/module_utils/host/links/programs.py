@@ -8,7 +8,7 @@ from __future__ import annotations
 import shlex
 from dataclasses import dataclass
 
-from ...system.commands import CommandError, find_program, run  # noqa: F401
+from ...system.commands import CommandError, run
 from .links import HostError, Links
 
 TIMEOUT = 120

@@ -10,7 +10,8 @@ from dataclasses import replace
 from ...arguments import APPEND, OPEN_VSWITCH, REPLACE, STATE, TLS, endpoints, merge
 from ...connect import Connection
 from ...errors import InvalidInput, Unreachable, having_done
-from ...firewalld import firewalld_warnings
+from ...firewall.firewalld import firewalld_warnings
+from ...firewall.ports import TUNNEL_PORTS
 from ...host.chassis import keys as chassis_keys
 from ...host.chassis.identity import file_steps, host_warnings, identity_faults, override_faults, rivals, stale_rows, was_chassis
 from ...host.chassis.integration import moving_faults
@@ -57,7 +58,6 @@ ARGUMENTS = merge(
 )
 # Settings that ovs-vswitchd reads only when it starts.
 READ_AT_START = ("hw-offload",)
-TUNNEL_PORTS = {"geneve": "6081/udp", "vxlan": "4789/udp", "stt": "7471/tcp"}
 
 
 def run_chassis(params: dict, check_mode: bool) -> dict:

@@ -16,7 +16,6 @@ from ...host.bridge.nftables import ruleset
 from ...host.bridge.plan import BridgePlan, expected_link, ovs_rows, plan_bridge
 from ...host.bridge.spec import Bridge
 from ...host.links.links import Links
-from ...host.links.programs import find_program
 from ...host.ovs.bridges import bridges
 from ...host.uplink.native import native_wire
 from ...host.uplink.parent import UplinkParent
@@ -26,6 +25,7 @@ from ...network.base.reading import Reading
 from ...network.state import uplink as definition
 from ...normalize import normalize
 from ...ovsdb.session import Session
+from ...system.commands import find_program
 from ..options.uplink import OPTIONS
 
 CHECK_ARGUMENTS = {"uplinks": {"type": "list", "elements": "dict", "required": True}}

@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
-from .probe import command_output
+from ..system.commands import command_output
 
 RUN_DIRECTORY = Path("/run/firewalld")
 

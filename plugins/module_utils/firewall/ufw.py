@@ -1,0 +1,49 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Warn when ufw blocks connections from other OVN hosts. The collection never changes the ufw configuration."""
+
+from __future__ import annotations
+
+import json
+import socket
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from ..errors import first_few
+from ..system.commands import command_output
+from .ports import ufw_command
+from .rules import Table, read_iptables
+
+CHECK_ARGUMENTS = {"ports": {"type": "dict", "required": True}}
+MAX_SOURCES = 5
+
+
+def ufw_warnings(ports: Mapping[str, Collection[str]]) -> list[str]:
+    """Return a warning if ufw blocks some of the ports, which are listed by source address."""
+    tables = {version: read_iptables(version) for version in set(map(_version, ports))}
+    blocked = {source: closed for source, needed in ports.items() if (closed := _blocked(tables[_version(source)], source, needed))}
+    if not blocked:
+        return []
+    names = ", ".join(dict.fromkeys(port for closed in blocked.values() for port in closed))
+    commands = " && ".join(ufw_command(source, closed) for source, closed in list(blocked.items())[:MAX_SOURCES])
+    scope = f" of the first {MAX_SOURCES} hosts" if len(blocked) > MAX_SOURCES else ""
+    return [f"On {socket.gethostname()}, ufw blocks {names} from {first_few(list(blocked))}. To allow the OVN traffic{scope}, run: {commands}"]
+
+
+def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+    """Run the ufw check of the survey module."""
+    warnings = ufw_warnings(params["ports"])
+    return {"changed": False, "firewalls": warnings, "warnings": warnings}
+
+
+def _version(address: str) -> int:
+    return 6 if ":" in address else 4
+
+
+def _blocked(table: Table, source: str, ports: Collection[str]) -> list[str]:
+    if not table.is_ufw:
+        return []
+    route = (json.loads(command_output("ip", "-json", "route", "get", source) or "[]") or [{}])[0]
+    packet = {"state": "new", "saddr": source, "iifname": route.get("dev", ""), "daddr": route.get("prefsrc", "")}
+    return [port for port in ports if table.drops("INPUT", {**packet, "dport": port.rpartition("/")[0], "l4proto": port.rpartition("/")[2]})]

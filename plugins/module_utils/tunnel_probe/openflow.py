@@ -1,0 +1,78 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Send frames and read port counters through the OpenFlow socket of a bridge.
+
+The counters in the Open vSwitch database are several seconds old. The protocol version is 1.5, which ovn-controller also requires.
+"""
+
+from __future__ import annotations
+
+import socket
+import struct
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+VERSION = 6
+HELLO, ERROR, PACKET_OUT, MULTIPART_REQUEST, MULTIPART_REPLY = 0, 1, 13, 18, 19
+PORT_STATS, MORE_PARTS = 4, 1
+CONTROLLER_PORT, ANY_PORT, NO_BUFFER = 0xFFFFFFFD, 0xFFFFFFFF, 0xFFFFFFFF
+MATCH_OXM, OXM_IN_PORT, ACTION_OUTPUT = 1, 0x80000004, 0
+HEADER = struct.Struct("!BBH4x")
+
+
+class Bridge:
+    """An OpenFlow connection. All methods raise OSError."""
+
+    def __init__(self, connection: socket.socket) -> None:
+        self._socket = connection
+        self._send(HELLO, b"")
+
+    def transmit(self, port: int, frame: bytes) -> None:
+        """Send a frame out of a port, bypassing the flow tables."""
+        match = struct.pack("!HHII4x", MATCH_OXM, 12, OXM_IN_PORT, CONTROLLER_PORT)
+        action = struct.pack("!HHI8x", ACTION_OUTPUT, 16, port)
+        self._send(PACKET_OUT, struct.pack("!IH2x", NO_BUFFER, len(action)) + match + action + frame)
+
+    def received_packets(self) -> dict[int, int]:
+        """Return the receive counter of each port."""
+        self._send(MULTIPART_REQUEST, struct.pack("!H6xI4x", PORT_STATS, ANY_PORT))
+        counters: dict[int, int] = {}
+        while True:
+            reply, offset = self._reply(), 8
+            while offset < len(reply):
+                length, port, packets = struct.unpack_from("!H2xI8xQ", reply, offset)
+                counters[port] = packets
+                offset += length
+            if not struct.unpack_from("!2xH", reply)[0] & MORE_PARTS:
+                return counters
+
+    def _send(self, kind: int, body: bytes) -> None:
+        self._socket.sendall(HEADER.pack(VERSION, kind, HEADER.size + len(body)) + body)
+
+    def _reply(self) -> bytes:
+        while True:
+            _version, kind, length = HEADER.unpack(self._read(HEADER.size))
+            body = self._read(length - HEADER.size)
+            if kind == ERROR:
+                raise OSError(f"OpenFlow error 0x{body[:4].hex()}")
+            if kind == MULTIPART_REPLY:
+                return body
+
+    def _read(self, size: int) -> bytes:
+        data = b""
+        while len(data) < size:
+            if not (chunk := self._socket.recv(size - len(data))):
+                raise ConnectionResetError("ovs-vswitchd closed the connection")
+            data += chunk
+        return data
+
+
+@contextmanager
+def open_bridge(path: Path, timeout: float) -> Iterator[Bridge]:
+    """Connect to the socket BRIDGE.mgmt of ovs-vswitchd."""
+    with socket.socket(socket.AF_UNIX) as connection:
+        connection.settimeout(timeout)
+        connection.connect(str(path))
+        yield Bridge(connection)
