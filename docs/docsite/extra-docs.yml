@@ -4,7 +4,6 @@
 sections:
   - title: Getting started
     toctree:
-      - guide_requirements
       - guide_installation
       - guide_quick_start
       - guide_tutorial
@@ -18,7 +17,6 @@ sections:
       - guide_acls
       - guide_forwards
       - guide_peering
-      - guide_external_ports
       - guide_interconnect
       - guide_ipsec
       - guide_bgp
@@ -26,14 +24,12 @@ sections:
       - guide_topology
   - title: Operations
     toctree:
-      - guide_check_mode
       - guide_changes
       - guide_pruning
       - guide_failover
       - guide_maintenance
       - guide_cluster
       - guide_health
-      - guide_metrics
       - guide_backup
       - guide_upgrades
       - guide_security
@@ -47,24 +43,19 @@ sections:
       - guide_lxd_provide
       - guide_lxd_import
       - guide_lxd
-      - guide_openvswitch
       - guide_awx
-      - guide_eda
   - title: Reference
     toctree:
       - guide_variables
       - guide_playbooks
       - guide_modules
       - guide_ports
-      - guide_hosts
       - guide_sizing
       - guide_lxd_differences
       - guide_updating
   - title: Development
     toctree:
       - guide_architecture
-      - guide_concurrency
       - guide_decisions
       - guide_testing
       - guide_extending
-      - guide_releasing

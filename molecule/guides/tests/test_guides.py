@@ -28,6 +28,9 @@ REFUSED = {
     "central_restore -e ovn_restore_backup=last": "-e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "no change is selected",
     "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is not a known", "instances -e ovn_only=web": "ovn_instances: web",
 }
+# These run before the commands in the guides' code blocks, while the instances still have their DHCP leases.
+FIRST = ("status -e ovn_status_outside=198.18.1.1", "status -e ovn_status_json=health.json", "explain -e ovn_from=c1 -e ovn_to=c2 -e ovn_port=443",
+         "dns", "teardown --check", "import_lxd", "backup", "central_restore -e ovn_restore_backup=last", "central_recover", "upgrade")
 # What check runs say where there is no OVN yet; the others succeed.
 ON_BARE_HOSTS = {
     **dict.fromkeys(("decommission", "drift", "explain", "graph", "instances", "restore", "return_to_service", "status"),
@@ -130,7 +133,7 @@ def test_what_the_guides_ask_a_host_is_answered(reader: Reader) -> None:
 @LONG
 def test_the_playbooks_of_all_other_guides_run(reader: Reader) -> None:
     """On the tutorial's site. What takes a change back or a host away is followed by site, which brings it back."""
-    others = [each for each in commands_of_all() if each.startswith(PLAY)]
+    others = [PLAY + each for each in FIRST] + [each for each in commands_of_all() if each.startswith(PLAY)]
     for command in dict.fromkeys(each for each in others if "NAME" not in each and each not in commands("".join(STEPS))):
         words, (status, said) = REFUSED.get(command.removeprefix(PLAY), ""), reader.runs(command)
         assert bool(status) == bool(words) and words in " ".join(said.split()), f"{command}\n{said[-3000:]}"

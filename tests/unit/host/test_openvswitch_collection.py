@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Who comes from the collection openvswitch.openvswitch finds his bridges, ports and bonds as they were (guide_openvswitch.rst)."""
+"""Who comes from the collection openvswitch.openvswitch finds his bridges, ports and bonds as they were (guide_existing_ovn.rst)."""
 
 from __future__ import annotations
 

@@ -27,7 +27,7 @@ pytestmark = pytest.mark.once
 
 ROOT = Path(__file__).parents[3]
 GUIDES = ROOT / "docs/docsite/rst"
-PAGES = ("tutorial", "networks", "uplinks", "managed_bridge", "instances", "acls", "forwards", "peering", "external_ports", "dns", "topology", "hosts")
+PAGES = ("tutorial", "networks", "uplinks", "managed_bridge", "instances", "acls", "forwards", "peering", "dns", "topology", "installation")
 SYSTEM_IDS = {"host1": "host1", "host2": "host2"}
 
 
@@ -56,8 +56,8 @@ class Deployment:
                 else:
                     (module,) = (key for key in item if key.startswith("overlay.ovn."))
                     self._run_twice(module.removeprefix("overlay.ovn."), **item[module])
-        # The module_defaults example names a server that the test does not have.
-        elif "module_defaults" not in example:
+        # The module_defaults example names a server that the test does not have, and "network" is the top key of a netplan file.
+        elif not example.keys() & {"module_defaults", "network"}:
             self._apply_variables(example["all"].get("vars", {}) if "all" in example else example)
 
     def _apply_variables(self, variables: dict[str, Any]) -> None:

@@ -27,13 +27,14 @@ def test_each_operation_is_documented_once() -> None:
 
 @pytest.mark.parametrize(("ids", "text"), SECTIONS, ids=[ids.split()[0] for ids, _text in SECTIONS])
 def test_section_matches_its_operations(ids: str, text: str) -> None:
-    fields = dict(re.findall(r"^:([\w ]+): (.+)", re.sub(r"\n +", " ", text), re.MULTILINE))
+    fields = dict(re.findall(r"^:([\w ,]+): (.+)", re.sub(r"\n +", " ", text), re.MULTILINE))
     operations = [each for each in OPERATIONS if each["id"] in ids.split()]
     limits = {str(seconds) for each in operations for seconds in each.get("loss", {}).values()}
     assert set(re.findall(r"(\d+) s\b", fields["Downtime"])) == limits
-    assert fields["Procedure"]
+    subject, procedure = next(iter(fields.items()))
+    assert subject not in ("Downtime", "Restrictions"), "the first field names the change and gives its procedure"
     for operation in operations:
         if "refused" in operation:
-            assert fields["Restrictions"] and fields["Check mode"].startswith("Fails")
+            assert "fails" in fields["Restrictions"]
         for command in operation.get("plays", []):
-            assert f"``{command.replace('.yml', '')}``" in fields["Procedure"]
+            assert f"``{command.replace('.yml', '')}``" in procedure

@@ -20,7 +20,7 @@ def guide(name: str) -> str:
 
 
 def test_each_playbook_is_explained():
-    explained = re.findall(r"^(\w+)\n~+$", guide("playbooks"), re.MULTILINE)
+    explained = re.findall(r"^   \* - ``(\w+)``$", guide("playbooks").partition("\n---")[0], re.MULTILINE)
     assert sorted(explained) == sorted(file.stem for file in (ROOT / "playbooks").glob("*.yml"))
 
 
@@ -31,10 +31,11 @@ def test_each_module_is_found_by_its_subject():
     assert sorted(listed) == sorted(described), "Give each module one line in docs/docsite/rst/guide_modules.rst, with its short_description."
 
 
-def test_the_readme_and_the_table_of_contents_list_each_guide():
+def test_the_table_of_contents_lists_each_guide_and_links_lead_to_one():
     pages = {file.stem for file in (ROOT / "docs/docsite/rst").glob("guide_*.rst")}
-    for index in ("README.md", "docs/docsite/extra-docs.yml"):
-        assert set(re.findall(r"guide_\w+", (ROOT / index).read_text())) == pages, index
+    assert set(re.findall(r"guide_\w+", (ROOT / "docs/docsite/extra-docs.yml").read_text())) == pages
+    for file in (*ROOT.glob("*.md"), *ROOT.glob("roles/*/README.md")):
+        assert set(re.findall(r"(guide_\w+)\.rst", file.read_text())) <= pages, file
 
 
 def test_each_documented_entry_of_a_role_is_there():

@@ -5,7 +5,7 @@
 
 A change is compiled of what its entries touch, whatever else the database holds. It says what is missing, and that is read: by
 UUIDs that follow from names, by references, by marks. Between two steps others may write: the transaction proves what it rests on
-(guide_concurrency.rst).
+(guide_decisions.rst).
 """
 
 from __future__ import annotations
