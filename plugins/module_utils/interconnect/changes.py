@@ -9,7 +9,7 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from ..errors import InvalidInput
+from ..errors import Fault, InvalidInput
 from ..model import northbound as nb
 from ..model.edits import Merge
 from ..model.marks import INTERCONNECT_MARK, MEMBERSHIP_MARK, SITE_MARK
@@ -22,7 +22,7 @@ from ..ovsdb.session import Session
 from . import rows
 from .client import GATEWAY, PORT_BINDING, ROUTE, TRANSIT_SWITCH, ZONE
 from .peering import Peering, Switches, overlap_faults
-from .state import Network, Record, Site, read_chassis, select
+from .state import Network, Record, Site, read_chassis, read_networks, select
 
 OWNER = "ansible"
 ROUTE_OPTIONS = ("ic-route-adv", "ic-route-learn")
@@ -66,6 +66,7 @@ class Change:
         want.rows += [each for peering in self.absent for each in rows.absent_rows(peering)]
         if not self.present:
             return want
+        want.guards += self._validate_routers(session)
         switches = {each["name"] for each in select(session, "Logical_Switch", "name")}
         chassis, members = read_chassis(self.site.sb), _group_members(session)
         marks = {each["_uuid"]: each["external_ids"] for each in select(session, "NB_Global", "external_ids")}
@@ -80,6 +81,17 @@ class Change:
             want.rows += rows.peering_rows(peering, self.networks[peering.network], peering.remote_subnets(self.switches), numbers)
             want.rows += [rows.switch_port(peering)] if peering.switch in switches else []
         return want
+
+    def _validate_routers(self, session: Session) -> list[Guard]:
+        """Repeat the overlap check, because other tasks may have added routes, and return the preconditions under which it stays valid."""
+        current = read_networks(session, self.networks, {each.switch for each in (*self.present, *self.absent)})
+        if faults := list(overlap_faults(self.present, {name: each.routing for name, each in current.items()}, self.switches)):
+            raise InvalidInput(faults)
+        return [guard for each in current.values() for guard in each.guards]
+
+    def stored_overlaps(self) -> list[Fault]:
+        """Return the overlaps between routes that existed before this change."""
+        return list(overlap_faults(self.present, {name: each.routing for name, each in self.networks.items()}, self.switches, stored=True))
 
 
 def _group_members(session: Session) -> dict[str, dict[str, int]]:

@@ -84,6 +84,8 @@ class Routing:
 
     subnets: tuple[Prefix, ...]
     others: tuple[tuple[Prefix, str], ...] = ()
+    # The remote subnets that the router already has routes to, each with the name of its transit switch.
+    routed: frozenset[tuple[Prefix, str]] = frozenset()
 
 
 def load(external_ids: Mapping[str, str], site: str) -> Peering | None:
@@ -141,22 +143,26 @@ def parse_peerings(site: str, entries: Iterable[Mapping[str, Any]], path: str, o
     return by_state["present"], by_state["absent"]
 
 
-def overlap_faults(peerings: Sequence[Peering], networks: Mapping[str, Routing], switches: Switches) -> Iterator[Fault]:
-    """Yield an error for each remote subnet that overlaps another destination of the network's router."""
-    taken = {name: list(routing.others) for name, routing in networks.items()}
+def overlap_faults(peerings: Sequence[Peering], networks: Mapping[str, Routing], switches: Switches, *, stored: bool = False) -> Iterator[Fault]:
+    """Yield an error for each remote subnet that overlaps another destination of the network's router.
+
+    With C(stored), yield the overlaps between routes that the router already has instead. These must not block other changes.
+    """
+    taken = {name: [(*each, True) for each in routing.others] for name, routing in networks.items()}
     for peering in (each for each in peerings if each.network in networks):
-        own = [(subnet, f"network {peering.network}") for subnet in networks[peering.network].subnets]
+        own = [(subnet, f"network {peering.network}", False) for subnet in networks[peering.network].subnets]
+        routed = {prefix for prefix, switch in networks[peering.network].routed if switch == peering.switch}
         remote, other = peering.remote_subnets(switches), peering.other_side(switches)
         target = f"{peering.target_site}/{peering.target_network}"
         # The transit router learns all published subnets, including those that target_subnets omits.
         for subnet in dict.fromkeys([*remote, *(other.subnets if other else ())]):
-            for prefix, user in own + (taken[peering.network] if subnet in remote else []):
-                if prefix.version == subnet.version and prefix.overlaps(subnet):
+            for prefix, user, exists in own + (taken[peering.network] if subnet in remote else []):
+                if prefix.version == subnet.version and prefix.overlaps(subnet) and stored == (exists and subnet in routed):
                     yield Fault(peering.path, (
                         f"the subnet {subnet} of {target} overlaps {prefix} of {user}. Peered networks must not overlap. "
                         "Change one of the subnets, or delete the peering."
                     ))
-        taken[peering.network] += [(subnet, f"{target}, another peer of {peering.network}") for subnet in remote]
+        taken[peering.network] += [(subnet, f"{target}, another peer of {peering.network}", subnet in routed) for subnet in remote]
 
 
 def chassis_faults(path: str, site: str, chassis: Iterable[str], gateways: Mapping[str, str]) -> Iterator[Fault]:

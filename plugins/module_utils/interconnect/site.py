@@ -142,7 +142,7 @@ def _apply(change: Change, writer: Writer, timeout: int) -> None:
     if left and not writer.check_mode:
         _await(site.ic_sb, "Port_Binding", "logical_port", {f"{name}-{site.name}" for name in left}.isdisjoint, timeout, "withdraw the deleted ports")
         writer.write(site.ic_sb, lambda _: changes.stale_routes(site, left))
-    writer.warnings += _incomplete(change, writer.check_mode)
+    writer.warnings += [*map(str, change.stored_overlaps()), *_incomplete(change, writer.check_mode)]
 
 
 def _await(session: Session, table: str, column: str, is_done: Callable[[set[str]], bool], timeout: int, goal: str) -> None:

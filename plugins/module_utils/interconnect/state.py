@@ -14,6 +14,7 @@ from typing import Any
 from ..arguments import CONNECTION, endpoints, merge
 from ..connect import Connection
 from ..model.marks import INTERCONNECT_MARK, KIND_MARK, MEMBERSHIP_MARK, NETWORK_MARK
+from ..model.rows import Guard
 from ..network.base.addresses import Prefix
 from ..network.base.memory import recalled
 from ..network.base.names import Names
@@ -46,6 +47,8 @@ class Network:
     mac: str
     addresses: dict[int, str]
     routing: Routing
+    # The preconditions that the router's destinations have not changed since they were read.
+    guards: tuple[Guard, ...] = ()
 
 
 def select(session: Session, table: str, *columns: str, **equal: Any) -> list[Record]:
@@ -99,8 +102,8 @@ def read_networks(nb: Session, wanted: Collection[str], rewritten: Collection[st
         return {}
     switches, routers, ports, routes = nb.read([
         op.select("Logical_Switch", [["external_ids", "includes", ["map", [[KIND_MARK, "networks"]]]]], ["external_ids"]),
-        op.select("Logical_Router", [], ["name", "static_routes"]),
-        op.select("Logical_Router_Port", [], ["name", "mac", "networks"]),
+        op.select("Logical_Router", [], ["_uuid", "name", "ports", "static_routes"]),
+        op.select("Logical_Router_Port", [], ["_uuid", "name", "mac", "networks"]),
         op.select("Logical_Router_Static_Route", [], ["_uuid", "ip_prefix", "output_port", "external_ids"]),
     ])
     named = {row["name"]: row for row in (*routers, *ports)}
@@ -113,11 +116,21 @@ def read_networks(nb: Session, wanted: Collection[str], rewritten: Collection[st
         addresses = {6 if ":" in text else 4: text.partition("/")[0] for text in port["networks"]}
         own = [text for version in addresses for row in select(nb, "Address_Set", "addresses", name=names.routes(version)) for text in row["addresses"]]
         others = [(prefix, f"the uplink of {name}") for prefix in _destinations(named.get(names.external_router_port, {}).get("networks", ()))]
-        others += [(prefix, f"another peer or route of {name}") for prefix in _destinations(
-            row["ip_prefix"] for row in routes if row["_uuid"] in named[names.router]["static_routes"]
-            and row["output_port"] != port["name"] and row["external_ids"].get(INTERCONNECT_MARK) not in rewritten)]
-        networks[name] = Network(names, port["mac"], addresses, Routing(prefixes(map(str, _destinations(own))), tuple(others)))
+        outgoing = [(prefix, row["external_ids"].get(INTERCONNECT_MARK, "")) for row in routes
+                    if row["_uuid"] in named[names.router]["static_routes"] and row["output_port"] != port["name"]
+                    for prefix in _destinations([row["ip_prefix"]])]
+        others += [(prefix, f"another peer or route of {name}") for prefix, switch in sorted(outgoing, key=str) if switch not in rewritten]
+        routing = Routing(prefixes(map(str, _destinations(own))), tuple(others), frozenset(outgoing))
+        connected = [named[each] for each in (names.internal_router_port, names.external_router_port) if each in named]
+        networks[name] = Network(names, port["mac"], addresses, routing, tuple(_guards(named[names.router], connected)))
     return networks
+
+
+def _guards(router: Record, ports: Iterable[Record]) -> Iterator[Guard]:
+    yield from (Guard.same_references("Logical_Router", router, column) for column in ("ports", "static_routes"))
+    for port in ports:
+        where = ("_uuid", "==", ("uuid", port["_uuid"])), ("networks", "==", ("set", tuple(sorted(port["networks"]))))
+        yield Guard("Logical_Router_Port", where, frozenset([port["_uuid"]]))
 
 
 def _destinations(texts: Iterable[str]) -> Iterator[Prefix]:

@@ -11,6 +11,7 @@ import uuid
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from json.encoder import encode_basestring_ascii as quoted
+from typing import Any
 
 from ..errors import Fault, path_to, sure
 from ..slotted import SLOTS
@@ -187,6 +188,12 @@ class Guard:
     where: tuple
     uuids: frozenset = frozenset()
     marks: Mapping[str, Mapping[str, str]] | None = field(default=None, hash=False)
+
+    @classmethod
+    def same_references(cls, table: str, record: Mapping[str, Any], column: str) -> Guard:
+        """Return the precondition that a column still references the rows that it did when C(record) was read."""
+        members = ("set", tuple(("uuid", each) for each in sorted(record[column])))
+        return cls(table, (("_uuid", "==", ("uuid", record["_uuid"])), (column, "==", members)), frozenset([record["_uuid"]]))
 
 
 @dataclass

@@ -11,9 +11,11 @@ from ..ovsdb.database import Database
 from ..reconcile.state.change import Plan
 from .rbac import blocked_by_rbac
 from .releases import unsupported_keys
+from .routes import overlapping_routes
 from .templates import undefined_variables
 
 
 def missing_prerequisites(plan: Plan, northbound: Database, connection: Connection) -> list[Fault]:
     """Return warnings for settings that will have no effect. Raise InvalidInput for those that would stop traffic."""
-    return [*unsupported_keys(plan, northbound.schema), *undefined_variables(plan, northbound), *blocked_by_rbac(plan, northbound, connection)]
+    return [*unsupported_keys(plan, northbound.schema), *undefined_variables(plan, northbound), *blocked_by_rbac(plan, northbound, connection),
+            *overlapping_routes(plan, northbound)]

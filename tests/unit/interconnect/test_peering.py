@@ -13,8 +13,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, NotReached, Unreachable
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, NotReached, OvnError, Unreachable
 from ansible_collections.overlay.ovn.plugins.module_utils.interconnect import changes, info
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.reasons import OTHER_SITE
 
 from ...support.fabric import DummyChassis, wait_for_chassis
@@ -122,6 +123,32 @@ def test_an_overlap_that_is_published_concurrently_is_rejected(sites: list[Site]
     assert "overlay_site_east" not in column(east.ic_nb, "Transit_Switch", "external_ids")[0]
 
 
+@pytest.mark.once
+@pytest.mark.parametrize("last", ["route", "peering"])
+def test_a_local_route_cannot_overlap_another_site(sites: list[Site], monkeypatch: pytest.MonkeyPatch, last: str) -> None:
+    tasks = {"route": partial(sites[0].run, "network_nic", network="db", instance="x", ipv4_routes=["10.2.1.8/29"]),
+             "peering": partial(sites[0].peer, target_subnets=["10.2.1.0/24"])}
+    commit = Session.commit
+
+    def commit_late(session: Session, operations: Any, *args: Any, **options: Any) -> Any:
+        operations = list(operations)
+        if "Logical_Router_Static_Route" in str(operations):
+            monkeypatch.undo()
+            tasks["peering" if last == "route" else "route"]()
+        return commit(session, operations, *args, **options)
+
+    monkeypatch.setattr(Session, "commit", commit_late)
+    with pytest.raises(OvnError, match="overlaps"):
+        tasks[last]()
+    assert len({"10.2.1.8/29", "10.2.1.0/24"}.intersection(column(sites[0].nb, "Logical_Router_Static_Route", "ip_prefix"))) == 1
+
+
+@pytest.mark.once
+def test_a_stored_overlap_is_a_warning(peered: list[Site]) -> None:
+    peered[0].run("static_route", router="overlay-web-lr", ip_prefix="10.2.1.8/29", nexthop="10.1.1.9")
+    assert "10.2.1.8/29" in peered[0].peer()["warnings"][0]
+
+
 def test_invalid_peerings_change_nothing(sites: list[Site]) -> None:
     east = sites[0]
     overlapping = [({"target_subnets": [each]}, "") for each in ("10.1.1.0/25", "10.1.2.0/24", "198.18.1.0/28", "fd42::/16", "0.0.0.0/0")]
@@ -177,7 +204,10 @@ def test_peerings_follow_their_networks(peered: list[Site]) -> None:
     eventually(lambda: east.learned() == ["10.2.7.0/24", "fd42:2:7::/64"])
     assert len(east.run("interconnect_info")["findings"]) == len(before) + 1
     assert east.peer()["changed"] and east.run("interconnect_info")["findings"] == before
-    west.run("network", name="web", state="absent", force=True)
+    west.run("networks", **west.run("networks_info")["document"], origin="inventory")
+    orphans = west.run("networks", origin="inventory", prune={"delete": True}, allow_empty=True)["orphans"]
+    assert {each["name"] for each in orphans if each["status"] == "in_use"} == {"UPLINK", "web"}
+    assert "overlay-ts-east-web" in west.run("network", name="web", state="absent", force=True)["warnings"][0]
     west.run("interconnect", site="west")
     eventually(lambda: not (east.learned() or west.learned()))
 

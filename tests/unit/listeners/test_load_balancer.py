@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from .conftest import NETWORKS, NICS, SITE, faults, rows
+from .conftest import NETWORKS, NICS, SITE, compiled, faults, rows
 
 ADDRESS = "198.18.3.20"
 B1 = {"name": "b1", "target_address": "10.10.1.11"}
@@ -184,3 +184,12 @@ def test_the_last_check_that_goes_frees_its_source(tasks):
     assert any("10.10.1.254" in row["other_config"].get("exclude_ips", "") for row in tasks.rows("Logical_Switch"))
     tasks.balancer(**options, state="absent")
     assert tasks.rows("Logical_Switch") == before
+
+
+@pytest.mark.parametrize(("address", "northd", "warns"), [
+    ("fd42:18:2::20", "22.03.8-20.21.0-61.4", True), ("fd42:18:2::20", "23.03.1-20.27.0-70.6", False), ("fd42:18:2::20", "", False),
+    (ADDRESS, "22.03.8-20.21.0-61.4", False),
+])
+def test_ipv6_health_checks_warn_where_northd_ignores_them(address, northd, warns):
+    warnings = compiled(SITE, balancer(address, pools=[POOL], ports=[POOLED]), northd=northd).want.warnings
+    assert [each.path for each in warnings] == (["network_load_balancers[0].pools"] if warns else [])

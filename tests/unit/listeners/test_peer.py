@@ -77,7 +77,7 @@ def test_a_network_without_an_uplink_is_ready_for_one():
     (SITE, peer("nope", "net1"), "network", "there is no network nope"),
     ({**SITE, "networks": [*NETWORKS, SIX]}, peer("net2", "six"), "target_network", "net2 and six"),
     ({**SITE, "networks": [*NETWORKS, {**NETWORKS[2], "name": "twin"}]}, peer("alone", "twin"), "target_network",
-     "10.10.3.0/24 of twin overlaps 10.10.3.0/24 of alone"),
+     "10.10.3.0/24 (the subnet of network twin) overlaps 10.10.3.0/24"),
 ])
 def test_what_is_wrong_is_refused(site, entry, option, words):
     assert words in faults(site, entry)[f"network_peers[0].{option}"]
@@ -86,7 +86,7 @@ def test_what_is_wrong_is_refused(site, entry, option, words):
 def test_two_peers_of_a_network_must_be_told_apart():
     site = {**SITE, "networks": [*NETWORKS, {**NETWORKS[2], "name": "twin", "ipv4_address": "10.10.3.129/25"}]}
     found = faults(site, peer("net1", "alone"), peer("net1", "twin"))
-    assert "10.10.3.128/25 of twin overlaps 10.10.3.0/24 of alone, another peer of net1" in found["network_peers[1].target_network"]
+    assert "10.10.3.128/25 (the subnet of network twin) overlaps 10.10.3.0/24" in found["network_peers[1].target_network"]
 
 
 def test_check_and_run_say_the_same_and_nothing_is_left_to_do(tasks, four_steps):

@@ -145,13 +145,6 @@ def test_a_nic_may_have_the_address_that_its_network_translates_to():
     expect(found, "ipv4_routes_external[0]", "198.18.2.9/32 overlaps 198.18.2.9/32, which is already in use by ipv4_nat_address of network net2")
 
 
-def test_routes_do_not_lead_to_the_subnet_of_a_peer():
-    other = {"name": "net2", "network": "UPLINK", "ipv4_address": "10.10.2.1/24", "ipv6_address": "fd42:10:2::1/64"}
-    world = make_world(networks=[NETWORK, other], network_peers=[{"network": "net2", "target_network": "net1"}])
-    expect(faults(nic(ipv4_routes=["10.10.2.0/25"]), world), "ipv4_routes[0]",
-           "10.10.2.0/25 overlaps 10.10.2.0/24, which is the subnet of the peer network net2")
-
-
 def test_the_same_external_route_may_be_behind_two_nics_where_routes_are_anycast():
     both = {"ipv4_routes_external": ["198.18.2.0/24"]}
     uplink = {"ovn_ingress_mode": "routed", "ipv4_routes_anycast": True}

@@ -40,6 +40,7 @@ from .changes import entry_changes, way_back
 from .clashes import check_bases, check_leaving, check_names, look_at_names
 from .combine import combine
 from .damage import damage
+from .destinations import NewRoute, RouterCheck
 from .guards import Guards
 from .kinds import INSIDE, KINDS, marked_for, references_of
 from .made import Made
@@ -110,6 +111,7 @@ class Compiled:
     # Makes the document that takes the change back.
     back: Callable[[], dict[str, list[dict]]] = dict
     orphans: tuple[Orphan, ...] = ()
+    new_routes: tuple[NewRoute, ...] = ()
 
 
 def compile_change(change: DocumentChange, memory: list[Remembered], observed: Observed, known: Known = WHOLE, made: Made | None = None) -> Compiled:
@@ -146,6 +148,7 @@ class _Compiler:
         self.removed: dict[Address, Reading] = {}
         self.given: dict[Address, str] = {}
         self.orphans: list[Orphan] = []
+        self.new_routes: list[NewRoute] = []
         self.address_guards: list[Guard] = []
         # The configuration that each resource stores after this change, as JSON.
         self.written: dict[Address, str] = {}
@@ -182,7 +185,8 @@ class _Compiler:
             want.warnings = self._named(warnings)
         back = partial(self._way_back, effective, document, former, touched)
         return Compiled(want, document, tuple(touched), frozenset(self.given), is_marked=self._is_marked(former, touched), back=back,
-                        orphans=tuple(each for each in self.orphans if each.status == DELETED or each.address not in self.removed))
+                        orphans=tuple(each for each in self.orphans if each.status == DELETED or each.address not in self.removed),
+                        new_routes=tuple(self.new_routes))
 
     def _effective(self, address: Address, document: Document, former: Document) -> Reading:
         """Return the options of a listed resource in a form that differs from the stored ones only if the resource changes.
@@ -251,6 +255,7 @@ class _Compiler:
             look_at_names(touched, document, former)
             self.looks.require()
         self._check(document, touched)
+        self.new_routes = RouterCheck(document, former, touched, self.readings).run()
         self._raise(touched)
         with self.looks.aside():
             check_names(touched, self.readings, document)

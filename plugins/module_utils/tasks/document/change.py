@@ -22,6 +22,7 @@ from ...run import uncollected
 from .alone import judge_alone
 from .foreseen import foreseen, is_foreseeable
 from .occupied import occupied_networks
+from .other_routes import check_other_routes, report_site_peerings
 from .recollection import compiled
 from .stale_neighbours import forget_stale
 
@@ -70,6 +71,8 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
         seen["last"] = compiled(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
         if change.prune and (occupied := occupied_networks(database, seen["last"])):
             seen["last"] = compiled(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
+        check_other_routes(database, seen["last"])
+        report_site_peerings(database, seen["last"])
         return seen["last"].want
 
     def beside(plan):

@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Protect networks from pruning while they contain ports, routes or rules that were added by hand or by low-level modules."""
+"""Protect networks from pruning while they are peered with another site, or contain rows that were added by hand or by low-level modules."""
 
 from __future__ import annotations
 
 from ...errors import sure
 from ...model import northbound as nb
 from ...model.entry_schema import children_of
-from ...model.marks import ENTRY_MARKS, NETWORK_MARK
+from ...model.marks import ENTRY_MARKS, INTERCONNECT_MARK, NETWORK_MARK
 from ...network.base.uses import Address
 from ...network.document.compiler import Compiled
 from ...network.document.orphans import DELETED
@@ -29,5 +29,10 @@ def occupied_networks(database: Database, change: Compiled) -> dict[Address, str
             if network := networks.get(parent["external_ids"].get(NETWORK_MARK)):
                 children += [(network, child, uuid) for column, child in columns.items() for uuid in sorted(parent[column])]
     replies = database.read([op.select(child, [op.by_uuid(uuid)], ["external_ids"]) for _network, child, uuid in children])
-    return {network: f"{child} {uuid}" for (network, child, uuid), rows in zip(children, replies)
-            if rows and ENTRY_MARKS.isdisjoint(rows[0]["external_ids"])}
+    occupied = {}
+    for (network, child, uuid), rows in zip(children, replies):
+        if rows and (switch := rows[0]["external_ids"].get(INTERCONNECT_MARK)):
+            occupied[network] = f"the peering {switch} with another site"
+        elif rows and ENTRY_MARKS.isdisjoint(rows[0]["external_ids"]):
+            occupied[network] = f"{child} {uuid}"
+    return occupied
