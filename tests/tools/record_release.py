@@ -28,6 +28,7 @@ from pyroute2 import netns
 from ..support.chassis import Vswitchd
 from ..support.northd import Northd
 from ..support.servers import Server
+from ..unit.interconnect.conftest import Site, eventually
 
 ROOT = Path(__file__).resolve().parents[2]
 OVN = ROOT / ".cache/ovn/bookworm"
@@ -41,6 +42,13 @@ module = importlib.import_module(f"{prefix}modules.{name}")
 if boot := sys.modules.get(f"{prefix}module_utils.host.links.boot"):
     boot.UNITS = units
 module.main()
+"""
+# Prints the lines that the site playbook records on a host for the optional features of two inventories.
+FEATURES = """
+from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import OPTIONAL_ROLES, role_runs
+for origin, roles in (("inventory", OPTIONAL_ROLES), ("team b", ["metrics"])):
+    for run in role_runs(dict.fromkeys(roles, ["host1"]), {"host1": {"optional_roles": []}}, [], False, origin):
+        print(run["line"])
 """
 
 
@@ -72,7 +80,8 @@ class Recorder:
         northd = Northd(server, self.work, OVN)
         stack.callback(northd.stop)
         os.environ.update(OVN_NB_DB=server.endpoint, OVN_SB_DB=northd.southbound.endpoint)
-        self.run("networks", **self.facts["document"])
+        has_origins = (self.source / "plugins/plugin_utils/prune.py").exists()
+        self.run("networks", **self.facts["document"], **({"origin": "inventory"} if has_origins else {}))
         self.run("topology", topology=self.facts["topology"], owner="topology", wait="sb")
         self.facts["before_evacuation"] = self.run("networks_info")["networks"]
         self.run("chassis_membership", name="host2", state="evacuated", force=True)
@@ -115,6 +124,30 @@ class Recorder:
             else:
                 path.write_text(path.read_text().replace(str(path.parent), "@UNITS@"))
 
+    def interconnection(self, stack: ExitStack) -> None:
+        """Record the northbound databases of two peered sites, and the databases that they share."""
+        if not (self.source / "roles/interconnect").exists():
+            return
+        shared = {"ic_nb": Server(self.work, OVN, "OVN_IC_Northbound"), "ic_sb": Server(self.work, OVN, "OVN_IC_Southbound")}
+        for server in shared.values():
+            stack.callback(server.stop)
+        sites = [Site(number, self.work, OVN, list(shared.values()), stack) for number in (1, 2)]
+        for site in sites:
+            site.add_gateway(1)
+            self.run("networks", **site.resources(), nb_connection=[site.nb.endpoint])
+        for site in (*sites, sites[0]):
+            self.run("interconnect", site=site.name, peers=[site.entry], origin="inventory", **site.connections())
+        eventually(lambda: all(site.learned() for site in sites))
+        for name, server in {**shared, **{site.name: site.nb for site in sites}}.items():
+            self.save(server, f"{name}.db")
+
+    def host_records(self) -> None:
+        """Record the progress of an unfinished upgrade and the list of optional features."""
+        if (self.source / "roles/upgrade").exists():
+            self.run("upgrade_step", step="start", progress_file=self.output / "upgrade.json", **self.facts["upgrade"])
+            lines = subprocess.check_output([sys.executable, "-c", FEATURES], env={**os.environ, "PYTHONPATH": str(self.work)})
+            (self.output / "optional-roles").write_bytes(lines)
+
     def pki(self) -> None:
         """Record both CAs and a certificate of each."""
         for name in ("central", "chassis") if (self.source / "roles/pki").exists() else ():
@@ -129,9 +162,10 @@ def main(commit: str) -> None:
     os.environ["PATH"] = f"{OVN / 'bin'}:{os.environ['PATH']}"
     with TemporaryDirectory() as work:
         recorder = Recorder(commit, Path(work))
-        for record in (recorder.databases, recorder.host):
+        for record in (recorder.databases, recorder.interconnection, recorder.host):
             with ExitStack() as stack:
                 record(stack)
+        recorder.host_records()
         recorder.pki()
         (recorder.output / "facts.json").write_text(json.dumps({**recorder.facts, "time": time.time()}, indent=1))
         with tarfile.open(TESTS / "data" / f"{commit}.tar.gz", "w:gz") as archive:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path
@@ -19,7 +20,9 @@ from ..host.conftest import host, namespaces, southbound  # noqa: F401, pylint: 
 DATA = Path(__file__).parent / "data"
 FIRST = "7779d40"
 # The first release had no undo history, backups or PKI.
-LATER = ["1ff2070"]
+LATER = ["1ff2070", "f515c0d5"]
+# The releases that have origins, interconnection, upgrades and optional features.
+WITH_FEATURES = LATER[1:]
 
 
 @dataclass
@@ -35,8 +38,14 @@ class Release:
         """Restart C(server) with a recorded database, converted to the schema under test."""
         server.stop()
         server.file.unlink()
-        subprocess.run(["ovsdb-tool", "convert", self.folder / name, self.schemas / SCHEMAS[server.database], server.file], check=True)
+        shutil.move(self.converted(name, server.database), server.file)
         server.start()
+
+    def converted(self, name: str, database: str) -> Path:
+        """Return a copy of a recorded database that has the schema under test."""
+        copy = self.folder / f"converted-{name}"
+        subprocess.run(["ovsdb-tool", "convert", self.folder / name, self.schemas / SCHEMAS[database], copy], check=True)
+        return copy
 
 
 @pytest.fixture(params=[FIRST, *LATER])

@@ -122,6 +122,9 @@ host_tasks:
   - [nic, {iface_id: p1, netns: "@NETNS@", guest_name: eth0, hwaddr: "00:16:3e:00:09:05", mtu: 1442, wait: false}]
   - [nic, {iface_id: p2, type: tap, name: tap-vm, wait: false}]
 
+# An upgrade that has started.
+upgrade: {name: upgrade-1, previous_packages: {ovn-host: 23.03.1-1~deb12u2}}
+
 # Only 7779d40 accepted all of these.
 questionable:
   uplinks:

@@ -38,7 +38,7 @@ def test_an_untouched_database_is_read_completely_and_has_no_drift(release, site
     assert_as_recorded(release, run)
     assert site.info()["drift"] == []
     compared = site.drift(document=release.facts["document"])
-    assert compared["differences"] == [] and len(compared["warnings"]) == 1
+    assert compared["differences"] == [] and len(compared.get("warnings", ())) == bool(site.info(owner="ansible")["format_updates"])
 
 
 def test_applying_the_same_input_performs_only_the_format_updates(release, site, run):

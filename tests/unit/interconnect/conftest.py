@@ -41,24 +41,30 @@ def column(server: Server, table: str, name: str = "name") -> list[Any]:
 class Site:
     """A site with the networks web (10.N.1.0/24) and db (10.N.2.0/24). Both sites use the same network names and uplink subnet."""
 
-    def __init__(self, number: int, folder: Path, root: Path, shared: list[Server], stack: ExitStack) -> None:
+    def __init__(self, number: int, folder: Path, root: Path, shared: list[Server], stack: ExitStack, source: Path | None = None) -> None:
         self.name, other = ("east", "west") if number == 1 else ("west", "east")
         self.number, self.folder = number, folder / self.name
         self.entry = {"network": "web", "target_site": other, "target_network": "web"}
         self.folder.mkdir()
         self.ic_nb, self.ic_sb = shared
-        self.nb = Server(self.folder, root, "OVN_Northbound")
+        self.nb = Server(self.folder, root, "OVN_Northbound", source)
         stack.callback(self.nb.stop)
         northd = Northd(self.nb, self.folder, root)
         stack.callback(northd.stop)
         self.sb = northd.southbound
+        if source:  # ovn-ic 26.03 crashes if it finds a peering before ovn-northd has filled the southbound database.
+            subprocess.run(["ovn-nbctl", f"--db={self.nb.endpoint}", "--timeout=60", "--wait=sb", "sync"], check=True)
         self.daemon = stack.enter_context(subprocess.Popen([
             "ovn-ic", f"--ovnnb-db={self.nb.endpoint}", f"--ovnsb-db={self.sb.endpoint}", f"--ic-nb-db={self.ic_nb.endpoint}",
             f"--ic-sb-db={self.ic_sb.endpoint}", f"--unixctl={self.folder}/ic.ctl", f"--log-file={self.folder}/ic.log", "-vconsole:off",
         ]))
         stack.callback(self.daemon.kill)
-        self.run("networks", uplinks=[UPLINK], network_peers=[{"network": "web", "target_network": "db"}],
-                 networks=[self.network("web", 1), self.network("db", 2)])
+
+    def resources(self) -> dict[str, Any]:
+        return {"uplinks": [UPLINK], "network_peers": [{"network": "web", "target_network": "db"}], "networks": [self.network("web", 1), self.network("db", 2)]}
+
+    def connections(self) -> dict[str, list[str]]:
+        return {f"{name}_connection": [getattr(self, name).endpoint] for name in ("nb", "sb", "ic_nb", "ic_sb")}
 
     def network(self, name: str, subnet: int) -> dict[str, Any]:
         return {"name": name, "network": "UPLINK", "ipv4_address": f"10.{self.number}.{subnet}.1/24", "ipv4_nat": True,
@@ -66,8 +72,7 @@ class Site:
 
     def run(self, module: str, check: bool = False, **options: Any) -> dict[str, Any]:
         task = importlib.import_module(f"{MODULES}.{module}").TASK
-        connections = {f"{name}_connection": [getattr(self, name).endpoint] for name in ("nb", "sb", "ic_nb", "ic_sb")}
-        given = {**{option: value for option, value in connections.items() if option in task.argument_spec}, **options}
+        given = {**{option: value for option, value in self.connections().items() if option in task.argument_spec}, **options}
         validated = ArgumentSpecValidator(task.argument_spec, **task.rules).validate(given)
         assert not validated.error_messages
         return perform(task, validated.validated_parameters, check)
@@ -92,7 +97,10 @@ def sites(short_path: Path, schema_root: Path) -> Iterator[list[Site]]:
         shared = [Server(short_path, schema_root, name) for name in ("OVN_IC_Northbound", "OVN_IC_Southbound")]
         for server in shared:
             stack.callback(server.stop)
-        yield [Site(number, short_path, schema_root, shared, stack) for number in (1, 2)]
+        created = [Site(number, short_path, schema_root, shared, stack) for number in (1, 2)]
+        for site in created:
+            site.run("networks", **site.resources())
+        yield created
 
 
 @pytest.fixture

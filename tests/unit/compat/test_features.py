@@ -1,0 +1,67 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Origins, allocated addresses, interconnection databases, and the upgrade and feature records of earlier releases stay usable."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from contextlib import ExitStack
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.survey import run as survey
+from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import OPTIONAL_ROLES, role_runs
+
+from ...support.servers import Server
+from ..interconnect.conftest import Site, column, eventually
+from .conftest import WITH_FEATURES, Release
+
+pytestmark = [pytest.mark.once, pytest.mark.parametrize("release", WITH_FEATURES, indirect=True)]
+Run = Callable[..., dict[str, Any]]
+
+
+def test_recorded_addresses_stay_allocated_and_origins_allow_pruning(release: Release, northbound: Server, run: Run) -> None:
+    release.load(northbound, "northbound.db")
+    assert run("network_nic", network="routed", instance="new")["ipv4_address"] == "10.5.0.9"
+    orphans = run("networks", origin="inventory", prune={"delete": True}, allow_empty=True)["orphans"]
+    assert len(orphans) == sum(map(len, release.facts["document"].values()))
+    assert {each["name"] for each in orphans if each["status"] != "deleted"} == {"UPLINK", "routed"}
+
+
+def test_a_recorded_peering_is_kept_and_can_be_pruned(release: Release, short_path: Path) -> None:
+    with ExitStack() as stack:
+        shared = [Server(short_path, release.schemas, database, release.converted(file, database))
+                  for file, database in (("ic_nb.db", "OVN_IC_Northbound"), ("ic_sb.db", "OVN_IC_Southbound"))]
+        for server in shared:
+            stack.callback(server.stop)
+        sites = [Site(number, short_path, release.schemas, shared, stack, release.converted(file, "OVN_Northbound"))
+                 for number, file in ((1, "east.db"), (2, "west.db"))]
+        for site in sites:
+            site.add_gateway(1)
+            result = site.run("interconnect", site=site.name, peers=[site.entry], origin="inventory")
+            # Only the stored paths of the database sockets differ from the recording.
+            assert [each["after_header"].split()[0] for each in result["diff"]] == ["NB_Global"] and not result.get("warnings")
+        eventually(lambda: sites[0].learned() == ["10.2.1.0/24", "fd42:2:1::/64"])
+        for site in sites:
+            site.run("interconnect", site=site.name, origin="inventory", prune=True)
+        assert not column(shared[0], "Transit_Switch") and not any(site.learned() for site in sites)
+
+
+def test_a_recorded_upgrade_can_be_resumed_or_rolled_back(release: Release, run: Run) -> None:
+    file, upgrade = release.folder / "upgrade.json", release.facts["upgrade"]
+    assert not run("upgrade_step", step="start", progress_file=str(file), **upgrade)["changed"]
+    assert run("upgrade_step", step="start", progress_file=str(file), name="rollback-1", rollback=True)["changed"]
+    assert json.loads(file.read_text())["previous_packages"] == upgrade["previous_packages"]
+
+
+def test_recorded_features_belong_to_their_inventories(release: Release, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(survey, "OPTIONAL_ROLES_FILE", release.folder / "optional-roles")
+    states = {"host1": run("survey", checks=[])}
+    own = role_runs({name: [] for name in OPTIONAL_ROLES}, states, [], True, "inventory")
+    other = role_runs({"bgp": [], "metrics": []}, states, [], True, "team b")
+    assert [each["line"] for each in own + other] == (release.folder / "optional-roles").read_text().split()
+    assert [each["name"] for each in own + other if not each["remove"]] == ["metrics", "metrics"]
