@@ -10,10 +10,11 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.acl_log import acl_log_query, acl_log_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 class FilterModule:
     """The filters of the acl_log playbook."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {"_acl_log_query": acl_log_query, "_acl_log_report": acl_log_report}
+        return text_filters({"_acl_log_query": acl_log_query, "_acl_log_report": acl_log_report})

@@ -12,6 +12,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp import speaker_settings, status_report
 from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp_keys import is_speaker
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def _bgp_hosts(hostvars: Mapping[str, Mapping[str, Any]], hosts: Iterable[str]) -> list[str]:
@@ -31,4 +32,4 @@ class FilterModule:
     """Filters for the bgp role."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {"_bgp_hosts": _bgp_hosts, "_bgp_settings": _bgp_settings, "_bgp_status": status_report}
+        return text_filters({"_bgp_hosts": _bgp_hosts, "_bgp_settings": _bgp_settings, "_bgp_status": status_report})

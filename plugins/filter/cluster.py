@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster.site import lo
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import trust
 from ansible_collections.overlay.ovn.plugins.plugin_utils.site_detection import detect_site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def _detect_site(results: list[dict], new_site_tls: bool, warn: bool = False) -> dict:
@@ -71,4 +72,6 @@ class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return {each.__name__: each for each in (_detect_site, cluster_plan, cluster_rebuild, cluster_removal, pki_plan, trust.pki_requests)}
+        return text_filters({
+            each.__name__: each for each in (_detect_site, cluster_plan, cluster_rebuild, cluster_removal, pki_plan, trust.pki_requests)
+        })

@@ -10,10 +10,11 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.external_ports import external_ports
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 class FilterModule:
     """The filters of the external_ports role."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {"_external_ports": external_ports}
+        return text_filters({"_external_ports": external_ports})

@@ -11,6 +11,7 @@ import os
 from ansible import context
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.invocation import invocation_error
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 OURS = "overlay.ovn."
 
@@ -29,4 +30,4 @@ class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return {"is_imported": is_imported, "_invocation_error": invocation_error}
+        return text_filters({"is_imported": is_imported, "_invocation_error": invocation_error})

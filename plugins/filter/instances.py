@@ -9,6 +9,7 @@ from __future__ import annotations
 from ansible.errors import AnsibleFilterError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ETH0, base_names, port
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def instance_addresses(info: dict, instance: str, name: str | None = None) -> list[str]:
@@ -28,4 +29,4 @@ class FilterModule:
     """The filters of this file."""
 
     def filters(self) -> dict:
-        return {"instance_addresses": instance_addresses, "port_name": port_name}
+        return text_filters({"instance_addresses": instance_addresses, "port_name": port_name})

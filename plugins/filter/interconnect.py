@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.plugin_utils.interconnect_status import interconnect_status
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def _interconnect_errors(results: list[dict[str, Any]], hostvars: Any, settings: dict[str, Any]) -> str:
@@ -34,4 +35,6 @@ class FilterModule:
     """Registers the filters with Ansible."""
 
     def filters(self) -> dict[str, Callable[..., object]]:
-        return {"_interconnect_errors": _interconnect_errors, "_interconnect_plan": _interconnect_plan, "_interconnect_status": interconnect_status}
+        return text_filters({
+            "_interconnect_errors": _interconnect_errors, "_interconnect_plan": _interconnect_plan, "_interconnect_status": interconnect_status,
+        })

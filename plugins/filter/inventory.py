@@ -29,6 +29,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import
     with_extra,
     without_key,
 )
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def host_nics(
@@ -77,7 +78,7 @@ class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return {
+        return text_filters({
             "anonymous_peers": zones.anonymous_peers,
             "central_arguments": central.central_arguments,
             "central_databases": central.central_databases,
@@ -112,4 +113,4 @@ class FilterModule:
             "uplink_wishes": uplinks.uplink_wishes,
             "wired_gateways": uplinks.wired_gateways,
             "without_key": without_key,
-        }
+        }, returning_templates=("extra_lists",))

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def _ipsec_plan(hostvars: Any, run: dict[str, Any]) -> dict[str, Any]:
@@ -24,4 +25,4 @@ class FilterModule:
     """Registers the filter with Ansible."""
 
     def filters(self) -> dict[str, Callable[..., object]]:
-        return {"_ipsec_plan": _ipsec_plan}
+        return text_filters({"_ipsec_plan": _ipsec_plan})

@@ -14,6 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import FORMATS, HTML, drawn
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.inventory import logical, physical
 from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def inventory_graph(
@@ -36,4 +37,4 @@ class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return {"inventory_graph": inventory_graph}
+        return text_filters({"inventory_graph": inventory_graph})

@@ -7,10 +7,11 @@
 from __future__ import annotations
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run_plan import run_plan
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return {"run_plan": run_plan}
+        return text_filters({"run_plan": run_plan})

@@ -9,10 +9,11 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.prune import prune_scope, with_extra_origin
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 class FilterModule:
     """Registers the filters with Ansible."""
 
     def filters(self) -> dict[str, Callable[..., object]]:
-        return {"_prune_scope": prune_scope, "_with_extra_origin": with_extra_origin}
+        return text_filters({"_prune_scope": prune_scope, "_with_extra_origin": with_extra_origin})

@@ -15,6 +15,7 @@ from ansible.utils.display import Display
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import is_enabled, to_bool
 from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import corrected_settings, resource_list, variable_warnings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 # From ansible-core 2.19 on, an undefined variable inside a list only fails the tasks that use that value.
 keep_undefined = getattr(plugins, "accept_lazy_markers", lambda function: function)
@@ -61,5 +62,7 @@ class FilterModule:
     """Filters for role variables."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {"_bool": _bool, "_is_enabled": is_enabled, "_resource_list": _resource_list,
-                "_resource_errors": _resource_errors, "_review_variables": _review_variables}
+        return text_filters({
+            "_bool": _bool, "_is_enabled": is_enabled, "_resource_list": _resource_list,
+            "_resource_errors": _resource_errors, "_review_variables": _review_variables,
+        })

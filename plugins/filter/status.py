@@ -12,11 +12,14 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status impor
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.support import support
 from ansible_collections.overlay.ovn.plugins.plugin_utils.health.features import status_roles
 from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import site_status
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return {"drift": drift, "explain": explain, "status": site_status, "status_pings": status_pings, "support": support,
-                "_failed_ping_expectations": failed_ping_expectations, "_status_roles": status_roles}
+        return text_filters({
+            "drift": drift, "explain": explain, "status": site_status, "status_pings": status_pings, "support": support,
+            "_failed_ping_expectations": failed_ping_expectations, "_status_roles": status_roles,
+        })

@@ -10,13 +10,14 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils import optional_roles, site_plan, survey
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 class FilterModule:
     """The filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {
+        return text_filters({
             "_assumed_gateways": site_plan.assumed_gateways,
             "_central_results": survey.central_results,
             "_checks": survey.checks,
@@ -26,4 +27,4 @@ class FilterModule:
             "_staged_checks": survey.staged_checks,
             "_survey_scope": site_plan.survey_scope,
             "_without_nulls": survey.without_nulls,
-        }
+        })

@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.plugin_utils.template_values import template_value_errors
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def template_errors(variables: Mapping[str, Any]) -> str:
@@ -19,8 +20,13 @@ def template_errors(variables: Mapping[str, Any]) -> str:
     return InvalidInput(errors).reason if errors else ""
 
 
-class FilterModule:
-    """Register the filter."""
+def text(value: Any) -> Any:
+    """Return `value` unchanged. Like every filter of the collection, this keeps the result from being evaluated as a template."""
+    return value
 
-    def filters(self) -> dict[str, Callable[..., str]]:
-        return {"_template_errors": template_errors}
+
+class FilterModule:
+    """Register the filters."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        return text_filters({"_template_errors": template_errors, "_text": text})

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 from ansible_collections.overlay.ovn.plugins.plugin_utils.upgrade import upgrade_plan
 
 
@@ -15,4 +16,4 @@ class FilterModule:
     """The filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {"_upgrade_plan": upgrade_plan}
+        return text_filters({"_upgrade_plan": upgrade_plan})

@@ -74,6 +74,7 @@ options:
     default: ovn_chassis
 notes:
   - Remote chassis, which OVN interconnection creates for other availability zones, are omitted.
+  - A chassis whose name contains C({) or begins with C(#) is omitted with a warning.
 """
 
 EXAMPLES = r"""
@@ -101,20 +102,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connect
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.chassis import COLUMNS, hosts
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-
-try:
-    from ansible.template import trust_as_template as _knows_whom_to_trust
-except ImportError:
-    # Before ansible-core 2.19, strings are evaluated as templates unless they are marked unsafe.
-    from ansible.utils.unsafe_proxy import wrap_var as untrusted
-
-    _knows_whom_to_trust = None
-else:
-
-    def untrusted(value: object) -> object:
-        """Return the value unchanged: since ansible-core 2.19, strings are templated only if marked as trusted."""
-        return value
-
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import untrusted
 
 CONNECTION = ("sb_connection", "ca_cert", "certificate", "private_key", "verify_host", "timeout")
 
@@ -128,12 +116,16 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
     def parse(self, inventory: InventoryData, loader: DataLoader, path: str, cache: bool = True) -> None:
         super().parse(inventory, loader, path, cache)
         self._read_config_data(path)
-        found = self._cached(path, cache and self.get_option("cache"))
+        found = untrusted(self._cached(path, cache and self.get_option("cache")))
         group = self.inventory.add_group(self.get_option("group"))
         for name, variables in found.items():
+            # A chassis chooses its own name, and Ansible evaluates host names in many places.
+            if "{" in name or name.startswith("#"):
+                self.display.warning(f"Skipping chassis {name!r}, because Ansible could evaluate its name as a template. Rename the chassis.")
+                continue
             self.inventory.add_host(name, group=group)
             for variable, value in variables.items():
-                self.inventory.set_variable(name, variable, untrusted(value))
+                self.inventory.set_variable(name, variable, value)
             strict = self.get_option("strict")
             self._set_composite_vars(self.get_option("compose"), variables, name, strict=strict)
             self._add_host_to_composed_groups(self.get_option("groups"), variables, name, strict=strict)

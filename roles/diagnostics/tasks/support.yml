@@ -34,7 +34,9 @@
     quiet: true
   run_once: true
   vars:
-    reasons: "{{ __diagnostics_silent | map('extract', hostvars, '__diagnostics_gathered') | map(attribute='msg', default='no output') }}"
+    reasons: >-
+      {{ __diagnostics_silent | map('extract', hostvars, '__diagnostics_gathered') | map(attribute='msg', default='no output')
+         | overlay.ovn._text }}
 
 - name: Gather network facts from the central hosts
   ansible.builtin.setup:

@@ -33,7 +33,7 @@
     __ipsec_failures: >-
       {%- for host in ansible_play_hosts -%}
       {%- set message = hostvars[host].__ipsec_sending.msg | default(hostvars[host].__ipsec_receiving.msg) | default('') -%}
-      {{ host ~ ': ' ~ message ~ ' ' if message else '' }}
+      {{ host ~ ': ' ~ message | overlay.ovn._text ~ ' ' if message else '' }}
       {%- endfor -%}
     __ipsec_was_enforced: >-
       {{ ansible_play_hosts | map('extract', hostvars, ['ansible_local', 'ovn_ipsec', 'verified']) | map('default', false) is any }}

@@ -57,7 +57,7 @@ __network_keeper: >-
 # The names of the undo records on that host, oldest first, and of the records that this host has in addition.
 __network_history: >-
   {{ hostvars[__network_keeper]['__network_kept'].files | default([]) | map(attribute='path') | map('basename') | map('splitext')
-     | map('first') | list }}
+     | map('first') | overlay.ovn._text }}
 __network_unreplicated: >-
   {{ __network_kept.files | map(attribute='path') | map('basename') | map('splitext') | map('first') | difference(__network_history) }}
 __network_undo_shown: "{{ ansible_check_mode or not ovn_undo_confirm | default(false) | overlay.ovn._bool('ovn_undo_confirm') }}"

@@ -91,5 +91,5 @@
 
 - name: Show which hosts need changes
   ansible.builtin.debug:
-    msg: "{{ hostvars.localhost.__survey_plan.lines }}"
+    msg: "{{ hostvars.localhost.__survey_plan.lines | overlay.ovn._text }}"
   run_once: true

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-__upgrade_plan: "{{ hostvars.localhost.__upgrade_planned }}"
-__upgrade_phase: "{{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position] }}"
+__upgrade_plan: "{{ hostvars.localhost.__upgrade_planned | overlay.ovn._text }}"
+__upgrade_phase: "{{ __upgrade_plan.phases[__upgrade_position] }}"
 __upgrade_central: "{{ inventory_hostname in __common_central_hosts }}"
 __upgrade_chassis: "{{ inventory_hostname in __common_chassis_hosts }}"
 __upgrade_tasks_file: "{{ ovn_upgrade_tasks | expanduser | realpath }}"

@@ -21,6 +21,7 @@ import json
 import os
 import resource
 import time
+from pathlib import Path
 
 from ansible.errors import AnsibleConnectionFailure
 from ansible.plugins.action import ActionBase
@@ -108,7 +109,10 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
     # The variable names a module, or one step of a module in one play.
     if (task_vars or {}).get("scale_failing") in (name, f"{name}:{given.get('step')}:{self._task.get_play().get_name().partition(' (')[0]}"):
         return {"failed": True, "msg": "Simulated failure."}
-    return {**answer(name, given), **(task_vars or {}).get("scale_answers", {}).get(name, {}).get((task_vars or {}).get("inventory_hostname"), {})}
+    # Ansible evaluates variables, so answers that look like templates come from a file.
+    file = Path(os.environ["SCALE_LOG"]).with_name("answers.json")
+    answers = json.loads(file.read_text()) if file.exists() else (task_vars or {}).get("scale_answers", {})
+    return {**answer(name, given), **answers.get(name, {}).get((task_vars or {}).get("inventory_hostname"), {})}
 
 
 ActionBase._execute_module = _execute_module

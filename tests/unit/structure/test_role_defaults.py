@@ -96,7 +96,7 @@ def test_only_playbooks_and_hostvars_repeat_a_default_and_with_the_same_value() 
 @pytest.mark.parametrize("name", SET_BY_WRAPPERS)
 def test_the_default_of_a_variable_that_wrappers_set_is_a_comment_and_equals_its_fallback(name):
     assert name not in dict(DEFAULTS)
-    (shown,) = [value for file in ROLES.glob("*/defaults/main.yml") for value in re.findall(rf"^# {name}: (.*)", file.read_text(), re.M)]
+    (shown,) = [value for file in ROLES.glob("*/defaults/main.yml") for value in re.findall(rf"^# {name}: (.*)", file.read_text(), re.MULTILINE)]
     sources = [*ROLES.glob("*/tasks/*.yml"), *ROLES.glob("*/vars/**/*.yml"), *ROLES.parent.glob("playbooks/*.yml")]
     for fallback in {value for file in sources for value in re.findall(rf"\b{name} \| default\(([^(),]*)", file.read_text())} - {"none"}:
         assert fallback in shown or yaml.safe_load(shown) in (yaml.safe_load(fallback), [yaml.safe_load(fallback)])

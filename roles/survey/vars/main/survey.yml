@@ -6,7 +6,7 @@
 __survey_members: "{{ hostvars | overlay.ovn._central_results(__common_central_hosts, 'cluster_info') }}"
 __survey_ca_hosts: "{{ hostvars | overlay.ovn._central_results(__pki_keepers, 'pki_info') }}"
 __survey_planning_host: "{{ __common_central_hosts | select('in', ansible_play_hosts) | first | default(ansible_play_hosts[0]) }}"
-__survey_control: "{{ hostvars[__survey_planning_host].__survey_control_plane }}"
+__survey_control: "{{ hostvars[__survey_planning_host].__survey_control_plane | overlay.ovn._text }}"
 
 # With __survey_control, the fields of Site in plugins/plugin_utils/site_plan.py.
 __survey_site:

@@ -1,0 +1,62 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Keep text from hosts, databases and LXD from being evaluated as a template.
+
+Since ansible-core 2.19, only trusted strings are templates, and nothing here has an effect. Earlier versions evaluate every string that
+is not marked as unsafe. That mark is lost when a filter reads a value through hostvars and builds a new string from it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from functools import wraps
+from typing import Any
+
+from ansible import template
+from ansible.utils import unsafe_proxy
+from jinja2 import pass_context
+
+TRUSTS_BY_DEFAULT = not hasattr(template, "trust_as_template")
+Filters = dict[str, Callable[..., Any]]
+
+
+def untrusted(value: Any) -> Any:
+    """Return `value` with all its strings marked as text."""
+    return unsafe_proxy.wrap_var(value) if TRUSTS_BY_DEFAULT else value
+
+
+def text_filters(filters: Filters, returning_templates: tuple[str, ...] = ()) -> Filters:
+    """Return versions of the filters whose results are never templates. Every filter file registers its filters through this function.
+
+    The filters in `returning_templates` only copy inventory values, which may still need facts. They keep existing marks and add none.
+    """
+    if not TRUSTS_BY_DEFAULT:
+        return filters
+    return {name: _marking(function, name in returning_templates) for name, function in filters.items()}
+
+
+def _marking(function: Callable[..., Any], marked_only: bool) -> Callable[..., Any]:
+    @pass_context
+    @wraps(function)
+    def call(context: Any, /, *arguments: Any, **options: Any) -> Any:
+        result = function(*arguments, **options)
+        if isinstance(result, Iterator):
+            result = list(result)
+        if any(("{" in text or "#jinja2" in text) and (hasattr(text, "__UNSAFE__") or not marked_only) for text in _strings(result)):
+            # As after a lookup, Ansible marks the result of the whole expression, whatever later filters do with the value.
+            context.unsafe = True
+        return result
+
+    return call
+
+
+def _strings(value: Any) -> Iterator[str]:
+    pending = [value]
+    while pending:
+        if isinstance(item := pending.pop(), str):
+            yield item
+        elif isinstance(item, Mapping):
+            pending += (*item, *item.values())
+        elif isinstance(item, (list, tuple, set, frozenset)):
+            pending += item
