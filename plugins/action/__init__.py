@@ -3,7 +3,7 @@
 
 """Import the collection's controller-side code once, before Ansible forks its workers.
 
-Ansible's main process imports this package when it parses a task that uses a northbound module. It then forks one worker per task and
+Ansible's main process imports this package when it parses a task that uses one of our modules. It then forks one worker per task and
 host, and its collection loader caches no bytecode, so every worker would compile again whatever is not imported here.
 """
 
@@ -15,7 +15,7 @@ import pkgutil
 from contextlib import suppress
 from importlib import import_module
 
-from . import northbound
+from ansible_collections.overlay.ovn.plugins.plugin_utils.launcher import packed_module_utils
 
 PLUGINS = "ansible_collections.overlay.ovn.plugins"
 
@@ -25,6 +25,9 @@ def _preload() -> None:
     import_module(f"{PLUGINS}.modules.networks")
     for plugin in pkgutil.iter_modules(import_module(f"{PLUGINS}.filter").__path__):
         import_module(f"{PLUGINS}.filter.{plugin.name}")
+    import_module(f"{PLUGINS}.action.northbound")
+    import_module(f"{PLUGINS}.plugin_utils.role_input").declared_variables()
+    packed_module_utils()
     # Otherwise the garbage collector of every worker scans all of this code, and so copies its memory pages.
     gc.freeze()
     # A worker that packs a module parses hundreds of files, and frequent collections would take a third of that time.
@@ -33,4 +36,4 @@ def _preload() -> None:
 
 # Preloading is only an optimisation. The task that needs a file reports why it cannot be imported.
 with suppress(Exception):
-    northbound.uncollected(_preload)()
+    import_module(f"{PLUGINS}.module_utils.run").uncollected(_preload)()

@@ -20,7 +20,8 @@ from importlib import import_module
 from typing import Any
 
 from ansible import constants as C
-from ansible.plugins.action import normal
+
+from ansible_collections.overlay.ovn.plugins.plugin_utils.launcher import LauncherAction
 
 try:
     from ansible.module_utils.common.json import Direction, get_module_decoder, get_module_encoder
@@ -37,7 +38,7 @@ try:
     from ansible_collections.overlay.ovn.plugins.module_utils.normalize import normalize
     from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.pool import Pool
     from ansible_collections.overlay.ovn.plugins.module_utils.progress import PROGRESS
-    from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, failure, perform, uncollected
+    from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, failure, perform
 except ImportError:
     # These stand in other places in an ansible-core yet to come.
     HAS_ALL = False
@@ -53,7 +54,7 @@ PROFILE = "legacy"
 INCOMPATIBLE = "this ansible-core version is newer than the collection supports"
 
 
-class ActionModule(normal.ActionModule):
+class ActionModule(LauncherAction):
     """The action of all modules that meta/runtime.yml routes here."""
 
     def run(self, tmp: str | None = None, task_vars: dict | None = None) -> dict:
@@ -72,8 +73,7 @@ class ActionModule(normal.ActionModule):
                 obstacle = f"ovs or ovsdbapp is not installed for the controller's Python ({sys.executable})"
         if self._connection.transport == "local" and obstacle:
             self._display.v(f"{self._task.action} runs as a module in a separate process, which takes longer, because {obstacle}.")
-        # Packing a module parses 300 files, and garbage collection would take almost half of that time.
-        return (uncollected(super().run) if HAS_ALL else super().run)(tmp, task_vars)
+        return super().run(tmp, task_vars)
 
     def _obstacle(self) -> str:
         """Why this process is not the place to run the task; nothing where it is."""

@@ -53,8 +53,10 @@ class Module(AnsibleModule):
     def _load_params(self) -> None:
         """Normalize the parameters before AnsibleModule validates them."""
         super()._load_params()
+        self.params: dict
+        self.params.pop("_ovn_sources", None)  # the argument of the module _launcher
         try:
-            self.params: dict = normalize(self.argument_spec, self.params)
+            self.params = normalize(self.argument_spec, self.params)
         except InvalidInput as exc:
             self.params = {}
             self.fail_json(**failure(exc))

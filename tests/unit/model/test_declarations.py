@@ -23,7 +23,7 @@ from ...support.servers import SCHEMAS
 from ...tools.table_skeleton import skeleton
 
 pytestmark = pytest.mark.each_release
-FILES = {file.stem: file.read_text() for file in sorted((CHECKOUT / "plugins" / "modules").glob("*.py"))}
+FILES = {file.stem: file.read_text() for file in sorted((CHECKOUT / "plugins" / "modules").glob("[!_]*.py"))}
 # The module of each table that has one; nb_connection does more than table_task().
 MODULES = {name: getattr(nb, table) for name, text in FILES.items() for table in re.findall(r"table_task\((?:\w+\.)?(\w+)\)", text)}
 MODULES["nb_connection"] = nb.CONNECTION

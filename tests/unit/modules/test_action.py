@@ -29,13 +29,14 @@ NOWHERE = {"name": "sw0", "nb_connection": ["unix:/nonexistent"]}
 
 def test_group_routes_and_modules_agree():
     runtime = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text())
-    names = sorted(path.stem for path in (ROOT / "plugins" / "modules").glob("*.py") if path.stem != "__init__")
+    names = sorted(path.stem for path in (ROOT / "plugins" / "modules").glob("[!_]*.py"))
     options = {name: importlib.import_module(f"{MODULES}.{name}").TASK.argument_spec for name in names}
     northbound = [name for name in names if "nb_connection" in options[name]]
     assert sorted(runtime["action_groups"]["northbound"]) == northbound
     assert sorted(runtime["action_groups"]["open_vswitch"]) == [name for name in names if "ovs_connection" in options[name]]
-    assert runtime["plugin_routing"]["modules"] == {name: {"action_plugin": "overlay.ovn.northbound"} for name in northbound}, (
-        "In meta/runtime.yml, name a northbound module both in its action group and in plugin_routing.")
+    routes = {name: {"action_plugin": "overlay.ovn.northbound" if name in northbound else "overlay.ovn._launcher"} for name in names}
+    assert runtime["plugin_routing"]["modules"] == routes, (
+        "In meta/runtime.yml, name each module both in its action group and in plugin_routing.")
 
 
 @pytest.mark.parametrize("name, arguments", [

@@ -22,7 +22,7 @@ ONLY_READ = {"reachability", "survey", "topology_graph"}
 
 def test_ansible_doc_tells_what_each_module_supports(tmp_path):
     runtime = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text())
-    names = sorted(path.stem for path in (ROOT / "plugins" / "modules").glob("*.py") if path.stem != "__init__")
+    names = sorted(path.stem for path in (ROOT / "plugins" / "modules").glob("[!_]*.py"))
     command = [sys.executable, "-m", "ansible.cli.doc", "--json", *(f"overlay.ovn.{name}" for name in names)]
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(ROOT.parents[2]), "HOME": str(tmp_path)}
     said = json.loads(subprocess.run(command, env=environment, capture_output=True, check=True).stdout)
@@ -34,6 +34,6 @@ def test_ansible_doc_tells_what_each_module_supports(tmp_path):
         assert "ovn" in groups, f"{name} is not in the group of all modules"
         assert "timeout" in said[f"overlay.ovn.{name}"]["doc"]["options"], f"{name} would refuse what its group is given"
         assert attributes.get("action_group", {}).get("membership", []) == [f"overlay.ovn.{each}" for each in groups], f"{name} in meta/runtime.yml"
-        assert ("action" in attributes) == (name in runtime["plugin_routing"]["modules"]), f"{name} in meta/runtime.yml"
+        assert ("action" in attributes) == (name in runtime["action_groups"]["northbound"]), f"{name} in meta/runtime.yml"
         assert attributes["check_mode"]["support"] == attributes["idempotent"]["support"] == "full", name
         assert attributes["diff_mode"]["support"] == ("N/A" if name.endswith(("_info", "_facts")) or name in ONLY_READ else "full"), name

@@ -35,7 +35,7 @@ def place_id(place: tuple[Table, Parent | None]) -> str:
 
 
 SAMPLES: dict[tuple, Sample] = {}
-MODULES = sorted((CHECKOUT / "plugins" / "modules").glob("*.py"))
+MODULES = sorted((CHECKOUT / "plugins" / "modules").glob("[!_]*.py"))
 WAYS = [(way, *place) for place in PLACES for way in ("module", "topology") if way == "topology" or has_module(place[0])]
 
 

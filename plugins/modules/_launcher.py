@@ -1,0 +1,62 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _launcher
+short_description: Start a module of this collection from transferred source code (internal)
+version_added: 0.1.0
+description:
+  - This module is internal to the collection and may change without notice. Do not use it in a task.
+  - Ansible analyses hundreds of files to pack each module of the collection. Instead, the collection lets Ansible pack only this module,
+    and passes the source code as an argument. Nothing remains on the host.
+  - To let Ansible pack each module, set the variable C(ovn_module_launcher) to V(false).
+author:
+  - overlay.ovn contributors (@overlay-ovn)
+"""
+
+EXAMPLES = r"""
+- name: Run a module without the launcher
+  overlay.ovn.chassis_info:
+  vars:
+    ovn_module_launcher: false
+"""
+
+RETURN = r"""#"""
+
+import base64
+import runpy
+import sys
+import tempfile
+import zipfile
+import zlib
+
+# Ansible transfers only the files of ansible.module_utils that this file imports, directly or indirectly.
+from ansible.module_utils import ansible_release, basic  # noqa: F401, pylint: disable=unused-import
+
+PLUGINS = "ansible_collections.overlay.ovn.plugins"
+
+
+def launch(name: str, module: str, module_utils: str) -> None:
+    """Run the source code `module`, with the encoded zip archive `module_utils` on the collection's import path."""
+    with tempfile.NamedTemporaryFile(prefix="ansible_overlay.ovn_", suffix=".zip") as file:
+        file.write(zlib.decompress(base64.b64decode(module_utils)))
+        with zipfile.ZipFile(file, "a") as archive:
+            archive.writestr(zipfile.ZipInfo(f"modules/{name}.py"), module)
+        file.flush()
+        sys.modules[PLUGINS].__path__ = [file.name]
+        sys.modules[f"{PLUGINS}.modules"].__path__ = [f"{file.name}/modules"]
+        runpy.run_module(f"{PLUGINS}.modules.{name}", run_name="__main__", alter_sys=True)
+
+
+def main() -> None:
+    if sources := basic._load_params().get("_ovn_sources"):
+        launch(**sources)
+    basic.AnsibleModule({}).fail_json(msg="overlay.ovn._launcher is internal to the collection and cannot be used in a task.")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,52 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Send the collection's modules to hosts through the module _launcher, so that Ansible packs only one module per run."""
+
+from __future__ import annotations
+
+import base64
+import io
+import zipfile
+import zlib
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from ansible.errors import AnsibleActionFail
+from ansible.plugins.action import normal
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
+
+PLUGINS = Path(__file__).parents[1]
+SWITCH = "ovn_module_launcher"
+
+
+@cache
+def packed_module_utils() -> str:
+    """Return module_utils as a zip archive, compressed as a whole and encoded in Base64."""
+    data = io.BytesIO()
+    with zipfile.ZipFile(data, "w") as archive:
+        for file in (PLUGINS / "module_utils").rglob("[!.]*.py"):
+            archive.writestr(zipfile.ZipInfo(file.relative_to(PLUGINS).as_posix()), file.read_bytes())
+    return base64.b64encode(zlib.compress(data.getvalue(), 4)).decode()
+
+
+class LauncherAction(normal.ActionModule):
+    """Runs a module like Ansible's default action, but with the launcher as its payload."""
+
+    def _configure_module(self, module_name: str, module_args: dict[str, Any], task_vars: dict[str, Any], **options: Any) -> Any:
+        """Replace the payload. If a later ansible-core stops calling this private method, it packs the module itself."""
+        name = module_name.removeprefix("overlay.ovn.")
+        file = PLUGINS / "modules" / f"{name}.py"
+        if name != "_launcher" and file.is_file() and self._uses_launcher(task_vars):
+            sources = {"name": name, "module": file.read_text(encoding="utf-8"), "module_utils": packed_module_utils()}
+            module_name, module_args = "overlay.ovn._launcher", {**module_args, "_ovn_sources": sources}
+        return super()._configure_module(module_name=module_name, module_args=module_args, task_vars=task_vars, **options)
+
+    def _uses_launcher(self, task_vars: dict[str, Any]) -> bool:
+        try:
+            return to_bool(self._templar.template(task_vars.get(SWITCH, True)), SWITCH)
+        except InvalidInput as exc:
+            raise AnsibleActionFail(exc.reason) from None
