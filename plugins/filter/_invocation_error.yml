@@ -15,11 +15,17 @@ DOCUMENTATION:
         - The command line and inventory of the run, and the tags that the playbook supports.
       type: dict
       required: true
+    hostvars:
+      description:
+        - The variables of all hosts.
+      type: dict
+      required: true
+  positional: hostvars
 
 EXAMPLES: |
   - name: Validate the tags, host limit and groups of a playbook run
     ansible.builtin.debug:
-      msg: "{{ invocation | overlay.ovn._invocation_error }}"
+      msg: "{{ invocation | overlay.ovn._invocation_error(hostvars) }}"
 
 RETURN:
   _value:

@@ -7,9 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import chain
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+
+from .role_input import boolean_errors
 
 
 @dataclass(frozen=True)
@@ -31,11 +34,12 @@ class Invocation:
     strings: Sequence[str]
 
 
-def invocation_error(fields: Mapping[str, Any]) -> str:
+def invocation_error(fields: Mapping[str, Any], hostvars: Any) -> str:
     """Return the message for the first error, or an empty string."""
     run = Invocation(**fields)
     errors = (error for check in (_tag_errors, _inventory_errors, _limit_errors) for error in check(run))
-    return next((f"{error} {UNTOUCHED}" for error in errors), "")
+    booleans = (error for host in run.hosts for error in boolean_errors(hostvars.raw_get(host)))
+    return next((f"{error} {UNTOUCHED}" for error in chain(errors, booleans)), "")
 
 
 def _tag_errors(run: Invocation) -> Iterator[str]:

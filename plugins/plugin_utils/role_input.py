@@ -20,6 +20,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.module_utils.common.yaml import yaml_load
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
 from ansible_collections.overlay.ovn.plugins.module_utils.normalize import Normalizer, Spec
 
@@ -33,6 +34,8 @@ DECLARED_BY = {"ovn_uplinks": "uplink", "ovn_networks": "network", "ovn_instance
 GATEWAY_OPTIONS = {name: {"type": "list", "elements": "str"} for name in ("chassis", "chassis_absent")}
 # Setting one of these variables to its documented default is not the same as leaving it unset.
 UNSET_HAS_MEANING = ("ovn_ipsec", "ovn_state", "ovn_tls")
+# The boolean variables that no role declares.
+PLAYBOOK_BOOLEANS = ("ovn_module_launcher", "ovn_teardown_central", "ovn_undo_since")
 
 
 @cache
@@ -100,6 +103,16 @@ def corrected_settings(variables: Mapping[str, Any]) -> dict[str, Any]:
         if unusable and _is_valid(option, canonical):
             corrected[name] = canonical
     return corrected
+
+
+def boolean_errors(variables: Mapping[str, Any]) -> Iterator[str]:
+    """Yield a message for each boolean variable with an invalid value. `variables` are a host's variables before templating."""
+    for name in (*(name for name, option in declared_variables().items() if option.get("type") == "bool"), *PLAYBOOK_BOOLEANS):
+        if _is_literal(value := variables.get(name)):
+            try:
+                to_bool(value, name)
+            except InvalidInput as exc:
+                yield exc.reason
 
 
 def _empty_value(name: str, option: Spec) -> Any:

@@ -18,25 +18,24 @@ from .test_versions import ansible
 PLUGINS = Path(__file__).parents[2] / "plugins"
 
 
-@pytest.mark.parametrize(("launcher", "pipelining"), [(True, True), (True, False), (False, True)])
-def test_results_defaults_errors_and_async(tmp_path, launcher, pipelining):
+def test_results_defaults_errors_and_async(tmp_path):
     (scratch := tmp_path / "scratch").mkdir()
     tasks = [
-        {"overlay.ovn.undo_history": {}, "register": "plain"},
+        {"overlay.ovn.undo_history": {}, "register": "plain", "vars": {"ansible_pipelining": True}},
         {"undo_history": {}, "register": "background", "async": 120, "poll": 1},
         {"overlay.ovn.undo_history": {"kep": 1}, "register": "misspelt", "ignore_errors": True},
-        {"overlay.ovn.package_facts": {"names": ["dpkg"]}},
+        {"overlay.ovn.package_facts": {"names": ["dpkg"]}, "vars": {"ovn_module_launcher": False}},
         {"ansible.builtin.assert": {"that": ["plain.files == background.files == []", "misspelt.faults[0].path == 'kep'",
                                              "ansible_facts.ovn_installed_packages == ['dpkg']"]}},
     ]
     (tmp_path / "play.yml").write_text(json.dumps([{
         "hosts": "localhost", "gather_facts": False, "collections": ["overlay.ovn"], "tasks": tasks, "environment": {"TMPDIR": str(scratch)},
         "module_defaults": {"group/overlay.ovn.ovn": {"timeout": 17}, "overlay.ovn.undo_history": {"path": str(tmp_path / "history")}},
-        "vars": {"ovn_module_launcher": launcher, "ansible_pipelining": pipelining, "ansible_python_interpreter": sys.executable},
+        "vars": {"ansible_python_interpreter": sys.executable},
     }]))
     said = ansible(tmp_path, "ansible-playbook", "-vvv", "-i", "localhost,", "-c", "elsewhere", tmp_path / "play.yml")
     packed = set(re.findall(r"Using module file \S*/plugins/modules/(\w+)\.py", said))
-    assert packed == ({"_launcher"} if launcher else {"undo_history", "package_facts"})
+    assert packed == {"_launcher", "package_facts"}
     assert "_ovn_sources" not in said and not list(scratch.iterdir())
 
 

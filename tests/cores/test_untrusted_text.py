@@ -11,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary
+
 from ..support.cloud import UPLINK, Cloud
 from .test_versions import ansible
 
@@ -44,7 +46,9 @@ def test_import_lxd_keeps_descriptions_and_keys(cloud):
     for network in info["networks"]:
         network["description"] = f"{TEXT} {{{{ .Name }}}}"
         network["config"].update({f"user.{TEXT}": TEXT, f"unknown.{TEXT}": "1"})
-        network["config"].update({key: PASSWORD for key in network["config"] if key.endswith(".password")})
+        if network["name"] == "UPLINK":
+            network["config"].update({"bgp.peers.r.address": "198.18.1.1", "bgp.peers.r.asn": "65001", "bgp.peers.r.password": PASSWORD})
+    info["server"]["config"].update({"core.bgp_asn": "65000", "core.bgp_address": "198.18.1.11", "core.bgp_routerid": "198.18.1.11"})
     run = play(cloud, "import_lxd.yml", {"lxd_info": {"h0": info}}, "-e", f"ovn_hosts=h0 ovn_lxd_import_dir={cloud.folder}/import")
     assert run.status == 0 and f"unknown.{TEXT}" in run.text, run.text
     written = (cloud.folder / "import/inventory.yml").read_text()
@@ -58,8 +62,7 @@ def test_import_lxd_keeps_the_error_of_a_host(cloud):
 
 def test_site_status_and_drift_keep_text_from_hosts_and_databases(cloud):
     add_chassis(cloud, "h0", "198.18.4.1", TEXT)
-    changed = {"changed": True, "plan": {"add": 1, "change": 0, "destroy": 0},
-               "diff": [{"before_header": f"Bridge {TEXT}", "after_header": f"Bridge {TEXT}", "before": {}, "after": {"name": TEXT}}]}
+    changed = {"changed": True, "plan": summary([("add", "Bridge", f"Bridge {TEXT}")])}
     run = play(cloud, "site.yml", {"chassis": {"h0": changed}})
     assert run.status == 0 and f"Bridge {TEXT}" in run.text, run.text
     assert TEXT in play(cloud, "status.yml", {"health_info": {"h0": {"errors": {"daemons": TEXT}}}}, "-e", "ovn_status_wait=1").text

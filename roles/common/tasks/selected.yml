@@ -24,7 +24,7 @@
         'limit': ansible_limit | default(''), 'hosts': ansible_play_hosts_all, 'groups': groups,
         'central_group': __common_central_group, 'chassis_group': __common_chassis_group,
         'strings': hostvars | overlay.ovn.texts_for_lists(inventory_hostname),
-      } | overlay.ovn._invocation_error }}
+      } | overlay.ovn._invocation_error(hostvars) }}
 
 # The filter also warns about misspelt variable names. The loop is empty unless a setting such as "ovn_wait: HV" needs correcting.
 - name: Normalize the values of ovn_* variables

@@ -26,7 +26,7 @@ def test_each_playbook_is_explained():
 
 def test_each_module_is_found_by_its_subject():
     listed = re.findall(r"^\* :ansplugin:`overlay\.ovn\.(\w+)#module` -- (.+)$", guide("modules"), re.MULTILINE)
-    modules = {file.stem: file.read_text() for file in (ROOT / "plugins/modules").glob("*.py")}
+    modules = {file.stem: file.read_text() for file in (ROOT / "plugins/modules").glob("[!_]*.py")}
     described = [(name, re.search(r"^short_description: (.+)$", text, re.MULTILINE)[1]) for name, text in modules.items()]
     assert sorted(listed) == sorted(described), "Give each module one line in docs/docsite/rst/guide_modules.rst, with its short_description."
 
