@@ -11,8 +11,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
-
 from .test_versions import ansible
 
 PLUGINS = Path(__file__).parents[2] / "plugins"

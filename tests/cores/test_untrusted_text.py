@@ -60,13 +60,17 @@ def test_import_lxd_keeps_the_error_of_a_host(cloud):
     assert run.status != 0 and f"h0: {TEXT}" in run.text
 
 
-def test_site_status_and_drift_keep_text_from_hosts_and_databases(cloud):
-    add_chassis(cloud, "h0", "198.18.4.1", TEXT)
+def test_the_summary_of_site_keeps_text_from_hosts(cloud):
     changed = {"changed": True, "plan": summary([("add", "Bridge", f"Bridge {TEXT}")])}
-    run = play(cloud, "site.yml", {"chassis": {"h0": changed}})
+    run = play(cloud, "site.yml", {"chassis": {"h0": changed}}, "--tags", "chassis")
     assert run.status == 0 and f"Bridge {TEXT}" in run.text, run.text
-    assert TEXT in play(cloud, "status.yml", {"health_info": {"h0": {"errors": {"daemons": TEXT}}}}, "-e", "ovn_status_wait=1").text
-    assert TEXT in play(cloud, "drift.yml", {"nics": {"h0": {"failed": True, "msg": TEXT}}}).text
+
+
+@pytest.mark.parametrize(("playbook", "module"), [("status.yml", "health_info"), ("drift.yml", "nics"), ("acl_log.yml", "acl_log_info")])
+def test_reports_keep_text_from_hosts_and_databases(cloud, playbook, module):
+    add_chassis(cloud, "h0", "198.18.4.1", TEXT)
+    run = play(cloud, playbook, {module: {"h0": {"failed": True, "msg": TEXT, "down": [], "others": [f"#{TEXT}"]}}}, "-e", "ovn_status_wait=1")
+    assert TEXT in run.text.rpartition("TASK [")[2], run.text
 
 
 @pytest.mark.parametrize("mistake", [{"mtu": "{{ no_such_variable }}"}, {"mtu": "large"}])

@@ -103,9 +103,7 @@ class RouterCheck:
                     with_peers.add(name)
             elif kind == PEERS and is_listed:
                 own.update(identity)
-            elif kind == NICS and is_listed and self.document.entries[kind][identity].all_routes:
-                with_peers.add(name)
-            elif kind in LISTENERS and identity not in self.former.entries[kind] and self.document.peers_of(name):
+            elif kind == NICS and is_listed and self.document.entries[kind][identity].all_routes or kind in LISTENERS and identity not in self.former.entries[kind] and self.document.peers_of(name):
                 with_peers.add(name)
         return own | with_peers | {peer.name for name in with_peers for _peering, peer in self.document.peers_of(name)}
 
