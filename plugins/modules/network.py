@@ -535,6 +535,11 @@ options:
       - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with O(flavor=incus).
     type: str
     choices: [dnat_and_snat, arp_proxy]
+  port_security:
+    description:
+      - Whether NICs are limited to their own addresses, unless they set C(port_security) themselves. Disabled by default.
+      - See M(overlay.ovn.network_nic) for the effects.
+    type: bool
   security_acls:
     description:
       - The names of the ACLs to apply to all NICs in the network, see M(overlay.ovn.network_acl).

@@ -194,6 +194,13 @@ options:
       - To migrate an instance, change this option once the instance is running on the new host. The port moves immediately.
       - With O(state=absent), the NIC is not deleted if it is currently assigned to a chassis other than this one.
     type: str
+  port_security:
+    description:
+      - Whether to limit the NIC to its MAC address, assigned addresses, shared addresses and routed prefixes, and to drop its DHCP replies
+        and router advertisements. The default is the network's setting.
+      - The instance must derive its IPv6 link-local and SLAAC addresses from its MAC address (EUI-64). A NIC without an IPv6 address cannot use IPv6.
+      - The NIC must have an address and must not be promiscuous.
+    type: bool
   security_acls:
     description:
       - The names of the ACLs to apply to the NIC, in addition to the ACLs of its network. See M(overlay.ovn.network_acl).
@@ -224,6 +231,12 @@ options:
       - Whether the NIC also receives packets for unknown destination MAC addresses.
     type: bool
     default: false
+  shared_addresses:
+    description:
+      - Virtual IPv4 or IPv6 addresses in the network's subnets that this NIC may hold, for example with keepalived. Several NICs can list the same address.
+      - The addresses are never allocated to a NIC, pass port security, and are matched by the names of the NIC's ACLs. The instance configures them itself.
+    type: list
+    elements: str
   user:
     description:
       - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.

@@ -20,7 +20,6 @@ INSTANCE = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 STRAY = re.compile(r"(lxd|incus)_acl0(_\w+)?")
 NIC_DEFAULTS = (100, 111)
 PORT = {"src": "inport", "dst": "outport"}
-OWN_ADDRESSES = re.compile(r" \|\| ip4\.src == \$(lxd_\w+)_ip4 \|\| ip6\.src == \$\1_ip6(?= \|\| outport|\))")
 ADDRESSES = re.compile(r"\(ip4\.(src|dst) == \$(lxd_\w+?)((?:_routes)?)_ip4 \|\| ip6\.\1 == \$\2\3_ip6\)")
 
 
@@ -97,7 +96,7 @@ def _without_stop(row: dict) -> None:
 
 def by_ports(match: str) -> str:
     """LXD's way to say who sends, or receives, in place of ours."""
-    return ADDRESSES.sub(lambda found: f"{PORT[found[1]]} == @{found[2]}", OWN_ADDRESSES.sub("", match))
+    return ADDRESSES.sub(lambda found: f"{PORT[found[1]]} == @{found[2]}", match)
 
 
 def _without_instance(row: dict) -> None:
@@ -192,9 +191,8 @@ DEVIATIONS = [
     Deviation(
         "ACL",
         # Upstream report: lxc/incus#1423
-        "When an ACL rule refers to the NICs of an ACL or network, the collection identifies those NICs by IP address, like Incus 7. LXD "
-        "identifies NICs by port group, which misses senders on other chassis because each chassis knows only the group's local ports. "
-        "In LXD, a rule that refers to another ACL also has no effect unless a NIC in the same network uses that ACL.",
+        "Egress rules, ACL names and `@internal` list the ports of the NICs, and use addresses only for routed packets. LXD uses port "
+        "groups, which miss senders on other chassis. Incus uses addresses, which an instance can change.",
         lambda row: row.update(match=by_ports(row["match"])),
     ),
     Deviation(

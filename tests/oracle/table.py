@@ -63,15 +63,20 @@ HUSHED = ("ACL, Logical_Switch", "With `ovn_ingress_mode: l2proxy`, `dnat_and_sn
 # What is chosen, allowed or refused: no row of a recording shows it, or all of them do.
 BESIDE = [
     ("Port_Group, ACL", "The collection writes a separate copy of some ACL rules for each network, in a port group named "
-     "`GROUP__NETWORK`. The copied rules are egress rules and rules that have an ACL name as their source or destination. Each copy "
+     "`GROUP__NETWORK`. The copied rules are egress rules, stateless rules and rules that name an ACL. Each copy "
      "matches only the addresses of NICs in its own network and in peered networks. The ACL's fallback rule, at priority 0, matches "
      "logical ports instead of addresses. Incus matches the addresses of all NICs that use the ACL, which can match the wrong NIC if two "
      "unrelated networks have overlapping subnets."),
     ("ACL", "With `flavor: incus`, each ACL rule has a second copy for NICs that allow traffic by default. The collection gives these "
      "copies priority 499 for allow rules and 301 for drop rules. Incus uses 500 and 300, so an allow rule and a drop rule can have the "
      "same priority, and OVN may apply either one."),
-    ("Logical_Router_Policy", "A network that uses ACLs drops packets from the uplink if their source address is in the network's own "
-     "subnet. The ACL rules would otherwise treat such spoofed packets as traffic from one of the network's NICs."),
+    ("ACL", "`@external` and peer networks match only routed packets to or from other networks. In LXD, `@external` includes neighbors "
+     "reached through the router. In Incus, it includes link-local, broadcast and multicast traffic."),
+    ("ACL", "An `allow-stateless` rule has extra rows at priority 1 that disable connection tracking at both ports and in both directions. "
+     "In Incus, a stateful rule of another NIC makes OVN drop the replies."),
+    ("Logical_Router_Policy", "For a network that uses ACLs, routers drop packets from the uplink that have one of the network's source "
+     "addresses or arrive through a peer, and packets to link-local addresses."),
+    ("Logical_Switch_Port", "`port_security` and `shared_addresses` have no equivalent on the OVN networks of LXD and Incus."),
     ("Logical_Switch", "If a peered network cannot reach a forward or load balancer through the uplink, the collection also attaches the "
      "OVN load balancer to the peered network's switch."),
     ("Load_Balancer, NAT", "With `flavor: incus`, a forward normally uses a NAT rule to send all traffic to its `target_address`. If the "

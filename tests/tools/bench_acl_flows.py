@@ -23,7 +23,8 @@ MAX_FLOWS = 50_000
 EGRESS = {**cloud.WEB, "egress": [{"action": "allow"}]}
 NAMED = {**EGRESS, "ingress": [*cloud.WEB["ingress"], {"action": "allow", "source": ["web"]}]}
 ACLS = {"one ingress rule": cloud.WEB, "plus an egress rule": EGRESS, "plus a rule that names the ACL": NAMED,
-        "all three, flavor incus": {**NAMED, "flavor": "incus"}}
+        "all three, flavor incus": {**NAMED, "flavor": "incus"},
+        "ingress rule and egress to @external": {**cloud.WEB, "egress": [{"action": "allow", "destination": ["@external"]}]}}
 
 
 def run(report: kit.Report) -> None:
@@ -37,9 +38,12 @@ def run(report: kit.Report) -> None:
         ports = {f"p{number}": f"overlay-n{number}-instance-c{number}-0-eth0" for number in LOCAL}
         chassis.plug(ports)
         chassis.wait_installed(ports)
-        for title, acl in ACLS.items():
-            cloud.apply(northbound, {"network_acls": [acl]}, changed=acl is not cloud.WEB)
-            wait_for_chassis(northbound)
-            flows = int(re.findall(r"rules:(\d+)", chassis.appctl("memory/show"))[0])
-            report.line(title, flows)
-            report.target(f"shared ACL: {title}", flows, MAX_FLOWS, "flows")
+        for suffix in ("", ", port security"):
+            if suffix:
+                cloud.apply(northbound, {"networks": [{**cloud.network(number), "port_security": True} for number in range(NETWORKS)]})
+            for title, acl in ACLS.items():
+                cloud.apply(northbound, {"network_acls": [acl]}, changed=bool(suffix) or acl is not cloud.WEB)
+                wait_for_chassis(northbound)
+                flows = int(re.findall(r"rules:(\d+)", chassis.appctl("memory/show"))[0])
+                report.line(title + suffix, flows)
+                report.target(f"shared ACL: {title}{suffix}", flows, MAX_FLOWS, "flows")

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import subprocess
 from contextlib import ExitStack
+from itertools import product
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -14,6 +15,7 @@ from ..support.northd import Northd
 from ..support.servers import Server, schema_roots
 from . import bench_cloud as cloud
 from . import bench_kit as kit
+from .bench_acl_flows import NAMED
 
 NICS = 5
 NODES = ("northd", "lflow")
@@ -21,13 +23,15 @@ MAX_RECOMPUTES = {"none": 0, "managed": 2}
 
 
 def run(report: kit.Report) -> None:
-    """Report the recomputes for each dns_mode, in a dual-stack network with NAT and an ACL."""
+    """Report the recomputes for each dns_mode, in a dual-stack network with NAT and an ACL whose rules list the NICs."""
     report.head(f"Recomputes per new NIC with allocated addresses (most of {NICS})", *NODES)
     with cloud.server() as northbound, TemporaryDirectory(prefix="b") as folder, ExitStack() as stack:
         stack.callback(Northd(northbound, Path(folder), schema_roots()[0]).stop)
-        networks = [{**cloud.network(number), "dns_mode": mode} for number, mode in enumerate(MAX_RECOMPUTES)]
-        cloud.apply(northbound, {**cloud.document(len(networks)), "networks": networks})
-        for network, (mode, limit) in zip(networks, MAX_RECOMPUTES.items()):
+        networks = [{**cloud.network(number), "dns_mode": mode, "port_security": secured}
+                    for number, (mode, secured) in enumerate(product(MAX_RECOMPUTES, (False, True)))]
+        cloud.apply(northbound, {**cloud.document(len(networks)), "networks": networks, "network_acls": [NAMED]})
+        for network in networks:
+            mode, limit = network["dns_mode"] + (", port security" if network["port_security"] else ""), MAX_RECOMPUTES[network["dns_mode"]]
             counts = [_add_nic(northbound, folder, {"network": network["name"], "instance": f"new{number}"}) for number in range(NICS)]
             most = [max(each) for each in zip(*counts)]
             report.line(f"dns_mode: {mode}", *most)

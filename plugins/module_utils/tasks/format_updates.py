@@ -17,6 +17,7 @@ from typing import Any
 from ..model.marks import (
     ACL_LAYOUT,
     ACL_MARK,
+    ACL_NETWORK_MARK,
     ADDRESSES_MARK,
     FORMAT,
     FORWARD_MARK,
@@ -28,7 +29,7 @@ from ..model.marks import (
     UPLINK_MARK,
     USES_MARK,
 )
-from ..network.acl.spoofing import SPOOFING_PRIORITY
+from ..network.acl.spoofing import ACL_POLICY_PRIORITIES
 from ..network.base.memory import Remembered
 from ..network.network.baseline import HUSHED_PRIORITY
 from ..network.state.switch_port import DYNAMIC
@@ -112,13 +113,16 @@ class _Formats:
         """Return whether the release that wrote the resource did not create this row."""
         row, ids = self.rows[change.uuid], self._ids(change.uuid)
         if ids.get(ACL_MARK) in self.acls:
+            # Rules of one network, and rules that select a peer network.
+            if change.table == "ACL" and (ACL_NETWORK_MARK in ids or "_routes_ip" in row["match"]):
+                return True
             # Member groups, the rules that are in them or use them, and the default rule (priority 0).
             names = (row.get("name"), row.get("match"), change.wanted.link and change.wanted.link.parent)
             return any(MEMBER_GROUP in str(name) for name in names) or change.table == "ACL" and not row.get("priority")
         if change.table == "ACL":
             return row.get("priority") == HUSHED_PRIORITY and ids.get(NETWORK_MARK) in self.first_networks
         if change.table == "Logical_Router_Policy":
-            return row.get("priority") == SPOOFING_PRIORITY and ids.get(NETWORK_MARK) in self.networks
+            return row.get("priority") in ACL_POLICY_PRIORITIES and (bool(self.acls) or ids.get(NETWORK_MARK) in self.networks)
         if change.table == "Logical_Switch_Port":
             return ids.get(NETWORK_MARK) in self.portless_tunnels and row["name"].startswith(f"{ids[NETWORK_MARK]}-tunnel-")
         if change.table == "Copp":

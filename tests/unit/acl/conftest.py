@@ -15,8 +15,19 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network_a
 UPLINK = {"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.109"]}
 ALLOW = {"action": "allow"}
 PLACES = {**ALLOW, "source": ["@internal"]}
-INTERNAL = "(ip4.src == $overlay_net1_routes_ip4 || ip6.src == $overlay_net1_routes_ip6)"
+FROM_ROUTER = 'inport == "overlay-net1-ls-int-lsp-router"'
 TABLES = ("ACL", "Port_Group", "Address_Set", "Logical_Switch_Port")
+
+
+def internal(*instances: str, of: str = "net1") -> str:
+    """Return the match of the source @internal in a network with these instances."""
+    ports = ", ".join(f'"overlay-{of}-instance-{instance}-eth0"' for instance in instances)
+    return f"(ip4.src == $overlay_{of}_routes_ip4 || ip6.src == $overlay_{of}_routes_ip6)" + (f" || (ip && inport == {{{ports}}})" if ports else "")
+
+
+def routed_from(group: str) -> str:
+    """Return the match for packets that the router of net1 forwards from the addresses of a member group."""
+    return " || ".join(f"({FROM_ROUTER} && ip{version}.src == {{${group}_ip{version}}})" for version in (4, 6))
 
 
 def network(name: str = "net1", number: int = 1, **options) -> dict:

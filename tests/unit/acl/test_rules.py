@@ -8,8 +8,9 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rows import acl_rows
-from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule_rows import fitted
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule_rows import UNTRACKED_PRIORITY, fitted
 
+from .conftest import FROM_ROUTER, internal, routed_from
 from .worlds import make_world
 
 ACLS = [{"name": "db", "flavor": "lxd"}, {"name": "cache", "flavor": "incus"}]
@@ -22,7 +23,7 @@ def rows(direction: str, rule: dict, flavor: str = "lxd", name: str = "web") -> 
                        peers=[("net1", "net2")])
     return [
         (row.link.parent.key[0], row.ref.key[1], row.ref.key[2], row.columns["action"], row.columns["name"])
-        for row in acl_rows(world.acls[name], world) if row.ref.table.name == "ACL" and row.ref.key[1]
+        for row in acl_rows(world.acls[name], world) if row.ref.table.name == "ACL" and (row.ref.key[1] or 0) > UNTRACKED_PRIORITY
     ]
 
 
@@ -32,27 +33,22 @@ SOURCES = {
     "10.0.0.1-10.0.0.9": "(ip4.src >= 10.0.0.1 && ip4.src <= 10.0.0.9)",
     "fd42::1-fd42::9": "(ip6.src >= fd42::1 && ip6.src <= fd42::9)",
     "10.0.0.1,fd42::1": "ip4.src == 10.0.0.1 || ip6.src == fd42::1",
-    "10.0.0.1,db": "ip4.src == 10.0.0.1 || (ip4.src == $overlay_acl_db__overlay_net1_ip4 || ip6.src == $overlay_acl_db__overlay_net1_ip6)",
-    "db": "(ip4.src == $overlay_acl_db__overlay_net1_ip4 || ip6.src == $overlay_acl_db__overlay_net1_ip6)",
-    "cache": "(ip4.src == $overlay_acl_cache_all__overlay_net2_ip4 || ip6.src == $overlay_acl_cache_all__overlay_net2_ip6)",
-    "web": "(ip4.src == $overlay_acl_web__overlay_net1_ip4 || ip6.src == $overlay_acl_web__overlay_net1_ip6)",
+    "10.0.0.1,db": f"ip4.src == 10.0.0.1 || {routed_from('overlay_acl_db__overlay_net1')}",
+    "db": routed_from("overlay_acl_db__overlay_net1"),
+    "cache": routed_from("overlay_acl_cache_all__overlay_net2"),
+    "web": routed_from("overlay_acl_web__overlay_net1"),
     "$my-office": "ip6.src == $overlay_set_my.office_ip6 || ip4.src == $overlay_set_my.office_ip4",
-    "@net1/net2": "ip6.src == $overlay_net2_routes_ip6 || ip4.src == $overlay_net2_routes_ip4",
-    "@internal": "(ip4.src == $overlay_net1_routes_ip4 || ip6.src == $overlay_net1_routes_ip6)",
-    "@external": 'inport == "overlay-net1-ls-int-lsp-router"',
+    "@net1/net2": f"({FROM_ROUTER} && {internal(of='net2')})",
+    "@internal": internal(),
+    "@external": f"({FROM_ROUTER} && (ip4.src < 10.10.1.0 || ip4.src > 10.10.1.255)) || ({FROM_ROUTER} && (ip6))",
 }
-DESTINATIONS = {
-    **{name: source.replace(".src", ".dst") for name, source in SOURCES.items()},
-    "@internal": "outport == @overlay_net1",
-    "@external": 'outport == "overlay-net1-ls-int-lsp-router"',
-}
-INCUS_SOURCES = {
-    "db": SOURCES["db"],
-    "cache": SOURCES["cache"],
-    "@internal": SOURCES["@internal"],
-    "@external": "((ip4 && ip4.src != $overlay_net1_routes_ip4) || (ip6 && ip6.src != $overlay_net1_routes_ip6))",
-}
-INCUS_DESTINATIONS = {name: source.replace(".src", ".dst") for name, source in INCUS_SOURCES.items()}
+DESTINATIONS = {name: source.replace(".src", ".dst").replace("inport", "outport") for name, source in SOURCES.items()}
+NAMED = ["db", "cache", "@internal", "@external"]
+
+
+def routed_back(destination: str) -> str:
+    """Return the part of an egress rule's sender that matches packets on their way back from the router."""
+    return "" if destination in ("@external", "@net1/net2") else f" || ({FROM_ROUTER} && {internal()})"
 
 
 def home(subject: str, *, otherwise: str) -> str:
@@ -70,26 +66,26 @@ def test_where_packets_come_from(source):
 @pytest.mark.parametrize("destination", DESTINATIONS)
 def test_where_packets_go(destination):
     group = home(destination, otherwise="overlay_acl_web__overlay_net1")
-    sender = "inport == @overlay_acl_web || ip4.src == $overlay_acl_web__overlay_net1_ip4 || ip6.src == $overlay_acl_web__overlay_net1_ip6"
+    sender = f"inport == @overlay_acl_web{routed_back(destination)}"
     match = f"({sender}) && ({DESTINATIONS[destination]})"
     assert rows("egress", {"destination": [destination]}) == [(group, 300, match, "allow-related", None)]
 
 
-@pytest.mark.parametrize("source", INCUS_SOURCES)
-def test_incus_knows_senders_by_their_addresses(source):
+@pytest.mark.parametrize("source", NAMED)
+def test_incus_writes_each_ingress_rule_twice(source):
     group = home(source, otherwise="overlay_acl_web_all__overlay_net1")
     assert rows("ingress", {"source": [source]}, "incus") == [
-        (group, priority, f"(outport == @overlay_acl_web_{variant}) && ({INCUS_SOURCES[source]})", "allow-related", None)
+        (group, priority, f"(outport == @overlay_acl_web_{variant}) && ({SOURCES[source]})", "allow-related", None)
         for variant, priority in (("ingress", 300), ("ingress_reversed", 499))
     ]
 
 
-@pytest.mark.parametrize("destination", INCUS_DESTINATIONS)
-def test_incus_knows_its_own_senders_by_their_addresses(destination):
+@pytest.mark.parametrize("destination", NAMED)
+def test_incus_writes_each_egress_rule_twice(destination):
     group = home(destination, otherwise="overlay_acl_web_all__overlay_net1")
-    own = "(ip4.src == $overlay_acl_web_{0}__overlay_net1_ip4 || ip6.src == $overlay_acl_web_{0}__overlay_net1_ip6)"
+    own = "(ip && inport == @overlay_acl_web_{0})" + routed_back(destination)
     assert rows("egress", {"destination": [destination]}, "incus") == [
-        (group, priority, f"({own.format(variant)}) && ({INCUS_DESTINATIONS[destination]})", "allow-related", None)
+        (group, priority, f"({own.format(variant)}) && ({DESTINATIONS[destination]})", "allow-related", None)
         for variant, priority in (("egress", 300), ("egress_reversed", 499))
     ]
 
@@ -119,9 +115,9 @@ def test_what_refuses_goes_first_unless_all_is_allowed_by_default(action):
     written = "allow-related" if action == "allow" else action
     assert [(row[1], row[3]) for row in rows("ingress", {"action": action})] == [(PRECEDENCE[action][0], written)]
     incus = rows("ingress", {"action": action}, "incus")
-    assert [(row[0], row[1], row[3]) for row in incus] == [
-        ("overlay_acl_web_ingress", PRECEDENCE[action][0], written),
-        ("overlay_acl_web_ingress_reversed", PRECEDENCE[action][1], written),
+    assert [(row[2], row[1], row[3]) for row in incus] == [
+        ("(outport == @overlay_acl_web_ingress)", PRECEDENCE[action][0], written),
+        ("(outport == @overlay_acl_web_ingress_reversed)", PRECEDENCE[action][1], written),
     ]
 
 

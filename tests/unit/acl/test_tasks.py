@@ -11,7 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from ...support.steps import four_steps
-from .conftest import ALLOW, INTERNAL, PLACES, network, nic
+from .conftest import ALLOW, FROM_ROUTER, PLACES, internal, network, nic, routed_from
 
 
 @pytest.mark.parametrize("flavor", ["lxd", "incus"])
@@ -88,7 +88,7 @@ def test_a_networks_acl_is_in_force_on_its_nics(site):
     assert site.group("overlay_acl_db_all")["ports"] == site.group("overlay_acl_db_ingress")["ports"] == {two}
     assert site.group("overlay_acl_db_ingress_reversed")["ports"] == set()
     assert site.group("overlay_acl_web_net1") == {
-        "ports": {"overlay-net1-ls-int-lsp-router"}, "rules": {f"(outport == @overlay_acl_web) && ({INTERNAL})"}}
+        "ports": {"overlay-net1-ls-int-lsp-router"}, "rules": {f"(outport == @overlay_acl_web) && ({internal('c1', 'c2')})"}}
     assert site.group("overlay_net1")["rules"] == {f'{side} == "{port}"' for side in ("inport", "outport") for port in (one, two)}
     assert site.group("overlay_net2")["rules"] == set()
     assert "overlay_acl_web_net2" not in site.groups()
@@ -135,7 +135,7 @@ def test_an_acl_that_takes_another_form_takes_its_nics_along(site):
     assert "overlay_acl_web" not in site.groups()
     assert site.group("overlay_acl_web_ingress")["ports"] == {"overlay-net1-instance-c1-eth0"}
     assert site.group("overlay_acl_web_net1")["rules"] == {
-        f"(outport == @overlay_acl_web_{each}) && ({INTERNAL})"
+        f"(outport == @overlay_acl_web_{each}) && ({internal('c1')})"
         for each in ("ingress", "ingress_reversed")
     }
     four_steps(site.acl, ingress=[PLACES, ALLOW])
@@ -155,7 +155,7 @@ def test_who_names_an_acl_follows_when_its_form_changes(site):
     site.acl("web", ingress=[{**ALLOW, "source": ["db"]}])
     site.document(networks=[network(security_acls=["web", "db"])])
     four_steps(site.acl, name="db", flavor="incus")
-    source = "(ip4.src == $overlay_acl_db_all__overlay_net1_ip4 || ip6.src == $overlay_acl_db_all__overlay_net1_ip6)"
+    source = routed_from("overlay_acl_db_all__overlay_net1")
     assert f"(outport == @overlay_acl_web) && ({source})" in site.group("overlay_acl_web__overlay_net1")["rules"]
 
 
@@ -186,7 +186,7 @@ def test_an_unknown_acl_is_refused_where_it_is_named(site):
 def test_a_peer_that_rules_speak_of_stays(site):
     site.document(networks=[network(), network("net2", 2)], network_peers=[{"network": "net1", "target_network": "net2"}],
                   network_acls=[{"name": "web", "ingress": [{**ALLOW, "source": ["@net1/net2"]}]}])
-    assert "(outport == @overlay_acl_web) && (ip6.src == $overlay_net2_routes_ip6 || ip4.src == $overlay_net2_routes_ip4)" in (
+    assert f"(outport == @overlay_acl_web) && (({FROM_ROUTER} && {internal(of='net2')}))" in (
         site.group("overlay_acl_web")["rules"])
     with pytest.raises(InvalidInput, match="ACL web"):
         site.document(network_peers=[{"network": "net2", "target_network": "net1"}], state="absent")

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ipaddress import ip_interface
 from types import SimpleNamespace
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.acl import read_acl
@@ -13,6 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names imp
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import references_of
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Document, Network
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.settings import Settings, Side
 
 
 def make_world(*, acls=(), sets=(), networks=(), peers=(), nics=()) -> Document:
@@ -34,15 +36,17 @@ def make_settings(name: str, acls=(), **defaults):
     """C(defaults) are (action, logged) by direction."""
     chosen = {**dict.fromkeys(("ingress", "egress"), ("reject", False)), **defaults}
     found = {direction: SimpleNamespace(action=action, logged=logged) for direction, (action, logged) in chosen.items()}
-    return SimpleNamespace(name=name, names=Names(f"overlay-{name}"), uplink=None, sides={}, options={}, acls=tuple(acls), defaults=found,
-                           log_rate=None)
+    sides = {4: Side(4, ip_interface("10.10.1.1/24"), dhcp=True, nat=False), 6: Side(6, None, dhcp=False, nat=False)}
+    return Settings(name, Names(f"overlay-{name}"), sides, uplink=None, mac="02:00:00:00:00:01", mtu=1442, domain="lxd", search=(), stateful=False,
+                    fixed={}, acls=tuple(acls), defaults=found)
 
 
 def make_nic(instance: str, acls=(), network: str = "net1", **options):
     port = Names(f"overlay-{network}").nic(instance, "eth0")
     identity = (network, instance, "eth0")
     return SimpleNamespace(network=network, instance=instance, device="eth0", acls=tuple(acls), port=port,
-                           options=options, identity=identity, nested=None, uplink=None, instance_id=instance, is_known=True)
+                           options=options, identity=identity, nested=None, uplink=None, instance_id=instance, is_known=True,
+                           shared=(), enabled=True, all_routes=[])
 
 
 def _read(read, entry: dict):

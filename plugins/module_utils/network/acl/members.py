@@ -15,6 +15,7 @@ from ...model import northbound as nb
 from ...model.edits import Members, Merge
 from ...model.marks import ACL_LAYOUT, ACL_MARK, ACL_NETWORK_MARK
 from ...model.rows import Ref, Row, row
+from ..base.addresses import Prefix
 from ..base.memory import Remembered
 from ..base.uses import Address
 from ..state.acl import Acl, member_group
@@ -24,13 +25,18 @@ from .rule import DIRECTIONS
 
 
 def outdated_acls(homes: Mapping[Address, list[Remembered]]) -> frozenset[str]:
-    """Return the names of the stored ACLs that were written by a release without member groups."""
+    """Return the names of the stored ACLs whose rows have the layout of an earlier release."""
     return frozenset(identity[0] for (kind, identity), rows in homes.items() if kind == "network_acls" and ACL_LAYOUT not in rows[0].marks.items())
 
 
 def peer_networks(network: Network, document: Document) -> list[Network]:
     """Return the peers of a network, in an order that survives renaming a network."""
     return sorted((other for _peering, other in document.peers_of(network.name)), key=lambda other: other.names.base)
+
+
+def own_prefixes(network: Network, document: Document) -> list[Prefix]:
+    """Return the subnets of a network and the prefixes routed to its NICs."""
+    return [*network.settings.subnets(), *(prefix for nic in document.nics_of(network.name) if nic.enabled for prefix in nic.all_routes)]
 
 
 def networks_using(acl: Acl, networks: Iterable[Network], document: Document) -> list[Network]:
@@ -56,6 +62,15 @@ def member_group_rows(acl: Acl, network: Network, document: Document) -> list[Ro
         columns = {"external_ids": network_marks_of(acl, network), **({"ports": Members(add=ports)} if ports else {})}
         rows.append(row(nb.PORT_GROUP, (member_group(group, network.names),), columns))
     return rows
+
+
+def member_nics(acl: Acl, group: str, network: Network, document: Document) -> list[Nic]:
+    """Return the NICs of a network that belong in one of an ACL's groups, including those of stopped instances."""
+    key = "members of an ACL", acl.name, group, network.name
+    if key not in document.cache:
+        document.cache[key] = [nic for nic in document.nics_of(network.name)
+                               if acl.name in (*network.settings.acls, *nic.acls) and group in joined_groups(acl, nic, network)]
+    return document.cache[key]
 
 
 def joined_groups(acl: Acl, nic: Nic, network: Network) -> set[str]:

@@ -34,7 +34,7 @@ def acl_rows(acl: Acl, document: Document) -> list[Row]:
     marks = Merge({ACL_MARK: acl.group})
     home = Merge({**marks.items, **dict([ACL_LAYOUT]), **remembered("network_acls", acl.options)})
     groups = [row(nb.PORT_GROUP, (name,), {"external_ids": home if name == acl.everybody else marks}) for name in acl.groups]
-    failsafes = [failsafe_row(name, acl.flavor, marks) for name in acl.groups]
+    failsafes = [failsafe_row(name, marks) for name in acl.groups]
     rules = _rule_rows(acl, document, marks, None)
     networks = document.users_of(acl.name) if concerns_networks(acl, document) else []
     pairs = [each for network in networks for each in acl_network_rows(acl, network, document)]

@@ -12,18 +12,22 @@ from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Ref, Row, row
-from ..base.flavors import Lxd, Variant
+from ..base.flavors import Variant
 from ..state.acl import Acl, Rule, Subject, member_group
 from ..state.document import Document, Network
 from ..state.nic import Nic
-from .address_set import set_name
 from .log_meter import meter_columns
 from .members import networks_using, peer_networks
 from .rule import ICMP
+from .selectors import FROM_PORT, TO_PORT, Selectors, nobody, within
 
 # Rules look at packets that leave the switch, for only there it is known through which port.
-STAGE = "to-lport"
+STAGE = TO_PORT
 FAILSAFE_PRIORITY = 0
+# A stateless row disables connection tracking at any priority. Below the default actions, it never decides a verdict.
+UNTRACKED_PRIORITY = 1
+# The ICMP types that connection tracking treats as the two directions of a ping.
+ECHO_TYPES = {"icmp4": {8: 0, 0: 8}, "icmp6": {128: 129, 129: 128}}
 # A connection that was allowed is allowed both ways.
 ACTIONS = {"allow": "allow-related"}
 FIELDS = {"source": "src", "destination": "dst"}
@@ -41,9 +45,9 @@ def acl_row(group: Ref, priority: int, match: str, action: str, marks: Merge, lo
     }, parent=group)
 
 
-def failsafe_row(group: str, flavor: Lxd, marks: Merge) -> Row:
+def failsafe_row(group: str, marks: Merge) -> Row:
     """What no rule says anything about, nor a default of the port, does not pass."""
-    match = f"(inport == @{group} || {flavor.receiver(group)})"
+    match = f"(inport == @{group} || outport == @{group})"
     return acl_row(Ref(nb.PORT_GROUP, (group,)), FAILSAFE_PRIORITY, match, "drop", marks)
 
 
@@ -52,9 +56,12 @@ def rule_rows(acl: Acl, rule: Rule, document: Document, marks: Merge, network: N
     meter = meter_columns(acl, document.former_acl(acl.identity), rule.state == "logged")
     for variant in acl.flavor.variants(acl.group, rule.direction):
         log_name = rule_log_name(variant, rule) if rule.state == "logged" else None
-        for group, parts in _matches(acl, rule, variant, document, network):
-            match = " && ".join(f"({part})" for part in parts)
-            yield acl_row(Ref(nb.PORT_GROUP, (group,)), variant.priorities[rule.action], match, rule.action, marks, log_name, **meter)
+        for group, match in _matches(acl, rule, variant, Selectors(document, network)):
+            yield acl_row(group, variant.priorities[rule.action], match, rule.action, marks, log_name, **meter)
+        # Each port tracks connections separately, and drops replies as invalid if it has seen only one direction.
+        for stage, reverse in ((FROM_PORT, False), (FROM_PORT, True), (TO_PORT, True)) if rule.is_stateless else ():
+            for group, match in _matches(acl, rule, variant, Selectors(document, network, stage, reverse)):
+                yield row(nb.ACL, (stage, UNTRACKED_PRIORITY, match, None), {"action": rule.action, "external_ids": marks}, parent=group)
 
 
 def rule_log_name(variant: Variant, rule: Rule) -> str:
@@ -76,80 +83,53 @@ def fitted(name: str) -> str:
     return f"{head[:LOG_NAME_MAX - len(digest) - len(tail) - 1]}-{digest}{tail}"
 
 
-def _matches(acl: Acl, rule: Rule, variant: Variant, document: Document, network: Network | None) -> Iterator[tuple[str, list[str]]]:
-    """Yield the port group and the match conditions of each row. OVN applies a row on every switch where its group has a port."""
-    flavor, conditions = acl.flavor, _conditions(acl, rule, document, network)
+def _matches(acl: Acl, rule: Rule, variant: Variant, selectors: Selectors) -> Iterator[tuple[Ref, str]]:
+    """Yield the port group and the match of each row. OVN applies a row on every switch where its group has a port."""
+    network = selectors.network
+    own = selectors.group("dst", acl, variant.group) if rule.direction == "ingress" else selectors.sender(acl, rule, variant.group)
+    rows = [(_home(acl, rule, variant, network), [own, *_conditions(rule, selectors)])]
+    if network and rule.direction == "egress" and (from_peers := _from_peers(acl, rule, variant, selectors)):
+        rows.append((member_group(acl.everybody, network.names), from_peers))
+    for group, parts in rows:
+        yield Ref(nb.PORT_GROUP, (group,)), " && ".join(f"({part})" for part in parts)
+
+
+def _home(acl: Acl, rule: Rule, variant: Variant, network: Network | None) -> str:
+    """Return the port group that holds a rule."""
     if network is None:
-        yield variant.group, [flavor.receiver(variant.group), *conditions]
-        return
-    names = network.names
-    members = member_group(acl.everybody if rule.named_acls else variant.group, names)
-    home = acl.network_group(names) if rule.in_network else members
-    if rule.direction == "ingress":
-        yield home, [flavor.receiver(variant.group), *conditions]
-        return
-    yield home, [flavor.sender(variant.group, member_group(variant.group, names)), *conditions]
-    if from_peers := _from_peers(acl, rule, variant, document, network):
-        yield member_group(acl.everybody, names), from_peers
+        return variant.group
+    if rule.in_network:
+        return acl.network_group(network.names)
+    return member_group(acl.everybody if rule.named_acls or rule.direction == "ingress" else variant.group, network.names)
 
 
-def _from_peers(acl: Acl, rule: Rule, variant: Variant, document: Document, network: Network) -> list[str]:
+def _from_peers(acl: Acl, rule: Rule, variant: Variant, selectors: Selectors) -> list[str]:
     """Return the conditions under which an egress rule applies to packets from a peer network: sender and receiver both have the ACL.
 
     @internal and @external describe the sender's network, so neither matches here, unless the rule lists both and thus means everywhere.
     """
-    peers = networks_using(acl, peer_networks(network, document), document)
+    peers = networks_using(acl, peer_networks(sure(selectors.network), selectors.document), selectors.document)
     places = {subject for subject in rule.destination if subject.in_network}
     ignored = places.pop() if len(places) == 1 else None
     if not peers or set(rule.destination) == {ignored}:
         return []
-    senders = " || ".join(acl.flavor.member(member_group(variant.group, peer.names), "src") for peer in peers)
-    routed = f'inport == "{network.names.internal_switch_port}" && {acl.flavor.receiver(acl.everybody)}'
-    return [routed, senders, *_conditions(acl, rule, document, network, ignored)]
+    return [selectors.group("dst", acl, acl.everybody), selectors.routed_members("src", acl, variant.group, peers), *_conditions(rule, selectors, ignored)]
 
 
-def _nobody(label: str) -> str:
-    """Return a condition that is always false. The label keeps the rows of different rules distinct."""
-    return f"0 /* {label} */"
-
-
-def _conditions(acl: Acl, rule: Rule, document: Document, network: Network | None, ignored: Subject | None = None) -> list[str]:
+def _conditions(rule: Rule, selectors: Selectors, ignored: Subject | None = None) -> list[str]:
     parts = []
-    for option, field in FIELDS.items():
+    for option, end in FIELDS.items():
         subjects = getattr(rule, option)
         if subjects:
-            parts.append(" || ".join(_nobody(each.kind) if each == ignored else _subject(each, field, acl.flavor, document, network) for each in subjects))
+            parts.append(" || ".join(nobody(each.kind) if each == ignored else selectors.subject(end, each) for each in subjects))
     if rule.protocol:
         parts.append(rule.protocol)
-    for ports, field in ((rule.source_ports, "src"), (rule.destination_ports, "dst")):
+    for ports, end in ((rule.source_ports, "src"), (rule.destination_ports, "dst")):
         if ports:
-            parts.append(" || ".join(_within(f"{rule.protocol}.{field}", *each.split("-")) for each in ports))
+            parts.append(" || ".join(within(f"{rule.protocol}.{selectors.field(end)}", *each.split("-")) for each in ports))
     if rule.protocol in ICMP:
-        values = (("type", rule.icmp_type), ("code", rule.icmp_code))
-        parts += [f"{rule.protocol}.{name} == {value}" for name, value in values if value is not None]
+        icmp_type = rule.icmp_type
+        if selectors.reverse and icmp_type is not None:
+            icmp_type = ECHO_TYPES[rule.protocol].get(icmp_type, icmp_type)
+        parts += [f"{rule.protocol}.{name} == {value}" for name, value in (("type", icmp_type), ("code", rule.icmp_code)) if value is not None]
     return parts
-
-
-def _subject(subject: Subject, field: str, flavor: Lxd, document: Document, network: Network | None) -> str:
-    if subject.version:
-        return _within(f"ip{subject.version}.{field}", *subject.words)
-    if subject.kind == "acl":
-        named, here = document.acls[subject.words[0]], sure(network)
-        nearby = networks_using(named, [here, *peer_networks(here, document)], document)
-        return " || ".join(flavor.member(member_group(named.everybody, each.names), field) for each in nearby) or _nobody(named.everybody)
-    if subject.kind == "internal":
-        return flavor.internal(sure(network).names, field)
-    if subject.kind == "external":
-        return flavor.external(sure(network).names, field)
-    six, four = (_set_of(subject, version, document) for version in (6, 4))
-    return f"ip6.{field} == ${six} || ip4.{field} == ${four}"
-
-
-def _set_of(subject: Subject, version: int, document: Document) -> str:
-    if subject.kind == "set":
-        return set_name(document.address_sets[subject.words[0]].base, version)
-    return document.networks[subject.words[1]].names.routes(version)
-
-
-def _within(field: str, first: str, last: str | None = None) -> str:
-    return f"({field} >= {first} && {field} <= {last})" if last else f"{field} == {first}"

@@ -1,29 +1,47 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Router policies that keep a host on the uplink from being mistaken for a NIC of the network."""
+"""Router policies that make the addresses of routed packets trustworthy, because ACL rules identify their ends by address."""
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from ...model import northbound as nb
 from ...model.rows import Row, row
+from ..base.addresses import Prefix
 from ..base.refs import network_marks, refs_of
 from ..state.document import Network
+from .selectors import value_set
 
 SPOOFING_PRIORITY = 510
+# Above the policy that accepts the network's own source addresses.
+LINK_LOCAL_PRIORITY = 610
+ACL_POLICY_PRIORITIES = (SPOOFING_PRIORITY, LINK_LOCAL_PRIORITY)
 
 
 def spoofing_rows(network: Network) -> list[Row]:
-    """Return the policies that drop packets from the uplink whose source address is in the network's own subnet.
+    """Return the policies that drop packets from the uplink with a source address of the network, and routed packets to link-local addresses.
 
-    ACL rules identify senders by address, so such a packet would get the permissions of the NIC that has the address. The router's own
-    address is exempt, because its ICMP replies keep the input port of the request.
+    The router's own address is exempt toward the uplink, because its ICMP replies keep the input port of the request.
     """
-    names, rows = network.names, []
-    for version, uplink_address in network.outer.items():
-        side = network.settings.sides[version]
-        if side.subnet and uplink_address.ip not in side.subnet:
-            match = f'inport == "{names.external_router_port}" && ip{version}.src == {side.subnet} && ip{version}.src != {side.router}'
-            columns = {"action": "drop", "external_ids": network_marks(names)}
-            rows.append(row(nb.ROUTER_POLICY, (SPOOFING_PRIORITY, match), columns, parent=refs_of(names).router))
-    return rows
+    names, policies = network.names, []
+    outside = f'inport == "{names.external_router_port}"'
+    for version, side in network.settings.sides.items() if network.outer else ():
+        ip, own, uplink_address = f"ip{version}", names.routes(version), network.outer.get(version)
+        if side.subnet and not (uplink_address and uplink_address.ip in side.subnet):
+            policies.append((SPOOFING_PRIORITY, f"{outside} && {ip}.src == ${own} && {ip}.dst == ${own}"))
+            if uplink_address:
+                policies.append((SPOOFING_PRIORITY, f"{outside} && {ip}.src == {side.subnet} && {ip}.src != {side.router}"))
+    if network.settings.sides[6].subnet:
+        policies.append((LINK_LOCAL_PRIORITY, f'inport == "{names.internal_router_port}" && ip6.dst == fe80::/10'))
+    return [row(nb.ROUTER_POLICY, key, {"action": "drop", "external_ids": network_marks(names)}, parent=refs_of(names).router) for key in policies]
+
+
+def transit_matches(network: Network, own: Collection[Prefix], of_peer: Collection[Prefix]) -> list[str]:
+    """Match packets from the uplink to a peer, which would bypass the peer's own policies. Anycast prefixes of both networks are exempt."""
+    matches = []
+    for version in (4, 6) if network.outer else ():
+        if prefixes := sorted({str(prefix) for prefix in of_peer if prefix.version == version and not any(map(prefix.overlaps, own))}):
+            matches.append(f'inport == "{network.names.external_router_port}" && ip{version}.dst == {value_set(prefixes)}')
+    return matches

@@ -55,6 +55,7 @@ def _check_internal(listener: Listener, network: Network, document: Document, re
     if side.subnet and not is_host(address, side.subnet):
         users[address] = "the network address" if address == side.subnet.network_address else "the broadcast address"
     users |= {each: f"NIC {nic.instance} {nic.device}" for nic in document.nics_of(network.name) for each in addressing(nic, document).known}
+    users |= {each: f"NIC {nic.instance} {nic.device} as a shared address" for nic in document.nics_of(network.name) for each in nic.shared}
     beside = [each for each in listeners(network.name, document) if (each.kind, each.identity) != (listener.kind, listener.identity)]
     users |= {each.address: each.title for each in beside}
     if address in users:

@@ -205,6 +205,9 @@ def _check_source_unallocated(balancer: LoadBalancer, network: Network, document
     """Record an error if the source address of health checks is allocated to a NIC."""
     source = probe_source(network, balancer.address.version, document)
     for nic in document.nics_of(network.name):
+        if source in nic.shared:
+            reading.fault("healthcheck", f"health checks need {source} as their source address, but it is a shared address of "
+                                         f"NIC {nic.instance} {nic.device}. Share another address.")
         if not nic.fixed and source in addressing(nic, document).known:
             reading.fault("healthcheck", (
                 f"health checks need {source} as their source address, but it is already allocated to NIC {nic.instance} {nic.device}. "

@@ -48,6 +48,17 @@ def hushed_rows(settings: Settings, refs: Refs, reserved: Collection[Address]) -
     }, parent=refs.internal_switch)]
 
 
+def failover_rows(settings: Settings, refs: Refs, shared: Collection[Address]) -> list[Row]:
+    """Return the exceptions to hushed_rows() that let the router see gratuitous ARP requests for shared addresses."""
+    return [
+        row(nb.ACL, ("to-lport", HUSHED_PRIORITY + 1, f'outport == "{settings.names.internal_switch_port}" && arp.tpa == {address}', None), {
+            "action": "allow",
+            "external_ids": network_marks(settings.names),
+        }, parent=refs.internal_switch)
+        for address in sorted(shared, key=str) if address.version == 4 and settings.proxy == DNAT_AND_SNAT
+    ]
+
+
 def _matches(settings: Settings) -> list[str]:
     port = settings.names.internal_switch_port
     to_router, from_router = f'outport == "{port}"', f'inport == "{port}"'

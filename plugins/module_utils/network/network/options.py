@@ -89,6 +89,7 @@ class _NetworkReader:
             l2proxy=self.get("l2proxy") or (ARP_PROXY if self.get("flavor") == INCUS else DNAT_AND_SNAT),
             external_ports=self._external_ports(),
             tunnel_ports=tuple(dict.fromkeys(port for each in self.get("tunnels", ()) for port in names.tunnel_ports(each))),
+            port_security=bool(self.reading.get("port_security")),
             log_rate=read_log_rate(self.reading, "security_acls_default_log_rate_limit"),
             acls=tuple(dict.fromkeys(self.get("security_acls", ()))),
             defaults={direction: self._default(direction) for direction in ("ingress", "egress")},

@@ -14,6 +14,9 @@ from ...model import values
 from ...model.edits import Merge
 from ...model.marks import PEER_MARK
 from ...model.rows import Row, Scope, row
+from ..acl.members import own_prefixes
+from ..acl.rows import acls_in_force
+from ..acl.spoofing import SPOOFING_PRIORITY, transit_matches
 from ..base.addresses import Prefix
 from ..base.reading import Reading
 from ..base.refs import Refs, refs_of
@@ -90,6 +93,9 @@ def _side(peer: Peer, local: Network, remote: Network, document: Document) -> It
         }, parent=router)
     for match in _spoofed(local, remote, port):
         yield row(nb.ROUTER_POLICY, (DROP_PRIORITY, match), {"action": "drop", "external_ids": Merge(mark)}, parent=router)
+    if acls_in_force(remote, document):
+        for match in transit_matches(local, own_prefixes(local, document), own_prefixes(remote, document)):
+            yield row(nb.ROUTER_POLICY, (SPOOFING_PRIORITY, f"{match} // {port}"), {"action": "drop", "external_ids": Merge(mark)}, parent=router)
 
 
 def _behind(network: Network, families: list[int], document: Document) -> Iterator[Prefix]:

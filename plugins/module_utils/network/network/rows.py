@@ -20,6 +20,8 @@ from ..gateway.priorities import priorities, standby_priorities
 from ..gateway.turnover import turnover
 from ..listener.addresses import reserved
 from ..nic.dhcp import dhcp_rows
+from ..nic.port_security import port_security_rows, port_security_scopes
+from ..nic.shared_addresses import shared_addresses
 from ..state.document import Document, Network, Observed
 from ..state.evacuation import Left
 from ..state.nic_addressing import addressing
@@ -33,7 +35,8 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
     """The rows of a network as it shall be; rows of its that do not follow from the settings any more go with its scopes."""
     network, refs = document.networks[settings.name], Refs(settings.names)
     former = document.former_network(settings.identity)
-    rows = [*_chassis_group(network, refs, former, document.observed.evacuated), *switch_rows(network, refs, reserved(settings.name, document))]
+    rows = [*_chassis_group(network, refs, former, document.observed.evacuated),
+            *switch_rows(network, refs, reserved(settings.name, document), shared_addresses(settings.name, document))]
     if settings.has_router:
         rows += [*router_rows(settings, refs, network.outer), *dhcp_rows(settings, refs)]
     return [
@@ -41,6 +44,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *address_set_rows(settings, refs, _behind(settings, document)),
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
         *network_acl_rows(network, document),
+        *port_security_rows(settings, document),
         *meter_rows(settings, network_marks(settings.names)),
         *binding_absent_rows(former, settings),
     ]
@@ -81,7 +85,7 @@ def network_scopes(settings: Settings, document: Document) -> list[Scope]:
     refs = refs_of(settings.names)
     own = [Scope(table, ((NETWORK_MARK, settings.names.base),), refs.places.get(table)) for table in NETWORK_TABLES]
     own += meter_scopes(settings, document.former_network(settings.identity), (NETWORK_MARK, settings.names.base))
-    return [*own, *acl_network_scopes(Network(settings), document)]
+    return [*own, *port_security_scopes(settings, document), *acl_network_scopes(Network(settings), document)]
 
 
 def _behind(settings: Settings, document: Document) -> list[Prefix]:

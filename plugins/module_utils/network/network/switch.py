@@ -18,17 +18,17 @@ from ..base.refs import Refs, flag, network_marks
 from ..state.document import Network
 from ..state.nic_addresses import pools
 from ..state.settings import Settings
-from .baseline import baseline_rows, hushed_rows
+from .baseline import baseline_rows, failover_rows, hushed_rows
 
 
-def switch_rows(network: Network, refs: Refs, reserved: Collection[Address]) -> list[Row]:
+def switch_rows(network: Network, refs: Refs, reserved: Collection[Address], shared: Collection[Address] = ()) -> list[Row]:
     """Both switches with their router ports; the one to the uplink only when the router has an address there.
 
-    C(reserved) are addresses that no instance may be given.
+    C(reserved) are addresses that no instance may be given, and C(shared) the NICs' shared addresses.
     """
     settings, names = network.settings, network.names
-    rows = [_internal(settings, refs, reserved), *_external_ports(settings, refs)]
-    rows += [*baseline_rows(settings, refs), *hushed_rows(settings, refs, reserved)]
+    rows = [_internal(settings, refs, {*reserved, *shared}), *_external_ports(settings, refs)]
+    rows += [*baseline_rows(settings, refs), *hushed_rows(settings, refs, reserved), *failover_rows(settings, refs, shared)]
     if settings.has_router:
         rows.append(_router_port(settings, refs.internal_switch, names.internal_switch_port, names.internal_router_port))
     return [*rows, *_external(settings, refs)] if network.outer else rows

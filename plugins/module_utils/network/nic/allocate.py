@@ -19,6 +19,7 @@ from ..state.nic_addressing import addressing, former_addressing
 from ..state.settings import Settings
 from ..state.switch_port import SwitchPort
 from .references import Reference, all_references, service_references
+from .shared_addresses import shared_addresses
 
 # A resource's type and identity.
 Resource = tuple[str, tuple]
@@ -72,12 +73,12 @@ def report_abandoned(document: Document, changed: Iterable[Resource]) -> None:
         former = document.former_nic(identity) if kind == KIND and identity[0] in document.networks else None
         if former and (before := former_addressing(former, document)):
             nic = document.entries[KIND].get(identity)
-            kept = addressing(nic, document).known if nic else []
-            for address in (each for each in before.known if each not in kept):
+            kept = [*addressing(nic, document).known, *nic.shared] if nic else []
+            for address in (each for each in (*before.known, *former.shared) if each not in kept):
                 lost.setdefault(former.network, {})[address] = former
     for network, holders in lost.items():
         references = [each for each in dict.fromkeys(service_references(network, document)) if each.address in holders]
-        held = {address for nic in document.nics_of(network) for address in addressing(nic, document).known} if references else set()
+        held = {address for nic in document.nics_of(network) for address in (*addressing(nic, document).known, *nic.shared)} if references else set()
         document.notices += [
             f"{_label(holders[each.address])} no longer has the address {each.address}, which is still used by {each.user}. "
             "Update that resource, or give the address to another NIC." for each in references if each.address not in held
@@ -136,6 +137,7 @@ def _used_addresses(settings: Settings, pending: list[Nic], rewritten: set[str],
     deleted = (stored.keys() & document.former_nic_ports) - {nic.port for nic in nics}
     return {
         *reserved(settings.name, document),
+        *shared_addresses(settings.name, document),
         *(address for nic in nics if nic.port not in waiting for address in addressing(nic, document).known),
         *(address for name in stored.keys() - rewritten - deleted for address in stored[name].ipv4_addresses()),
     }

@@ -15,9 +15,12 @@ from ..listener.uplink_use import listeners, uses
 from ..state.document import Document
 from ..state.nic import Nic
 from ..state.nic_addresses import unserved
+from ..state.nic_addressing import addressing
 from ..state.settings import Settings
 from .neighbours import Neighbours, neighbours
 from .overrides import check_overrides
+from .port_security import check_port_security
+from .shared_addresses import check_shared_addresses
 
 VERSIONS = (4, 6)
 # What needs an address of the NIC.
@@ -45,6 +48,8 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
     _check_external(nic, network.settings, document, reading)
     _check_egress(nic, network.settings, document, reading)
     check_overrides(nic, network.settings, reading)
+    check_shared_addresses(nic, document, reading)
+    check_port_security(addressing(nic, document), reading)
     check_acls(nic.acls, "security_acls", nic.network, document, reading)
 
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Hashable, Mapping
 from typing import Any
 
 from ...model import northbound as nb
-from ..acl.followers import migration_followers, usage_followers
+from ..acl.followers import member_followers, migration_followers, usage_followers
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.addresses import listen_address
@@ -20,6 +20,7 @@ from ..state.kind import Kind, acls_of, its_network, network_of
 from ..state.nic import Nic
 from .check import check_nic
 from .dhcp import nic_dhcp_rows
+from .port_security import uses_port_security
 from .read import network_around, read_nic
 from .rows import nic_absent, nic_rows, nic_scopes
 
@@ -36,7 +37,7 @@ def _network_around(reading: Reading, entries: Mapping) -> Hashable:
 def _of_nic(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the resources to recompute when a NIC changes.
 
-    They include the network, if its active ACLs change or it gains its first or loses its last external route, the peerings that route to
+    They include the network, if its ACL rules, port security filters, shared addresses or external routes change, the peerings that route to
     the NIC, and the load balancers whose backends are derived from NICs.
     """
     nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
@@ -46,10 +47,13 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     found = migration_followers({*names, *inherited}, network, document)
     if changed := {acl for acl in names if document.is_in_force(acl, network) != former.is_in_force(acl, network)}:
         found += [("networks", (network,)), *usage_followers(changed, network, document)]
+    found += member_followers(nics[0], nics[1], document)
+    if len({nic.shared if nic else () for nic in nics}) > 1 or uses_port_security(network, document) != uses_port_security(network, former):
+        found.append(("networks", (network,)))
     uplinks = {nic.uplink for nic in nics if nic and nic.uplink and nic.published}
     if any(document.has_publishers(network) != (network in document.publishing.get(uplink, ())) for uplink in uplinks):
         found.append(("networks", (network,)))
-    if any(nic and nic.has_prefixes for nic in nics):
+    if changed or any(nic and nic.has_prefixes for nic in nics):
         found += [("network_peers", each.identity) for each, _other in document.peers_of(network)]
     return found + [("network_load_balancers", each.identity) for each in document.load_balancers_of(network) if each.follows_nics]
 

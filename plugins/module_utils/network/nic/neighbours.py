@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import TypeVar
 
 from ...model.values import spelt
-from ..base.addresses import Prefix
+from ..base.addresses import Address, Prefix
 from ..state.document import Document
 from ..state.nic import Nic
 from ..state.nic_addressing import addressing
@@ -23,6 +23,7 @@ class Neighbours:
     def __init__(self, nics: list[Nic], document: Document):
         self.macs: dict[str, list[Nic]] = {}
         self.addresses: dict[str, list[Nic]] = {}
+        self.shared: dict[Address, list[Nic]] = {}
         self.labels: dict[str, list[Nic]] = {}
         self.instances: dict[str, list[Nic]] = {}
         self.ports: dict[str, list[Nic]] = {}
@@ -38,6 +39,8 @@ class Neighbours:
             self.routes.setdefault(prefix, []).append(nic)
         for prefix in addressing(nic, document).prefixes if nic.has_prefixes else ():
             self.prefixes.setdefault(prefix, []).append(nic)
+        for shared in nic.shared:
+            self.shared.setdefault(shared, []).append(nic)
         self.macs.setdefault(nic.mac, []).append(nic)
         self.labels.setdefault(nic.instance.lower(), []).append(nic)
         self.instances.setdefault(nic.instance, []).append(nic)

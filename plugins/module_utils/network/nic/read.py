@@ -47,6 +47,8 @@ def read_nic(reading: Reading, entries: dict | None = None) -> Nic:
         egress=_addresses(reading, "ipv{}_address_external"),
         acls=tuple(reading.get("security_acls", ())),
         promiscuous=bool(reading.get("security_promiscuous")),
+        port_security=reading.get("port_security"),
+        shared=tuple(address for where, text in reading.items("shared_addresses") if (address := reading.checked(where, forms.address, text))),
         nested=reading.get("nested"),
         vlan=_vlan(reading),
         bandwidth=read_bandwidth(reading),

@@ -25,6 +25,7 @@ from .bandwidth import limit_rows
 from .dhcp import nic_dhcp_rows
 from .dns import dns_rows
 from .neighbours import neighbours
+from .port_security import port_security_columns, secured_member_rows
 from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
 
@@ -42,6 +43,7 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
         *dhcp,
         *dns_rows(here, refs, is_new=before is None),
         *group_rows(nic, port.ref, network, refs, document),
+        *secured_member_rows(here, before, port.ref, document),
         *route_rows(here, refs),
         *source_rows(here.prefixes, _left(before, here.prefixes, document), refs),
         *publication_rows(here, before, refs),
@@ -55,6 +57,7 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Documen
     allocated = " ".join(map(spelt, here.known)) if here.known and is_dynamic(nic, here.settings) else None
     return row(nb.LOGICAL_SWITCH_PORT, (nic.port,), {
         "addresses": port_addresses(nic, here.addresses),
+        **port_security_columns(here, former_addressing(nic, document)),
         "dhcpv4_options": dhcpv4 if 4 in families else None,
         "dhcpv6_options": refs.dhcp[6] if 6 in families else None,
         "parent_name": parent.port if parent else None,

@@ -75,9 +75,19 @@ class Rule:
         return [subject.words[0] for subject in (*self.source, *self.destination) if subject.kind == "acl"]
 
     @property
+    def is_stateless(self) -> bool:
+        """Whether the rule disables connection tracking."""
+        return self.action == "allow-stateless"
+
+    @property
+    def only_leaves_network(self) -> bool:
+        """Whether all destinations are in other networks."""
+        return bool(self.destination) and all(subject.kind in ("external", "peer") for subject in self.destination)
+
+    @property
     def is_per_network(self) -> bool:
         """Whether the rule needs separate rows in each network that uses the ACL."""
-        return self.direction == "egress" or self.in_network or bool(self.named_acls)
+        return self.direction == "egress" or self.is_stateless or self.in_network or bool(self.named_acls)
 
 
 @dataclass(frozen=True)
@@ -115,9 +125,14 @@ class Acl:
 
     @cached_property
     def matched_acls(self) -> set[str]:
-        """Return the ACLs whose members the rules match by address: the named ones, and this one if it has egress rules."""
-        own = {self.name for rule in self.enabled_rules if rule.direction == "egress"}
+        """Return the ACLs whose members the rules list: the named ones, and this one if it has egress or stateless rules."""
+        own = {self.name for rule in self.enabled_rules if rule.direction == "egress" or rule.is_stateless}
         return own.union(*(rule.named_acls for rule in self.enabled_rules))
+
+    @cached_property
+    def subject_kinds(self) -> set[str]:
+        """Return the kinds of sources and destinations that the rules use."""
+        return {subject.kind for _where, subject in self.subjects()}
 
     def groups_in(self, names: Names) -> list[str]:
         """Return all port groups that the ACL has in one network."""

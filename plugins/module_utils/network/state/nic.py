@@ -45,6 +45,10 @@ class Nic:
     egress: dict[int, Address] = field(default_factory=dict)
     acls: tuple[str, ...] = ()
     promiscuous: bool = False
+    # None means the network's default.
+    port_security: bool | None = None
+    # Virtual addresses that other NICs may list too.
+    shared: tuple[Address, ...] = ()
     # The NIC of the same instance inside which this one is a VLAN.
     nested: str | None = None
     vlan: int | None = None

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from ipaddress import ip_network
+
 from ...model import values
 from ..base.addresses import Address, Prefix, eui64, is_host, last_usable
 from .nic import Nic
@@ -37,6 +39,21 @@ def assigned(nic: Nic, settings: Settings, allocated: Address | None) -> list[Ad
     if not settings.sides[4].subnet:
         return derived
     return [allocated, *derived] if allocated and is_assignable(allocated, settings) else None
+
+
+def extra_prefixes(nic: Nic, settings: Settings) -> list[Prefix]:
+    """Return what a NIC may use besides the addresses of its port: shared addresses, routed prefixes and an unassigned SLAAC address."""
+    addresses, subnet = list(nic.shared), settings.sides[6].subnet
+    if subnet and subnet.prefixlen == 64 and 6 not in nic.denied and not (settings.stateful and settings.dhcpv6()):
+        requested = _requested(nic, settings)
+        if requested is not None and (slaac := eui64(nic.mac, subnet)) not in requested:
+            addresses.append(slaac)
+    return [*map(ip_network, addresses), *(nic.all_routes if nic.enabled else ())]
+
+
+def has_port_security(nic: Nic, settings: Settings) -> bool:
+    """Return whether a NIC is limited to its own addresses."""
+    return settings.port_security if nic.port_security is None else nic.port_security
 
 
 def unserved(nic: Nic, settings: Settings) -> set[int]:

@@ -112,6 +112,8 @@ class Settings:
     tunnel_ports: tuple[str, ...] = ()
     # The rate limit for logging the default actions.
     log_rate: int | None = None
+    # The default for its NICs.
+    port_security: bool = False
     acls: tuple[str, ...] = ()
     defaults: dict[str, Default] = field(default_factory=dict)
     # Address families whose subnet is still to be chosen.

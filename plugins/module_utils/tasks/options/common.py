@@ -18,4 +18,4 @@ def _default(direction: str) -> dict:
     return {f"{option}_action": {"type": "str", "choices": ACTIONS}, f"{option}_logged": FLAG}
 
 
-SECURITY = {"security_acls": TEXTS, **_default("ingress"), **_default("egress")}
+SECURITY = {"port_security": FLAG, "security_acls": TEXTS, **_default("ingress"), **_default("egress")}

@@ -40,6 +40,7 @@ OPTIONS = {
     "requested_chassis": TEXT,
     **SECURITY,
     "security_promiscuous": {"type": "bool", "default": False},
+    "shared_addresses": TEXTS,
     "user": {"type": "dict"},
     "vlan": NUMBER,
 }

@@ -1,0 +1,159 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Translate the two ends of an ACL rule into OVN match conditions.
+
+An instance chooses its addresses, but not its port. A NIC on the switch is therefore matched by port, and only what is behind the router
+by address. Rules run on the receiver's chassis, where a port group has only its local ports, so senders are also listed by name.
+
+Each alternative is a separate AND with one set per field. OVN then uses conjunctive flows instead of a cross product.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from ipaddress import ip_network
+
+from ...errors import sure
+from ..base.addresses import Prefix
+from ..state.acl import Acl, Rule, Subject, member_group
+from ..state.document import Document, Network
+from ..state.nic import Nic
+from ..state.nic_addresses import extra_prefixes
+from .address_set import set_name
+from .members import member_nics, networks_using, own_prefixes, peer_networks
+
+TO_PORT, FROM_PORT = "to-lport", "from-lport"
+PORT = {"src": "inport", "dst": "outport"}
+OPPOSITE = {"src": "dst", "dst": "src"}
+VERSIONS = (4, 6)
+
+
+def value_set(values: Iterable[object]) -> str:
+    """Return a set in OVN's match syntax."""
+    return f"{{{', '.join(map(str, values))}}}"
+
+
+def nobody(label: str) -> str:
+    """Return a condition that is always false. The label keeps the rows of different rules distinct."""
+    return f"0 /* {label} */"
+
+
+def within(field: str, first: str, last: str | None = None) -> str:
+    """Return the condition for a value or a range."""
+    return f"({field} >= {first} && {field} <= {last})" if last else f"{field} == {first}"
+
+
+@dataclass(frozen=True)
+class Selectors:
+    """Match conditions in one network, or without a network those that are the same everywhere.
+
+    `end` is src or dst, as the rule sees it. With `reverse`, the conditions match the replies instead.
+    """
+
+    document: Document
+    network: Network | None
+    stage: str = TO_PORT
+    reverse: bool = False
+
+    def field(self, end: str) -> str:
+        """Return the suffix of the header fields that hold one end of the rule."""
+        return OPPOSITE[end] if self.reverse else end
+
+    def router(self, end: str) -> str:
+        """Match the router's port."""
+        settings = sure(self.network).settings
+        return f"eth.dst == {settings.mac}" if self._lacks_port(end) else f'{PORT[self.field(end)]} == "{settings.names.internal_switch_port}"'
+
+    def group(self, end: str, acl: Acl, group: str) -> str:
+        """Match the ports of one of the ACL's own groups."""
+        if self.stage == TO_PORT and self.field(end) == "dst":
+            return f"outport == @{group}"
+        listed = self._ports(end, member_nics(acl, group, sure(self.network), self.document))
+        if self._lacks_port(end):
+            return listed[0] if listed else nobody(group)
+        return " || ".join([acl.flavor.local_sender(group), *(listed if self.stage == TO_PORT else ())])
+
+    def sender(self, acl: Acl, rule: Rule, group: str) -> str:
+        """Match the senders of an egress rule. An allow rule also matches their packets that the router sends back into the network."""
+        network = sure(self.network)
+        if rule.only_leaves_network:  # the router's port is on the sender's chassis
+            return self.group("src", acl, group) if self.reverse else acl.flavor.local_sender(group)
+        direct, settings = self.group("src", acl, group), network.settings
+        if not rule.action.startswith("allow"):
+            return direct
+        nics = member_nics(acl, group, network, self.document)
+        if acl.name in settings.acls and not settings.host_ports() and len(nics) == len(self.document.nics_of(network.name)):
+            return f"{direct} || ({self.router('src')} && {self._in_network('src', network)})"  # saves two flows per address
+        return f"{direct} || {self.routed_members('src', acl, group, [network])}"
+
+    def routed_members(self, end: str, acl: Acl, group: str, networks: Sequence[Network]) -> str:
+        """Match routed packets by the addresses of a group's NICs in these networks."""
+        extras = {prefix for network in networks for nic in member_nics(acl, group, network, self.document)
+                  for prefix in extra_prefixes(nic, network.settings)}
+        alternatives = []
+        for version in VERSIONS:
+            assigned = [f"${member_group(group, network.names)}_ip{version}" for network in networks]
+            values = value_set([*assigned, *sorted(str(prefix) for prefix in extras if prefix.version == version)])
+            alternatives.append(f"({self.router(end)} && ip{version}.{self.field(end)} == {values})")
+        return " || ".join(alternatives)
+
+    def subject(self, end: str, subject: Subject) -> str:
+        """Match one source or destination of a rule."""
+        field, document = self.field(end), self.document
+        if subject.version:
+            return within(f"ip{subject.version}.{field}", *subject.words)
+        if subject.kind == "set":
+            base = document.address_sets[subject.words[0]].base
+            return f"ip6.{field} == ${set_name(base, 6)} || ip4.{field} == ${set_name(base, 4)}"
+        if subject.kind == "peer":
+            local, peer = (document.networks[name] for name in subject.words)
+            return f"({Selectors(document, local, self.stage, self.reverse).router(end)} && {self._in_network(end, peer)})"
+        if subject.kind == "acl":
+            return self._named(end, document.acls[subject.words[0]])
+        return self._internal(end) if subject.kind == "internal" else self._external(end)
+
+    def _named(self, end: str, acl: Acl) -> str:
+        """Match the NICs of an ACL. Its port group is not used, because OVN ignores a rule whose group has no port on the switch."""
+        network, document = sure(self.network), self.document
+        nearby = networks_using(acl, [network, *peer_networks(network, document)], document)
+        if not nearby:
+            return nobody(acl.everybody)
+        direct = self._ports(end, member_nics(acl, acl.everybody, network, document))
+        return " || ".join([self.routed_members(end, acl, acl.everybody, nearby), *direct])
+
+    def _internal(self, end: str) -> str:
+        network = sure(self.network)
+        return " || ".join([self._in_network(end, network), *self._ports(end, self.document.nics_of(network.name), network.settings.host_ports())])
+
+    def _external(self, end: str) -> str:
+        own = own_prefixes(sure(self.network), self.document)
+        return " || ".join(f"({self.router(end)} && ({' || '.join(_outside(version, self.field(end), own)) or '0'}))" for version in VERSIONS)
+
+    def _in_network(self, end: str, network: Network) -> str:
+        return f"(ip4.{self.field(end)} == ${network.names.routes(4)} || ip6.{self.field(end)} == ${network.names.routes(6)})"
+
+    def _ports(self, end: str, nics: Sequence[Nic], other_ports: Sequence[str] = ()) -> list[str]:
+        """Return the condition for IP packets of these ports, or nothing if there are none."""
+        if self._lacks_port(end):
+            field, values = "eth.dst", [nic.mac for nic in nics]
+        else:
+            field, values = PORT[self.field(end)], [f'"{port}"' for port in (*(nic.port for nic in nics), *other_ports)]
+        return [f"(ip && {field} == {value_set(sorted(values))})"] if values else []
+
+    def _lacks_port(self, end: str) -> bool:
+        """Return whether the end is the output port, before the switch has looked it up."""
+        return self.stage == FROM_PORT and self.field(end) == "dst"
+
+
+def _outside(version: int, end: str, prefixes: Iterable[Prefix]) -> Iterator[str]:
+    """Yield the address ranges between the prefixes. With != instead, the number of flows would be exponential in the number of prefixes."""
+    field, space = f"ip{version}.{end}", ip_network("0.0.0.0/0" if version == 4 else "::/0")
+    covered = -1
+    for first, last in sorted((int(prefix[0]), int(prefix[-1])) for prefix in prefixes if prefix.version == version):
+        if first > covered + 1:
+            yield f"{field} < {space[first]}" if covered < 0 else f"({field} > {space[covered]} && {field} < {space[first]})"
+        covered = max(covered, last)
+    if covered < int(space[-1]):
+        yield f"ip{version}" if covered < 0 else f"{field} > {space[covered]}"

@@ -1,0 +1,107 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Port security: limit a NIC to its own addresses, and keep it from acting as a DHCP server or an IPv6 router."""
+
+from __future__ import annotations
+
+from ...model import northbound as nb
+from ...model.edits import Members
+from ...model.marks import NETWORK_MARK
+from ...model.rows import Link, Ref, Row, Scope, row
+from ..base.names import Names
+from ..base.reading import Reading
+from ..base.refs import network_marks, refs_of
+from ..state.document import Document
+from ..state.nic import KIND
+from ..state.nic_addresses import extra_prefixes, has_port_security
+from ..state.nic_addressing import Addressing
+from ..state.settings import Settings
+
+PRIORITY = 32767
+DHCP_REPLIES = "(ip4 && udp.dst == 68) || (ip6 && udp.dst == 546)"
+# OVN accepts router advertisements before any ACL, so only a meter can drop them. Open vSwitch refills a meter for at most burst / rate
+# whole milliseconds, which is zero here, so the meter passes 125 bytes in its lifetime.
+NEVER_REFILLED = {"rate": 1_000_000, "burst": 1}
+# An MLD report without a source address uses up those bytes when an instance starts. The instance repeats it once it has an address.
+ADVERTISEMENTS = "icmp6.type == 134 || (icmp6.type == 143 && ip6.src == ::)"
+
+
+def check_port_security(here: Addressing, reading: Reading) -> None:
+    """Record an error if port security would cut off a NIC, or could not limit it."""
+    if not _is_secured(here) or reading.faults:
+        return
+    nic = here.nic
+    value = "true" if nic.port_security else f"true (the default of network {nic.network})"
+    lacks_ipv4 = here.settings.sides[4].subnet and 4 not in nic.denied and all(address.version != 4 for address in here.known)
+    if nic.promiscuous:
+        reading.fault("port_security", f"{value} limits the NIC to one MAC address, which conflicts with security_promiscuous. "
+                                       "Set one of them to false on the NIC.")
+    elif lacks_ipv4 or not _allowed(here):
+        reading.fault("port_security", f"{value} limits the NIC to its assigned addresses, but it has no {'IPv4' if lacks_ipv4 else 'IP'} address. "
+                                       "Assign one or enable DHCP on the network, or set port_security: false on the NIC.")
+
+
+def port_security_columns(here: Addressing, before: Addressing | None) -> dict[str, list[str]]:
+    """Return the port_security column of a NIC's port. The column is not managed unless the option is or was enabled."""
+    if _is_secured(here):
+        return {"port_security": [" ".join([here.nic.mac, *_allowed(here)])]}
+    return {"port_security": []} if _is_secured(before) else {}
+
+
+def secured_member_rows(here: Addressing, before: Addressing | None, port: Ref, document: Document) -> list[Row]:
+    """Return the change to the network's group of secured ports."""
+    if _is_secured(here):
+        return [Row(_group(here.nic.names), {"ports": Members(add=frozenset([port]))})]
+    if _is_secured(before) and uses_port_security(here.nic.network, document):  # otherwise the network deletes the group
+        return [Row(_group(here.nic.names), {"ports": Members(remove=frozenset([port]))})]
+    return []
+
+
+def uses_port_security(name: str, document: Document) -> bool:
+    """Return whether any NIC of a network has port security."""
+    key = "port security", name
+    if key not in document.cache:
+        network = document.networks.get(name)
+        document.cache[key] = network is not None and any(has_port_security(nic, network.settings) for nic in document.nics_of(name))
+    return document.cache[key]
+
+
+def port_security_rows(settings: Settings, document: Document) -> list[Row]:
+    """Return a network's group of secured ports and its filters. A QoS row for each NIC would make ovn-northd recompute."""
+    if not uses_port_security(settings.name, document):
+        return []
+    group, marks = _group(settings.names), {"external_ids": network_marks(settings.names)}
+    secured = f"inport == @{group.key[0]}"
+    return [
+        row(nb.PORT_GROUP, group.key, {**marks}),
+        row(nb.ACL, ("from-lport", PRIORITY, f"{secured} && ({DHCP_REPLIES})", None), {"action": "drop", **marks}, parent=group),
+        row(nb.QOS, ("from-lport", PRIORITY, f"{secured} && ({ADVERTISEMENTS})"), {"bandwidth": NEVER_REFILLED, **marks},
+            parent=refs_of(settings.names).internal_switch),
+    ]
+
+
+def port_security_scopes(settings: Settings, document: Document) -> list[Scope]:
+    """Return the scopes that delete obsolete filters, if the network had any."""
+    key = "networks that had secured NICs"
+    if key not in document.cache:
+        document.cache[key] = {nic.network for nic in dict.values(document.former.get(KIND, {})) if nic.port_security}
+    former, names = document.former_network(settings.identity), settings.names
+    if not (former and former.port_security or settings.name in document.cache[key]):
+        return []
+    places = {nb.QOS: Link(refs_of(names).internal_switch, "qos_rules"), nb.ACL: Link(_group(names), "acls")}
+    return [Scope(table, ((NETWORK_MARK, names.base),), (place,)) for table, place in places.items()]
+
+
+def _is_secured(here: Addressing | None) -> bool:
+    return here is not None and has_port_security(here.nic, here.settings)
+
+
+def _allowed(here: Addressing) -> list[str]:
+    """Return the NIC's addresses and prefixes. If one is IPv6, OVN adds the link-local address."""
+    extras = [prefix if prefix.num_addresses > 1 else prefix[0] for prefix in extra_prefixes(here.nic, here.settings)]
+    return list(dict.fromkeys(map(str, [*here.known, *extras])))
+
+
+def _group(names: Names) -> Ref:
+    return Ref(nb.PORT_GROUP, (f"port_security_{names.port_group}",))
