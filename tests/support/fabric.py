@@ -147,6 +147,10 @@ class Fabric:
             session.commit([op.delete("MAC_Binding", []),
                             *(op.insert("MAC_Binding", str(uuid4()), {**row, "datapath": ["uuid", datapaths[row["logical_port"]]]}) for row in rows)])
 
+    def chassis_of(self, interface: str) -> DummyChassis:
+        """Return the chassis that an interface is plugged into."""
+        return self._hosts[interface]
+
     def connect(self, interface: str, syn: Segment) -> int:
         """Send a request with an unused source port and sequence number, and return the number that identifies the connection."""
         number = next(self._numbers)

@@ -58,7 +58,7 @@ FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 ORIGIN_MARK = "overlay_origin"
 # On a network whose tunnels have logical ports. Earlier releases only stored the tunnel options.
 TUNNELS_MARK = "overlay_tunnel_ports"
-# On an ACL whose rows have the current layout in all networks that use it.
+# On an ACL whose rows have the current layout, and on the networks and peerings that have its router policies.
 ACL_LAYOUT = ("overlay_acl_layout", "3")
 # Key prefix, followed by a site name. On a transit switch and a transit router, the value is that site's side of the peering as JSON.
 SITE_MARK = "overlay_site_"

@@ -25,6 +25,7 @@ from ..model.marks import (
     NETWORK_MARK,
     NIC_NETWORK_MARK,
     ORIGIN_MARK,
+    PEER_MARK,
     TUNNELS_MARK,
     UPLINK_MARK,
     USES_MARK,
@@ -82,6 +83,8 @@ class _Formats:
         self.uplinks = {each.options.get("network", "") for each in stored if each.kind == "networks" and ORIGIN_MARK not in each.marks}
         self.portless_tunnels = {each.marks.get(NETWORK_MARK, "") for each in stored if each.options.get("tunnels") and TUNNELS_MARK not in each.marks}
         self.acls = {each.marks.get(ACL_MARK, "") for each in stored if each.kind == "network_acls" and ACL_LAYOUT not in each.marks.items()}
+        self.old_policies = {each.marks.get(PEER_MARK) or each.marks.get(NETWORK_MARK) for each in stored
+                             if each.kind in ("networks", "network_peers") and ACL_LAYOUT not in each.marks.items()}
         self.listeners = {each.marks[key] for each in old for key in (FORWARD_MARK, LOAD_BALANCER_MARK) if key in each.marks}
         incus = {each.options["name"] for each in stored if each.kind == "networks" and each.options.get("flavor") == "incus"}
         self.incus_forwards = {each.marks[FORWARD_MARK] for each in old if FORWARD_MARK in each.marks and each.options.get("network") in incus}
@@ -122,7 +125,7 @@ class _Formats:
         if change.table == "ACL":
             return row.get("priority") == HUSHED_PRIORITY and ids.get(NETWORK_MARK) in self.first_networks
         if change.table == "Logical_Router_Policy":
-            return row.get("priority") in ACL_POLICY_PRIORITIES and (bool(self.acls) or ids.get(NETWORK_MARK) in self.networks)
+            return row.get("priority") in ACL_POLICY_PRIORITIES and (ids.get(PEER_MARK) or ids.get(NETWORK_MARK)) in self.old_policies
         if change.table == "Logical_Switch_Port":
             return ids.get(NETWORK_MARK) in self.portless_tunnels and row["name"].startswith(f"{ids[NETWORK_MARK]}-tunnel-")
         if change.table == "Copp":

@@ -304,6 +304,7 @@ argument_specs:
           description: *str
           security_acls_default_log_rate_limit: *int
           encap_ipsec: *bool
+          port_security: *bool
       ovn_instances:
         description: *see
         type: raw
@@ -402,3 +403,5 @@ argument_specs:
               mtu: *int
               ipv4_gateway: *str
               ipv6_gateway: *str
+              port_security: *bool
+              shared_addresses: *list_of_str

@@ -304,6 +304,22 @@ argument_specs:
                     router.
                   - Requires C(configure_netns=true), because all NICs of a network receive the same router advertisements.
                 type: str
+              port_security:
+                description:
+                  - Whether to limit the NIC to its MAC address, assigned addresses, shared addresses and routed prefixes, and to drop its
+                    DHCP replies and router advertisements. The default is the network's setting.
+                  - The instance must derive its IPv6 link-local and SLAAC addresses from its MAC address (EUI-64). A NIC without an IPv6
+                    address cannot use IPv6.
+                  - The NIC must have an address and must not be promiscuous.
+                type: bool
+              shared_addresses:
+                description:
+                  - Virtual IPv4 or IPv6 addresses in the network's subnets that this NIC may hold, for example with keepalived. Several
+                    NICs can list the same address.
+                  - The addresses are never allocated to a NIC, pass port security, and are matched by the names of the NIC's ACLs. The
+                    instance configures them itself.
+                type: list
+                elements: str
       ovn_only: &only
         description:
           - Names of the instances (containers and virtual machines) whose NICs are configured in this run, as a list or as a string

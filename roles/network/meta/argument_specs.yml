@@ -583,6 +583,11 @@ argument_specs:
                 it from the variable C(ovn_ipsec).
               - If omitted, the previous value is kept, or V(false) is used if none was set.
             type: bool
+          port_security:
+            description:
+              - Whether NICs are limited to their own addresses, unless they set C(port_security) themselves. Disabled by default.
+              - See P(overlay.ovn.network_nic#module) for the effects.
+            type: bool
       ovn_network_acls:
         description:
           - List of network ACLs (firewall rule sets). Each item accepts C(state) and the options of P(overlay.ovn.network_acl#module).

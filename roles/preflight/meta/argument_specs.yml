@@ -625,6 +625,11 @@ argument_specs:
                 it from the variable C(ovn_ipsec).
               - If omitted, the previous value is kept, or V(false) is used if none was set.
             type: bool
+          port_security:
+            description:
+              - Whether NICs are limited to their own addresses, unless they set C(port_security) themselves. Disabled by default.
+              - See P(overlay.ovn.network_nic#module) for the effects.
+            type: bool
       ovn_instances:
         description:
           - List of instances (containers and virtual machines) and their NICs.
@@ -890,3 +895,19 @@ argument_specs:
                     router.
                   - Requires C(configure_netns=true), because all NICs of a network receive the same router advertisements.
                 type: str
+              port_security:
+                description:
+                  - Whether to limit the NIC to its MAC address, assigned addresses, shared addresses and routed prefixes, and to drop its
+                    DHCP replies and router advertisements. The default is the network's setting.
+                  - The instance must derive its IPv6 link-local and SLAAC addresses from its MAC address (EUI-64). A NIC without an IPv6
+                    address cannot use IPv6.
+                  - The NIC must have an address and must not be promiscuous.
+                type: bool
+              shared_addresses:
+                description:
+                  - Virtual IPv4 or IPv6 addresses in the network's subnets that this NIC may hold, for example with keepalived. Several
+                    NICs can list the same address.
+                  - The addresses are never allocated to a NIC, pass port security, and are matched by the names of the NIC's ACLs. The
+                    instance configures them itself.
+                type: list
+                elements: str

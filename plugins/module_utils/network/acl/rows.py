@@ -114,6 +114,11 @@ def acls_in_force(network: Network, document: Document) -> list[str]:
     return known_acls(network, document)
 
 
+def layout_mark(networks: Iterable[Network], document: Document) -> dict[str, str | None]:
+    """Return the external_ids key which records that a network or a peering has the current router policies for ACLs."""
+    return {ACL_LAYOUT[0]: ACL_LAYOUT[1] if any(acls_in_force(network, document) for network in networks) else None}
+
+
 def known_acls(network: Network, document: Document) -> list[str]:
     """Those of the network, and of the NICs in it that were read."""
     nics = document.entries.get("network_nics", {})
