@@ -19,6 +19,7 @@ DOCUMENTATION:
     run:
       description:
         - C(requested), C(ignore) and C(only) are the values of C(ovn_prune), C(ovn_prune_ignore) and C(ovn_only).
+        - C(undefined) names the resource lists that the inventory does not define, and C(allow_empty) is C(ovn_prune_allow_empty).
         - C(tags) are the selected tags, and C(host) is the host whose variables the run uses.
         - C(chassis) maps the inventory's chassis hosts to system IDs. C(known) are the system IDs in the databases.
         - C(gateways) are the gateway hosts, C(selected) the hosts within the limit, and C(active) those still in the play.

@@ -59,20 +59,32 @@ def run_plan(hostvars: Mapping[str, Mapping], hosts: Iterable[str], networks_unc
     plans = {host: plan for host, variables in known.items() if (plan := _plan(variables, OF_HOST))}
     others = {text: [host for host, variables in known.items() if (variables.get(name) or {}).get("changed")] for name, text in OTHERS.items()}
     each = [plan for plan in (shared, *plans.values()) if plan]
-    orphans, skipped = _orphans(known)
+    orphans, scope = _orphans(known)
     return {
         **({"orphans": orphans} if orphans else {}),
         "changed": any(others.values()) or any(plan["text"] != NOTHING["text"] for plan in each),
         **{verb: sum(plan.get("entries", plan)[verb] for plan in each) for verb in VERBS.values()},
         "lines": [
             *(f"{text} {first_few(some, MOST_HOSTS)}." for text, some in others.items() if some),
-            f"Networks: {_told(shared) if shared else 'not checked.'}", *_of_hosts(plans), *_orphan_lines(orphans, skipped),
+            f"Networks: {_told(shared) if shared else 'not checked.'}", *_of_hosts(plans), *_orphan_lines(orphans, scope),
+            *(hostvars["localhost"].get("__survey_plan", {}).get("warnings", ()) if "localhost" in hostvars else ()),
         ],
     }
 
 
-def _orphans(known: Mapping[str, Mapping]) -> tuple[list[dict], str]:
-    """Return the resources that remain although the inventory does not list them, and the reason if pruning was skipped."""
+def prune_warnings(known: Mapping[str, Mapping]) -> list[str]:
+    """Return the summary lines about resources that a requested prune keeps because the input may be incomplete."""
+    orphans, scope = _orphans(known)
+    return list(_orphan_lines([each for each in orphans if _undefined_variable(each, scope) or scope["skipped"] and each["status"] == "reported"], scope))
+
+
+def _undefined_variable(orphan: Mapping, scope: Mapping) -> str:
+    """Return the name of the missing variable because of which a resource is kept, or an empty string."""
+    return scope["undefined"].get(orphan["type"], "") if orphan["status"] == "type_excluded" else ""
+
+
+def _orphans(known: Mapping[str, Mapping]) -> tuple[list[dict], Mapping]:
+    """Return the resources that remain although the inventory does not list them, and the result of the filter _prune_scope."""
     for name in ("__network_made", "__network_validated"):
         for variables in known.values():
             found = (variables.get(name) or {}).get("orphans")
@@ -80,8 +92,8 @@ def _orphans(known: Mapping[str, Mapping]) -> tuple[list[dict], str]:
                 scope = variables["__network_prune"]
                 stored = (variables.get("__common_remembered") or {}).get("document", {}).get("uplinks", ())
                 remaining = [each for each in found if each["status"] != "deleted"]
-                return remaining + _host_only_uplinks(known, {each["name"] for each in stored}, scope["ignore"]), scope["skipped"]
-    return [], ""
+                return remaining + _host_only_uplinks(known, {each["name"] for each in stored}, scope["ignore"]), scope
+    return [], {}
 
 
 def _host_only_uplinks(known: Mapping[str, Mapping], stored: set[str], ignore: list[str]) -> list[dict]:
@@ -91,13 +103,18 @@ def _host_only_uplinks(known: Mapping[str, Mapping], stored: set[str], ignore: l
             if not any(fnmatchcase(f"uplink {name}", pattern) for pattern in ignore)]
 
 
-def _orphan_lines(orphans: list[dict], skipped: str) -> Iterator[str]:
+def _orphan_lines(orphans: list[dict], scope: Mapping) -> Iterator[str]:
     """Yield one summary line for each reason that unlisted resources were kept."""
-    for status, remedy in KEPT.items():
-        names = [each["label"] + (f" (used by {each['used_by']})" if "used_by" in each else "") for each in orphans if each["status"] == status]
-        if names:
-            reason = f"Pruning was skipped because {skipped}." if skipped and status == "reported" else remedy
-            yield f"Resources still active but not in the inventory ({len(names)}): {first_few(names, MOST_ORPHANS)}. {reason}"
+    by_reason: dict[str, list[str]] = {}
+    for each in orphans:
+        reason = KEPT[each["status"]]
+        if variable := _undefined_variable(each, scope):
+            reason = f"These resources were not pruned, because {variable} is not defined. To delete them, set {variable}: []."
+        elif scope["skipped"] and each["status"] == "reported":
+            reason = f"Pruning was skipped because {scope['skipped']}."
+        by_reason.setdefault(reason, []).append(each["label"] + (f" (used by {each['used_by']})" if "used_by" in each else ""))
+    for reason, names in by_reason.items():
+        yield f"Resources still active but not in the inventory ({len(names)}): {first_few(names, MOST_ORPHANS)}. {reason}"
 
 
 def _of_hosts(plans: dict[str, dict]) -> list[str]:

@@ -14,6 +14,7 @@ import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.spelling import fold
+from ansible_collections.overlay.ovn.plugins.plugin_utils.missing_input import inventory_problem
 from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
 
 EXTRA_ORIGIN = "ovn_extra"
@@ -46,14 +47,16 @@ def with_extra_origin(resources: list[dict[str, Any]], kind: str, extra: str | M
 def prune_scope(hostvars: Mapping[str, Mapping[str, Any]], run: Mapping[str, Any]) -> dict[str, Any]:
     """Return the options C(prune) and C(ignore) for the networks module, and in C(skipped) why a requested prune is not safe.
 
-    The keys of C(run) are described in the documentation of the filter.
+    C(undefined) maps the resource types that are kept because of a missing variable to that variable. The keys of C(run) are
+    described in the documentation of the filter.
     """
     differing = _differing_variable(hostvars, run["host"], run["chassis"])
     if differing and run["host"] not in run["chassis"]:
         # Early validation on a dedicated central host, which need not have the resource lists.
         return {}
     tags = {"uplinks", "networks", "nics"} if "all" in run["tags"] else set(run["tags"])
-    skipped = _obstacle(run, tags, differing) if run["requested"] else ""
+    skipped = (inventory_problem(hostvars) or _obstacle(run, tags, differing)) if run["requested"] else ""
+    undefined = {kind: name for kind, name in VARIABLES.items() if name in run["undefined"] and not run["allow_empty"]}
     allowed = {"network_nics": "nics" in tags, "uplinks": "uplinks" in tags and set(run["gateways"]) <= set(run["active"])}
     # The inventory has these, although the roles may leave them out of the module's input.
     listed = [f"uplink {name}" for name in run["uplinks"]]
@@ -61,11 +64,12 @@ def prune_scope(hostvars: Mapping[str, Mapping[str, Any]], run: Mapping[str, Any
     return {
         "prune": {
             "delete": run["requested"] and not skipped,
-            "types": [kind for kind in IDENTITY if allowed.get(kind, True)],
+            "types": [kind for kind in IDENTITY if allowed.get(kind, True) and kind not in undefined],
             "chassis": [name for host, name in run["chassis"].items() if host in run["active"]],
         },
         "ignore": [*run["ignore"], *map(glob.escape, listed), *(["NIC *"] if run["only"] else [])],
         "skipped": skipped,
+        "undefined": undefined,
     }
 
 

@@ -12,10 +12,15 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible.errors import AnsibleFilterError
+from ansible.utils.display import Display
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics, uplinks
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told
+from ansible_collections.overlay.ovn.plugins.module_utils.run_plan import prune_warnings
 
+from .missing_input import inventory_problem, review_removals
 from .optional_roles import DEFAULT_ORIGIN, OPTIONAL_ROLES, enabled_hosts, reject_play_switches, role_runs, validation_runs
 from .survey import HostVars, host_state
 
@@ -156,6 +161,11 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
     stray_uplinks = any((its.get("__chassis_registered") or {}).get("uplinks") for host, its in variables.items()
                         if host not in networks.gateway_hosts)
     optional = role_runs(scope["optional"], states, scope["evacuated"], survey_is_valid=not work["central"], origin=scope["origin"])
+    optional, warnings = review_removals(optional, hostvars)
+    if networks.removals and (problem := inventory_problem(hostvars)):
+        raise AnsibleFilterError(f"This run would remove gateways or uplinks, but {problem}. Correct or remove that source. {UNTOUCHED}")
+    for warning in (*warnings, *prune_warnings(variables)):
+        Display().warning(warning)
     runs = {
         **{stage: bool(work[stage]) for stage in ("pki", "central", "chassis", "uplink")},
         "membership": bool(work["central"]) or not scope["northbound_read"],
@@ -172,6 +182,7 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
         "all": list(variables),
         "hosts": work,
         "optional": optional,
+        "warnings": warnings,
         "validated": [*scope["validate_only"], *optional],
         "idle": {play: not needed for play, needed in runs.items()},
         "networks_unchanged": scope["networks_selected"] and not runs["network"],

@@ -113,7 +113,8 @@ def _plan(site: Site, present: list[Peering], absent: list[Peering], params: dic
     unlisted = [each for name, each in sorted(state.read_peerings(site, state.read_switches(site.ic_nb)).items()) if name not in listed]
     existing = state.read_networks(site.nb, {each.network for each in unlisted}, ())
     obsolete = [each for each in unlisted if each.network not in existing or params["prune"] and each.origin == params["origin"]]
-    writer.warnings += [f"The {each} is no longer listed. To delete it, set prune: true (-e ovn_prune=true), or list it with state: absent."
+    writer.warnings += [f"The {each} is no longer listed. To delete it, list it with state: absent, or set prune: true "
+                        "(in playbooks, define ovn_interconnect_peers and add -e ovn_prune=true)."
                         for each in unlisted if each not in obsolete and each.origin == params["origin"] != "task"]
     networks = state.read_networks(site.nb, {each.network for each in present}, listed | {each.switch for each in obsolete})
     missing = [each for each in present if each.network not in networks]

@@ -14,6 +14,12 @@
     fail_msg: "{{ __common_extra.faults }}"
     quiet: true
 
+- name: Record which resource lists only the variable ovn_extra defines
+  ansible.builtin.set_fact:
+    __common_extra_only: "{{ __common_extra_only | default([]) + [item] }}"
+  loop: "{{ __common_extra.lists | default([]) | list }}"
+  when: hostvars[__common_some_chassis][item] | default(none) is none
+
 # The names are those of the roles' lists: the filter lets no others through.
 - name: Merge the resources from the variable ovn_extra into the inventory variables
   ansible.builtin.set_fact:

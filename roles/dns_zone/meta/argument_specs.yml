@@ -39,6 +39,7 @@ argument_specs:
       ovn_dns_zones:
         description:
           - Forward and reverse DNS zones to serve.
+          - If the variable is not defined, existing zones are kept unless C(ovn_prune_allow_empty) is set. To delete all zones, use V([]).
         type: list
         elements: dict
         default: []

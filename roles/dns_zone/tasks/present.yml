@@ -29,6 +29,22 @@
   vars:
     common_packages: "{{ __dns_zone_packages }}"
 
+- name: Look for existing DNS zones if ovn_dns_zones is not defined
+  ansible.builtin.find:
+    paths: "{{ __dns_zone_folder }}"
+    patterns: "*.zone"
+  register: __dns_zone_found
+  when:
+    - ovn_dns_zones | default(none) is none
+    - not ovn_prune_allow_empty | default(false) | overlay.ovn._bool('ovn_prune_allow_empty')
+
+- name: Warn that the existing DNS zones are kept
+  ansible.builtin.debug:
+    msg: "WARNING: ovn_dns_zones is not defined, so the existing DNS zones are kept but not updated. To delete them, set ovn_dns_zones: []."
+  when: __dns_zone_found.files | default([]) | length > 0
+
 - name: Configure and serve the DNS zones
   ansible.builtin.include_tasks: zones.yml
-  when: not (ansible_check_mode and __dns_zone_lacks)
+  when:
+    - not (ansible_check_mode and __dns_zone_lacks)
+    - __dns_zone_found.files | default([]) | length == 0

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 __dns_zone_packages: "{{ ovn_dns_packages | default(['nsd']) }}"
-__dns_zone_zones: "{{ ovn_dns_zones | default([]) }}"
+__dns_zone_zones: "{{ ovn_dns_zones | default([], true) }}"
 __dns_zone_addresses: "{{ ovn_dns_addresses | default([]) }}"
 __dns_zone_lacks: "{{ __common_looked_for and __dns_zone_packages[0] not in __common_installed }}"
 __dns_zone_configuration: "{{ ovn_dns_configuration_dir | default(__common_known.nsd_folder) }}/overlay-ovn.conf"

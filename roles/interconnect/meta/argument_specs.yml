@@ -15,7 +15,7 @@ argument_specs:
       ovn_interconnect_site:
         description:
           - Name of this site (OVN availability zone), which must be unique among the connected sites. Set it for the group C(all).
-          - Setting the variable enables the role in the C(site) playbook. Unsetting it removes the site from the interconnection.
+          - Setting the variable enables the role in the C(site) playbook. An empty string removes the site from the interconnection.
         type: str
       ovn_interconnect_peers:
         description:

@@ -22,9 +22,15 @@
   overlay.ovn.interconnect:
     site: "{{ __interconnect_site }}"
     peers: "{{ __interconnect_settings.peers }}"
-    gateways: "{{ __common_interconnect_gateways | map('extract', __common_system_ids) }}"
+    # A gateway whose host is missing from the inventory stays until it is decommissioned.
+    gateways: >-
+      {{ __common_interconnect_gateways | map('extract', __common_system_ids) | list
+         + __common_gateway_members | default([]) | difference(__common_system_ids.values() | list) }}
     origin: "{{ ovn_origin | default('inventory', true) }}"
-    prune: "{{ ovn_prune | default(false, true) }}"
+    prune: >-
+      {{ ovn_prune | default(false) | overlay.ovn._bool('ovn_prune')
+         and (ovn_interconnect_peers | default(none) is not none
+              or ovn_prune_allow_empty | default(false) | overlay.ovn._bool('ovn_prune_allow_empty')) }}
     force: "{{ ovn_interconnect_force }}"
     nb_connection: "{{ __common_central.admin.northbound }}"
     sb_connection: "{{ __common_central.admin.southbound }}"

@@ -17,7 +17,7 @@ prune = pytest.importorskip("ansible_collections.overlay.ovn.plugins.plugin_util
 pytestmark = pytest.mark.once
 HOSTS = ["h0", "h1"]
 RUN = {"requested": True, "ignore": [], "only": [], "tags": ["all"], "host": "h0", "chassis": {"h0": "id0", "h1": "id1"}, "known": ["id0", "id1"],
-       "gateways": HOSTS, "selected": HOSTS, "active": HOSTS, "uplinks": [], "leaving": []}
+       "gateways": HOSTS, "selected": HOSTS, "active": HOSTS, "uplinks": [], "leaving": [], "undefined": [], "allow_empty": False}
 
 
 @pytest.mark.parametrize(("run", "variables", "deletes"), [
@@ -31,6 +31,7 @@ def test_a_partial_run_prunes_nothing(run, variables, deletes):
 
 @pytest.mark.parametrize(("run", "excluded", "chassis"), [
     ({"active": ["h0"]}, {"uplinks"}, ["id0"]), ({"tags": ["networks"]}, {"uplinks", "network_nics"}, ["id0", "id1"]),
+    ({"undefined": ["ovn_instances"]}, {"network_nics"}, ["id0", "id1"]), ({"undefined": ["ovn_instances"], "allow_empty": True}, set(), ["id0", "id1"]),
 ])
 def test_resources_with_host_interfaces_need_their_hosts_and_tags(run, excluded, chassis):
     scope = prune.prune_scope({"h0": {}, "h1": {}}, {**RUN, **run})["prune"]
