@@ -40,6 +40,8 @@ ovn_networks:
     ipv4_nat: true
     ipv6_address: fd42:10:1::1/64
     ipv6_nat: true
+    # Limit each NIC to its own addresses. IPv6 addresses must be derived from the MAC address (EUI-64). A NIC can opt out.
+    port_security: true
     # Gateway failover order: the first chassis that is up is active. By default, networks are spread across the gateways.
     # chassis_order: [host2, host1]
     # MTU of the network. By default, it is derived from the MTU of the tunnel interfaces minus the encapsulation overhead.
@@ -53,6 +55,7 @@ ovn_networks:
   - name: quiet
     ipv4_address: 10.10.9.1/24
     ipv6_address: none
+    port_security: true
 
 # ACLs are firewall rules for NICs. Apply an ACL to a network or NIC with security_acls: [web].
 ovn_network_acls:
@@ -95,6 +98,8 @@ ovn_instances:
         netns: c2
         # hwaddr: "00:16:3e:00:00:02"
         # ipv4_address: 10.10.1.20
+        # Virtual IP addresses that several NICs may hold, for example with keepalived.
+        # shared_addresses: [10.10.1.250]
   # A virtual machine whose hypervisor opens the TAP device by name (QEMU: -netdev tap,ifname=tap-vm1,script=no,downscript=no):
   # - {name: vm1, host: host3, nics: [{network: net1, type: tap, host_name: tap-vm1, tap_user: libvirt-qemu}]}
   # Delete the NICs of an instance:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import socket
 import subprocess
 import time
 
@@ -68,6 +69,24 @@ def test_there_and_back(ready, instance):
 
     ready.four_steps("nic", iface_id=LSP, state="absent")
     assert link(NAME) is None and iface_ids(ready) == {"br-int": None}
+
+
+def test_an_instance_cannot_reach_the_host_outside_ovn(ready, instance):
+    ready.run("nic", **wanted(instance))
+    ip("link", "set", "br-int", "up")
+    ip("address", "add", "198.18.0.1/24", "dev", "br-int")
+    ip("-n", instance, "address", "add", "198.18.0.2/24", "dev", "eth0")
+    ready.run("bridge", name="br-int", datapath_type="netdev", fail_mode="secure")
+    send = ("netns", "exec", instance, "bash", "-c", "echo test > /dev/udp/198.18.0.1/9")
+    with socket.socket(type=socket.SOCK_DGRAM) as listener:
+        listener.bind(("198.18.0.1", 9))
+        listener.settimeout(0.3)
+        ip(*send)
+        assert "lladdr" not in ip("-n", instance, "neighbour", "show", "198.18.0.1")
+        ip("-n", instance, "neighbour", "replace", "198.18.0.1", "dev", "eth0", "lladdr", json.loads(ip("-j", "link", "show", NAME))[0]["address"])
+        ip(*send)
+        with pytest.raises(socket.timeout):
+            listener.recv(16)
 
 
 def test_the_host_end_is_never_below_the_bridge(ready, instance):

@@ -21,7 +21,8 @@ from .rows import Attached, read_attached
 from .spec import LINK, REPRESENTOR, VETH, Nic
 
 # The host's end only carries frames to the bridge; the host itself shall not speak there.
-QUIET = {("ipv6", "disable_ipv6"): "1", ("ipv4", "forwarding"): "0"}
+# With the userspace datapath, the host's IP stack receives the frames too. It must not answer ARP or accept packets for its addresses.
+QUIET = {("ipv6", "disable_ipv6"): "1", ("ipv4", "forwarding"): "0", ("ipv4", "arp_ignore"): "8", ("ipv4", "rp_filter"): "1"}
 
 
 @dataclass(frozen=True)
