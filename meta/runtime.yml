@@ -12,6 +12,7 @@ action_groups:
     - interconnect_daemon
     - interconnect_database
     - interconnect_database_info
+    - host_integration
     - lxd_connection
     - package_facts
     - survey

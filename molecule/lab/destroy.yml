@@ -10,20 +10,23 @@
     lab_name: "{{ lookup('ansible.builtin.env', 'LAB_NAME', default='ovnlab') }}"
     lab_state: "{{ lookup('ansible.builtin.env', 'LAB_STATE', default='/var/lib/overlay-ovn-lab/' ~ lab_name) }}"
   tasks:
-    - name: List the lab's containers and networks
+    - name: List the lab's containers
       ansible.builtin.command:
-        argv: "{{ item }}"
-      loop:
-        - [podman, ps, --all, --filter, "label=overlay.ovn.lab.name={{ lab_name }}", --format, "{{ '{{.Names}}' }}"]
-        - [podman, network, ls, --format, "{{ '{{.Name}}' }}"]
-      register: lab_found
+        argv: [podman, ps, --all, --quiet, --filter, "label=overlay.ovn.lab.name={{ lab_name }}"]
+      register: lab_found_containers
+      changed_when: false
+
+    - name: List podman networks
+      ansible.builtin.command:
+        argv: [podman, network, ls, --quiet]
+      register: lab_found_networks
       changed_when: false
 
     - name: Remove the containers
       ansible.builtin.command:
         argv: "{{ ['podman', 'rm', '--force', '--ignore', '--time', '2', '--volumes'] + lab_containers }}"
       vars:
-        lab_containers: "{{ lab_found.results[0].stdout_lines }}"
+        lab_containers: "{{ lab_found_containers.stdout_lines }}"
       when: lab_containers | length > 0
       changed_when: true
       register: lab_removed
@@ -36,7 +39,7 @@
         argv: "{{ ['podman', 'network', 'rm'] + lab_networks }}"
       vars:
         lab_networks: >-
-          {{ [lab_name ~ '-underlay', lab_name ~ '-wire'] | intersect(lab_found.results[1].stdout_lines) }}
+          {{ [lab_name ~ '-underlay', lab_name ~ '-wire'] | intersect(lab_found_networks.stdout_lines) }}
       when: lab_networks | length > 0
       changed_when: true
       register: lab_removed

@@ -23,6 +23,7 @@ from .northd import recompute
 from .ovsdb import operations as op
 from .ovsdb.session import Session
 from .ovsdb.watch import require_library, wait_for_northbound
+from .pinning import pinning_warnings, require_working_chassis
 from .prerequisites.check import missing_prerequisites
 from .reconcile.engine import Counter, Outcome, reconcile
 from .reconcile.state.change import Plan
@@ -53,6 +54,8 @@ class TaskOptions:
     check_mode: bool
     # The maximum number of rows in the result, or None for no limit.
     most_rows: int | None
+    # Whether to reject a change that chassis would ignore during an upgrade. This needs the southbound database.
+    check_pinning: bool = False
 
     @classmethod
     def of(cls, params: dict, check_mode: bool) -> TaskOptions:
@@ -95,19 +98,30 @@ def apply_northbound(
     runs. C(beside) returns extra operations for the transaction that are not reported. C(landed) is called after a change is committed
     and before any wait, and may request rollback data.
     """
+    def before_commit(plan: Plan) -> list[dict]:
+        if plan and options.check_pinning:
+            require_working_chassis(session, options.connection, options.waiting.timeout, probe=True)
+        return [*recompute(plan), *beside(plan)]
+
     with options.connection.northbound() as session:
         wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
         outcome = reconcile(
             session, TABLES, program, owner=options.owner, adopt=adopt, strict=options.strict, check_mode=options.check_mode, foresee=foresee,
-            counter=NB_CFG if wait else None, beside=lambda plan: [*recompute(plan), *beside(plan)], hints=hints, keeps=landed is not None,
+            counter=NB_CFG if wait else None, beside=before_commit, hints=hints, keeps=landed is not None,
             most_rows=options.most_rows, review=lambda plan: missing_prerequisites(plan, session, options.connection),
         )
+        warnings = []
+        if options.check_pinning and not outcome.changed:
+            warnings = pinning_warnings(session, options.connection, options.waiting.timeout)
+        elif options.check_pinning and options.check_mode:
+            require_working_chassis(session, options.connection, options.waiting.timeout, probe=False)
         if landed and outcome.changed:
             landed(outcome)
         if wait and not options.check_mode:
             with after_writing(outcome.changed):
                 wait(outcome.count or _count_now(session))
-        return outcome.result()
+        result = outcome.result()
+        return {**result, "warnings": [*result.get("warnings", ()), *warnings]} if warnings else result
 
 
 def after_writing(changed: bool) -> AbstractContextManager:

@@ -47,7 +47,8 @@ options:
           - You can also use the name of a module in this collection. The check then runs that module in check mode.
         type: str
         required: true
-        choices: [packages, services, file, port, pki_info, pki_certificate, cluster_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
+        choices: [packages, services, file, port, host_integration,
+                  pki_info, pki_certificate, cluster_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
                   ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw]
       args:
         description:

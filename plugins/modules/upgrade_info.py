@@ -64,6 +64,10 @@ state:
       description: The manually installed packages that apt would remove to install the target versions.
       type: list
       elements: str
+    held:
+      description: The packages that would change and are on hold.
+      type: list
+      elements: str
     target_ovn:
       description: The OVN version after the upgrade.
       type: str
@@ -74,7 +78,7 @@ state:
       description: The running version of each daemon. The version is empty if the daemon does not respond.
       type: dict
     outdated:
-      description: The daemons that are stopped or do not run the installed program.
+      description: The daemons that are stopped or do not run the installed program and libraries, and outdated IPsec and BGP services.
       type: list
       elements: str
     settings:

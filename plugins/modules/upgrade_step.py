@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Installs packages, restarts daemons or converts schemas for the C(overlay.ovn.upgrade) playbook. Prefer the playbook, because the module
     does not check that the steps run in a safe order across hosts.
-  - A daemon is restarted only if it is stopped or does not run the installed program.
+  - A daemon is restarted only if it is stopped or does not run the installed program and libraries. A rollback ignores libraries.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -29,13 +29,14 @@ options:
       - V(controllers), V(databases), V(northd) and V(switch) restart ovn-controller, the database servers, ovn-northd and Open vSwitch.
       - V(schemas) converts the running databases to the installed schemas.
       - Between V(begin_maintenance) and V(end_maintenance), stopping ovn-controller or rebooting keeps the chassis record.
+      - V(record_pinning) stores O(pinned_chassis) in the northbound database of a central host.
       - V(verify) waits on a central host until the databases are healthy.
       - V(remove) deletes the record and the temporary files of upgrades from a host that leaves the site. With O(central=true), the host
         remains a central host, so only the progress of its chassis is discarded.
     type: str
     required: true
     choices: [resume, start, install, controllers, databases, schemas, northd, settings, begin_maintenance, switch, end_maintenance,
-              verify, finish, remove]
+              verify, finish, remove, record_pinning]
   name:
     description:
       - The name that identifies the upgrade across interrupted runs. Required with O(step=start).
@@ -48,7 +49,7 @@ options:
     default: {}
   packages:
     description:
-      - With O(step=install), the versions to install, by package name.
+      - With O(step=install), the versions to install, by package name. Packages that are on hold are installed and stay on hold.
     type: dict
     default: {}
   settings:
@@ -71,6 +72,12 @@ options:
       - With O(step=verify), increment C(nb_cfg) and wait until ovn-northd and the chassis with these names have processed the change.
     type: list
     elements: str
+  pinned_chassis:
+    description:
+      - With O(step=record_pinning), the chassis that use version pinning. M(overlay.ovn.networks) rejects changes that they would ignore.
+    type: list
+    elements: str
+    default: []
   northd_version:
     description:
       - With O(verify_chassis), the version that the active ovn-northd must have. By default, any version is accepted.

@@ -13,7 +13,7 @@ from typing import Any
 from ..module_utils.errors import Fault, first_few
 from ..module_utils.host.chassis.keys import KEYS
 from ..module_utils.host.chassis.release import PINNED_BY_UPGRADE, STT_UNTIL, release
-from ..module_utils.upgrade.daemons import CONTROLLER, DATABASE_SERVERS, NORTHD, PIN, SWITCH
+from ..module_utils.upgrade.daemons import CONTROLLER, DATABASE_SERVERS, NORTHD, OPTIONAL_SERVICES, PIN, SWITCH
 from .health.hosts import is_low
 from .upgrade_checks import certificate_errors, disk_errors, evacuation_errors, task_file_errors
 
@@ -267,7 +267,7 @@ class Planner:
             **{step: work[step] for step in self._order()},
             "settings": [[host for host in self.chassis if self.overrides(host) or self.states[host]["progress"]["settings"]]],
         }
-        switches = set(self._pending("openvswitch-", *SWITCH))
+        switches = set(self._pending("openvswitch-", *SWITCH, *OPTIONAL_SERVICES))
         tasks = self.options.tasks and not self.options.rollback and (self.active or switches or any(map(any, phases.values())))
         progress = {host: state["progress"] for host, state in self.states.items() if state["running"]}
         hosts = [host for host, each in progress.items()
@@ -329,12 +329,18 @@ class Planner:
         yield from (f"{text} on {', '.join(names)}" for text, names in hosts.items())
         yield from dict.fromkeys(f"{name} schema {each['schema']} -> {each['target_schema']}" for name, each in self._databases())
 
+    def _package_notes(self) -> Iterator[str]:
+        if held := sorted({name for state in self.states.values() for name in state.get("held", ())}):
+            yield f"These packages are installed although they are on hold, and stay on hold: {', '.join(held)}."
+        if hosts := [host for host, state in self.states.items() if state["outdated"]]:
+            yield f"Daemons on {first_few(hosts)} need a restart, because they do not run the installed programs or libraries."
+
     def _notes(self, phases: dict[str, list[list[str]]]) -> Iterator[str]:
         if self.procedure[0] != ROLLING and self._ovn_pending:
-            yield "After ovn-northd has restarted, new ports and gateway failover do not work on a chassis until its ovn-controller has restarted."
+            yield "After ovn-northd has restarted, a chassis ignores ACL changes, new ports and gateway failover until its ovn-controller restarts."
             if self.frozen:
-                yield (f"ovn-controller on {', '.join(self.frozen)} does not run exactly the same version as ovn-northd. On these hosts, new ports "
-                       "and gateway failover do not work from the install phase until both daemons run the target version.")
+                yield (f"ovn-controller on {', '.join(self.frozen)} does not run exactly the same version as ovn-northd. On these hosts, ACL changes, "
+                       "new ports and gateway failover do not work from the install phase until both daemons run the target version.")
         if len(self.central) < 3 and phases["databases"]:
             yield "With fewer than three central hosts, the databases are unavailable while a server restarts. Traffic is not affected."
         for host in sorted(self.gateways[1]) if phases["hosts"] else ():
@@ -376,7 +382,7 @@ class Planner:
             *([f"The database backup is named {backup}."] if backup else []),
             *(f"Phase {step}{' (postponed)' * (step in postponed)} - {TITLES[step]} - {', then '.join(map(' + '.join, batches))}"
               for step, batches in phases.items() if batches),
-            *self._notes(phases),
+            *self._package_notes(), *self._notes(phases),
         ] if needed else ["All hosts already run the target versions."]
         if self.options.tasks and (self.options.rollback or not needed):
             summary.append("The tasks in ovn_upgrade_tasks are skipped, because they run only as part of an upgrade.")
@@ -386,6 +392,7 @@ class Planner:
             "phases": [self._phase(step, [] if step in postponed else batches) for step, batches in phases.items()],
             "overrides": {host: self.overrides(host) for host in self.states}, "evacuate": sorted(self.gateways[0]), "serving": self.serving,
             "chassis": [each for each in self.chassis.values() if each],
+            "pinned": [name for host, name in self.chassis.items() if name and PIN in self.overrides(host)],
             "verify_first": self._verified_first(bool(phases["schemas"])),
         }
 

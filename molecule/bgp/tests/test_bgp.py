@@ -164,6 +164,10 @@ def test_adding_and_removing_an_ipv6_peer_keeps_the_other_session() -> None:
         assert comes_true(lambda: not learned("fd42:18::11"))
 
 
+def test_packaged_service_is_disabled_only_where_the_role_installed_frr() -> None:
+    assert [host(name).run("systemctl is-enabled frr").stdout.strip() for name in ("host1", "host2")] == ["enabled", "disabled"]
+
+
 def test_password_is_only_in_the_private_frr_files(tmp_path: Path) -> None:
     play("support.yml", ovn_support=str(tmp_path / "bundle.tar.gz"))
     with tarfile.open(tmp_path / "bundle.tar.gz") as bundle:
@@ -213,4 +217,5 @@ def test_removing_the_peers_decommissioning_and_teardown_withdraw_the_prefixes()
     assert_announced(expected(), "host1")
     play("teardown.yml")
     assert_removed("host1")
+    assert not host("host2").run("find /etc/overlay-ovn /etc/needrestart; systemctl list-units --no-legend 'overlay-ovn-*'").stdout
     assert_other_frr_is_unchanged()

@@ -73,6 +73,7 @@ class Site:
                 assert f" {release}." in ask("ovn-appctl -t ovn-northd version")
                 assert ovs in ask(f"ovn-appctl -t /run/ovn/ovn{short}_db.ctl version")
                 assert ask(f"ovsdb-client needs-conversion unix:/run/ovn/ovn{short}_db.sock /usr/share/ovn/ovn-{short}.ovsschema") == "no"
+        assert "overlay_upgrade" not in rows("ovn-nbctl", "NB_Global", "external_ids")[0]["external_ids"]
         assert gateway_members() == set(CHASSIS)
 
 

@@ -22,6 +22,7 @@ from ..errors import OvnError, Refused
 from ..system import files
 from ..system.commands import CommandError, run
 from ..system.units import UNITS, Systemd
+from . import apparmor
 from .config import FAMILIES, Config, parse, redact
 
 PATH_SPACE = "overlay-ovn"
@@ -70,6 +71,7 @@ def write_file(path: Path, text: str) -> None:
         shutil.chown(DIRECTORY, "root", "frr")
         DIRECTORY.chmod(0o750)
     try:
+        files.create_directory(path.parent)
         files.write_file(path, text, *((0o640, "frr") if path.parent == DIRECTORY else (None, None)))
     except OSError as exc:
         raise OvnError(f"Cannot write {path}: {exc.strerror}.") from exc
@@ -99,6 +101,7 @@ class Daemon:
             DIRECTORY / "vtysh.conf": "no service integrated-vtysh-config\n",
             CONFIG_FILE: CONFIG.format(commands=config.text()),
             UNIT_FILE: UNIT.format(program=program, space=PATH_SPACE, config=CONFIG_FILE, options=options),
+            **apparmor.rule_files(),
         }
 
     def running_config(self) -> Config:
@@ -136,9 +139,15 @@ class Daemon:
         """Apply commands to the running daemon."""
         self._read_commands(lines, "--daemon", "bgpd")
 
+    def restart(self) -> None:
+        """Start or restart the service. Peers that support graceful restart keep the routes in the meantime."""
+        apparmor.reload_profile(self.timeout)
+        self.systemd.restart(SERVICE)
+
     def delete(self) -> None:
         """Stop the service and delete all its files."""
         self.systemd.remove(UNIT_FILE)
+        apparmor.remove_rules(self.timeout)
         for directory in (Path("/run/frr", PATH_SPACE), Path("/var/lib/frr", PATH_SPACE), DIRECTORY):
             if directory.exists():
                 shutil.rmtree(directory)

@@ -27,11 +27,13 @@ from ..cluster.schema import installed_version, served_version, version_findings
 from ..cluster.status import ask_status
 from ..errors import REST, Fault, InvalidInput, NotReached, Refused, Unreachable
 from ..firewall.firewalld import firewalld_warnings
+from ..host_integration import clean_up, exempt_from_needrestart
 from ..ovsdb.endpoint import Endpoint
 from ..ovsdb.session import Session
 from ..pki import authority, identity
 from ..pki.generations import CERTIFICATE, CURRENT, KEY, TRUSTED
 from ..pki.openssl import certificates, own_files, read_certificate
+from ..system.files import SELINUX, remove_empty_directories
 from .service import FOLDER, Host, Service, read, reject_unmanaged
 from .state import read_gateways, read_switches
 
@@ -120,6 +122,7 @@ def _configure(host: Host, params: dict[str, Any]) -> None:
     sites = {name: pem for name, pem in {**before["sites"], **params["sites"]}.items() if pem}
     members = before["members"] if params["members"] is None else params["members"]
     host.write(SETTINGS, json.dumps({"address": address, "sites": sites, "members": members}, indent=2, sort_keys=True) + "\n")
+    exempt_from_needrestart(host, "interconnect")
     _certify(host, address, [*sites.values(), *members.values()], params["renew"])
     for place in both:
         steps = [step for step in params["cluster"] if step["name"] == place.database]
@@ -146,7 +149,10 @@ def _create(host: Host, place: Places, is_member: bool) -> None:
 
 def _command(place: Places, address: str) -> list[str]:
     files, listen = SERVER / CURRENT, f"[{address}]" if ":" in address else address
+    # If systemd executes ovsdb-server directly, SELinux confines it to the files and ports of Open vSwitch. Through env, it runs in the
+    # same domain as the servers that ovn-ctl starts. ovn-ctl itself is not suitable, because it converts the database at every start.
     return [
+        *(["/usr/bin/env"] if SELINUX.exists() else []),
         "ovsdb-server", str(place.file), f"--remote=punix:{place.socket}", f"--remote=pssl:{IC_PORTS[place.database]}:{listen}",
         f"--unixctl={place.control}", f"--private-key={files / KEY}", f"--certificate={files / CERTIFICATE}", f"--ca-cert={files / TRUSTED}",
     ]
@@ -212,8 +218,8 @@ def _remove(host: Host, params: dict[str, Any]) -> None:
         with suppress(Refused):
             host.systemd.disable("ovn-ic-db.service")
         shutil.rmtree(HOME)
-        with suppress(OSError):
-            FOLDER.rmdir()
+        remove_empty_directories(FOLDER)
+    clean_up(host, "interconnect")
 
 
 def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from ..errors import Fault, InvalidInput
 from ..host_changes import Host, read
+from ..system.processes import uses_replaced_library
 from ..system.units import UNITS
 
 FOLDER, RUN = Path("/etc/overlay-ovn/interconnect"), Path("/var/run/ovn")
@@ -62,7 +63,7 @@ class Service:
         return self.unit.exists() and not read(self.unit).startswith(HEADER)
 
     def start(self, host: Host, command: list[str], condition: Path, restart_after: Path) -> None:
-        """Enable and start the service. Restart it if its unit, its program or the file C(restart_after) changed after it started."""
+        """Enable and start the service. Restart it if its unit, its code or the file C(restart_after) changed after it started."""
         rewritten = host.write(self.unit, UNIT.format(**vars(self), command=" ".join(command), condition=condition))
         state = host.systemd.state(self.unit.name)
         restart = rewritten or not state.active or self._is_outdated(restart_after)
@@ -81,4 +82,5 @@ class Service:
             started, program = self.pidfile.stat().st_mtime, os.readlink(f"/proc/{read(self.pidfile).strip()}/exe")
         except FileNotFoundError:
             return True
-        return program.endswith(" (deleted)") or any(each.exists() and each.stat().st_mtime > started for each in (self.unit, file))
+        replaced = program.endswith(" (deleted)") or uses_replaced_library(self.pidfile)
+        return replaced or any(each.exists() and each.stat().st_mtime > started for each in (self.unit, file))

@@ -54,7 +54,7 @@ def _chassis() -> dict[str, Task]:
 
 
 LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
-    **dict.fromkeys(("packages", "services", "file", "port"), _system),
+    **dict.fromkeys(("packages", "services", "file", "port", "host_integration"), _system),
     **dict.fromkeys(("pki_info", "pki_certificate"), _certificates),
     "cluster_info": _cluster,
     **dict.fromkeys(("ovs_ssl", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"), _chassis),

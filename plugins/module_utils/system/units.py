@@ -59,6 +59,17 @@ class Systemd:
         """Return the state of a unit."""
         return self.states(unit)[0]
 
+    def orphans(self, pattern: str) -> list[str]:
+        """Return the matching units that are active or failed although their unit files were deleted."""
+        blocks = self._run("show", "--property=Id,ActiveState,FragmentPath", "--", pattern).split("\n\n")
+        units = [dict(line.split("=", 1) for line in block.splitlines()) for block in blocks if block]
+        return sorted(unit["Id"] for unit in units if unit["ActiveState"] != "inactive" and not Path(unit["FragmentPath"]).is_file())
+
+    def discard(self, *units: str) -> None:
+        """Stop units, and make systemd forget their failures."""
+        self._run("stop", *units, check=False)
+        self._run("reset-failed", *units, check=False)
+
     def daemon_reload(self) -> None:
         """Make systemd read the unit files again."""
         self._run("daemon-reload")

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import ipaddress
+from dataclasses import replace
 from functools import partial
 
 from ..apply import TaskOptions
@@ -74,7 +75,9 @@ def run_networks(params: dict, check_mode: bool) -> dict:
     foreseen = {}
     if params["expectations"] or params["graph"]:
         foreseen = rehearsed(options, lambda copies: run(copies)[0], params["expectations"] or [], params["unmet"], params["graph"])
-    result, compiled = run(options, landed=landed)
+    # A teardown remains possible during an upgrade.
+    check_pinning = bool(options.connection.sb) and params["state"] == "present"
+    result, compiled = run(replace(options, check_pinning=check_pinning), landed=landed)
     warnings = [*result.get("warnings", ()), *foreseen.get("warnings", ())]
     if params.get("return_bgp_routes"):
         result["bgp_routes"] = announcements(compiled.document)

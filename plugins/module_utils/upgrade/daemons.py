@@ -19,6 +19,7 @@ from typing import Any
 
 from ..cluster.control import ask
 from ..ovsdb.transport import TIMEOUTS
+from ..system.processes import uses_replaced_library
 from .system import run
 
 OVS_RUN = Path("/var/run/openvswitch")
@@ -26,6 +27,9 @@ IPSEC_MONITOR = Path("/usr/share/openvswitch/scripts/ovs-monitor-ipsec")
 CONTROLLER, NORTHD = "ovn-controller", "ovn-northd"
 DATABASE_SERVERS = ("ovnnb_db", "ovnsb_db")
 SWITCH = ("ovsdb-server", "ovs-vswitchd")
+IPSEC_SERVICE = "openvswitch-ipsec.service"
+# The other services of a chassis that restart while it is evacuated, with their PID files.
+OPTIONAL_SERVICES = {IPSEC_SERVICE: OVS_RUN / "ovs-monitor-ipsec.pid", "overlay-ovn-bgp.service": Path("/run/frr/overlay-ovn/bgpd.pid")}
 SIOCETHTOOL, ETHTOOL_STXCSUM = 0x8946, 0x17
 PIN = "ovn-match-northd-version"
 
@@ -43,6 +47,8 @@ class Daemon:
     name: str
     directory: Path
     timeout: int
+    # A rollback does not downgrade libraries, so it restarts no daemon because of them.
+    ignore_libraries: bool = False
 
     def _pid(self) -> str:
         return (self.directory / f"{self.name}.pid").read_text(encoding="ascii").strip()
@@ -60,11 +66,12 @@ class Daemon:
         return upstream_version(self.ask("version"))
 
     def needs_restart(self) -> bool:
-        """Return whether the daemon is stopped or runs a different program than the installed one."""
+        """Return whether the daemon is stopped, or runs another program or library than the installed one."""
         try:
             running = f"/proc/{self._pid()}/exe"
             program = os.readlink(running).removesuffix(" (deleted)").removesuffix(".dpkg-tmp")
-            return not filecmp.cmp(running, program, shallow=False)
+            libraries = not self.ignore_libraries and uses_replaced_library(self.directory / f"{self.name}.pid")
+            return libraries or not filecmp.cmp(running, program, shallow=False)
         except FileNotFoundError:
             return True
 
@@ -72,7 +79,8 @@ class Daemon:
 def daemons(params: dict[str, Any]) -> dict[str, Daemon]:
     """Return the daemons that the host must run, by name."""
     names = [*((*DATABASE_SERVERS, NORTHD) if params["central"] else ()), *((*SWITCH, CONTROLLER) if params["chassis"] else ())]
-    return {name: Daemon(name, OVS_RUN if name in SWITCH else Path(params["run_folder"]), params["timeout"]) for name in names}
+    return {name: Daemon(name, OVS_RUN if name in SWITCH else Path(params["run_folder"]), params["timeout"], params["rollback"])
+            for name in names}
 
 
 def daemon_problems(*expected: Daemon) -> list[str]:
@@ -86,10 +94,16 @@ def daemon_problems(*expected: Daemon) -> list[str]:
     return problems
 
 
-def ipsec_needs_restart() -> bool:
+def outdated_services(params: dict[str, Any]) -> list[str]:
+    """Return those of the OPTIONAL_SERVICES that are running and need a restart."""
+    return [unit for unit, pidfile in OPTIONAL_SERVICES.items() if params["chassis"]
+            and (unit == IPSEC_SERVICE and _ipsec_was_replaced() or not params["rollback"] and uses_replaced_library(pidfile))]
+
+
+def _ipsec_was_replaced() -> bool:
     """Return whether the IPsec monitor, which is a script, was started before it was last installed."""
     try:
-        return (OVS_RUN / "ovs-monitor-ipsec.pid").stat().st_mtime < IPSEC_MONITOR.stat().st_ctime
+        return OPTIONAL_SERVICES[IPSEC_SERVICE].stat().st_mtime < IPSEC_MONITOR.stat().st_ctime
     except FileNotFoundError:
         return False
 

@@ -10,6 +10,7 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
+from .. import pinning
 from ..cluster.backup import _fetch, convert_file
 from ..cluster.files import records
 from ..cluster.places import Places
@@ -45,6 +46,18 @@ def local_chassis(southbound: Places) -> list[str]:
     """Return the names of the registered chassis, without those of other interconnected sites."""
     rows = transact(southbound, op.select("Chassis", [], ["name", "other_config"]))
     return sorted(row["name"] for row in rows if ["is-remote", "true"] not in row["other_config"][1])
+
+
+def pinned_chassis(northbound: Places) -> list[str]:
+    """Return the chassis that are recorded as pinned."""
+    rows = transact(northbound, op.select("NB_Global", [], ["external_ids"]))
+    return pinning.recorded_chassis(dict(rows[0]["external_ids"][1])) if rows else []
+
+
+def record_pinned_chassis(northbound: Places, chassis: list[str]) -> None:
+    """Replace the record of the pinned chassis, or delete it if there are none."""
+    entries = [[pinning.KEY, "\n".join(chassis)]] if chassis else []
+    transact(northbound, op.mutate("NB_Global", [], [["external_ids", "delete", pinning.KEY], ["external_ids", "insert", ["map", entries]]]))
 
 
 def needs_conversion(place: Places) -> bool:

@@ -19,8 +19,9 @@ from ..errors import NotReached, OvnError, Refused
 from ..health.storage import read_disks
 from ..ovsdb.transport import TIMEOUTS
 from ..pki import info as pki
+from ..system.commands import CommandNotFound
 from . import packages
-from .daemons import CONTROLLER, NORTHD, Daemon, chassis_settings, daemon_problems, daemons, upstream_version
+from .daemons import CONTROLLER, NORTHD, Daemon, chassis_settings, daemon_problems, daemons, outdated_services, upstream_version
 from .databases import conversion_problems, database_problems, local_chassis, needs_conversion
 from .system import HOST_ARGUMENTS, Progress, run, wait_until_healthy
 
@@ -42,6 +43,8 @@ def run_upgrade_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any
     try:
         with tempfile.TemporaryDirectory() as directory:
             return {"changed": False, "state": _observe(params, Path(directory))}
+    except CommandNotFound as exc:
+        raise Refused(f"{exc.reason} To deploy this host, run the overlay.ovn.site playbook.") from exc
     except OvnError as exc:
         raise Refused(exc.reason) from exc
     except TIMEOUTS as exc:
@@ -70,11 +73,11 @@ def _observe(params: dict[str, Any], directory: Path) -> dict[str, Any]:
         wait_until_healthy(problems, min(SETTLE, params["timeout"]))
     serving = bool(servers) and not any(database_problems(server, all_members=False) for server in servers)
     return {
-        "installed": installed, "changes": changes, "removals": removals,
+        "installed": installed, "changes": changes, "removals": removals, "held": packages.held(changes),
         "target_ovn": upstream_version(changes.get("ovn-common") or run("ovn-nbctl", "--version")),
         "target_ovs": upstream_version(changes.get("openvswitch-common") or run("ovsdb-tool", "--version")),
         "running": {name: daemon.version() for name, daemon in expected.items()},
-        "outdated": [name for name, daemon in expected.items() if daemon.needs_restart()],
+        "outdated": [name for name, daemon in expected.items() if daemon.needs_restart()] + outdated_services(params),
         "settings": chassis_settings() if params["chassis"] and expected["ovsdb-server"].version() else {},
         "databases": {server.database: _database(server, params["rollback"]) for server in servers if serving},
         "registered": local_chassis(servers[1]) if serving else [],

@@ -8,7 +8,7 @@ from __future__ import annotations
 import os
 import re
 import shutil
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
@@ -20,7 +20,7 @@ POLICY = Path("/usr/sbin/policy-rc.d")
 DENY_RESTARTS = b"#!/bin/sh\n# Temporary file of the overlay.ovn.upgrade playbook.\nexit 101\n"
 KEEP_CONFIGURATION = ("--force-confdef", "--force-confold")
 INSTALL = (
-    "install", "--yes", "--quiet", "--no-install-recommends", "--allow-downgrades", "--fix-broken",
+    "install", "--yes", "--quiet", "--no-install-recommends", "--allow-downgrades", "--fix-broken", "--allow-change-held-packages",
     # By default, apt would also upgrade the Python binding, because it is built from the same source package.
     "-oAPT::Get::Upgrade-By-Source-Package=false",
 )
@@ -40,6 +40,17 @@ def installed() -> dict[str, str]:
     # A new Python binding can replace the Python interpreter, so it is included only where a daemon needs the matching version.
     prefixes = ("ovn-", "openvswitch-", *(["python3-openvswitch"] if "openvswitch-ipsec" in versions else []))
     return {name: version for name, version in versions.items() if name.startswith(prefixes)}
+
+
+def held(names: Collection[str]) -> list[str]:
+    """Return those of the packages that are on hold."""
+    return sorted(set(names).intersection(run("apt-mark", "showhold").splitlines())) if names else []
+
+
+def hold(names: Collection[str]) -> None:
+    """Put packages on hold."""
+    if names:
+        run("apt-mark", "hold", *names)
 
 
 def _damaged() -> list[str]:
@@ -67,7 +78,10 @@ class Sources:
 
     def removals(self, versions: dict[str, str]) -> list[str]:
         """Simulate the installation and return the manually installed packages that it would remove. Raise OvnError if it is impossible."""
-        removed = re.findall(r"^Remv (\S+)", run("apt-get", *self._options, "--simulate", *INSTALL, *_pinned(versions)), re.MULTILINE)
+        simulation = run("apt-get", *self._options, "--simulate", *INSTALL, *_pinned(versions))
+        if others := held(set(re.findall(r"^(?:Inst|Remv) (\S+)", simulation, re.MULTILINE)) - set(versions)):
+            raise OvnError(f"The new packages require changes to other packages that are on hold. To allow them, run: apt-mark unhold {' '.join(others)}")
+        removed = re.findall(r"^Remv (\S+)", simulation, re.MULTILINE)
         return sorted(set(removed).intersection(run("apt-mark", *self._options, "showmanual").split())) if removed else []
 
     def schemas(self, version: str) -> Path:

@@ -7,18 +7,20 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
 
+from .. import pinning
 from ..cluster.backup import _compact
 from ..cluster.exchange import locked
 from ..cluster.places import DATABASES, Places, places
 from ..cluster.status import ask_status
 from ..errors import OvnError
 from ..ovsdb import operations as op
-from ..ovsdb.transport import RpcError
+from ..ovsdb.transport import TIMEOUTS, RpcError
 from ..system.files import create_directory, write_file
 from . import packages
 from .daemons import (
@@ -30,16 +32,25 @@ from .daemons import (
     daemon_problems,
     daemons,
     disable_tap_checksum_offload,
-    ipsec_needs_restart,
+    outdated_services,
     vsctl,
     write_chassis_settings,
 )
-from .databases import conversion_problems, convert, database_problems, needs_conversion, transact, wait_for_propagation
+from .databases import (
+    conversion_problems,
+    convert,
+    database_problems,
+    needs_conversion,
+    pinned_chassis,
+    record_pinned_chassis,
+    transact,
+    wait_for_propagation,
+)
 from .system import HOST_ARGUMENTS, SYSTEMD, Progress, wait_until_healthy
 from .tunnels import convert_tunnels
 
 STEPS = ["resume", "start", "install", "controllers", "databases", "schemas", "northd", "settings", "begin_maintenance", "switch",
-         "end_maintenance", "verify", "finish", "remove"]
+         "end_maintenance", "verify", "finish", "remove", "record_pinning"]
 ARGUMENTS = {
     **HOST_ARGUMENTS,
     "step": {"type": "str", "choices": STEPS, "required": True},
@@ -50,6 +61,7 @@ ARGUMENTS = {
     "evacuate": {"type": "bool", "default": False},
     "user_tasks": {"type": "bool", "default": False},
     "verify_chassis": {"type": "list", "elements": "str"},
+    "pinned_chassis": {"type": "list", "elements": "str", "default": []},
     "northd_version": {"type": "str", "default": ""},
     "ovs_service": {"type": "str", "default": "openvswitch-switch"},
     "controller_service": {"type": "str", "default": "ovn-controller"},
@@ -149,6 +161,18 @@ class Host:
                 maintenance="started" if self.progress.maintenance == "started" else "pending",
             )
 
+    def record_pinning(self) -> None:
+        """Store in the northbound database which chassis may ignore changes because of version pinning."""
+        wanted = sorted(self.params["pinned_chassis"])
+        if self.servers and pinned_chassis(self.servers[0]) != wanted:
+            self._do("Record the pinned chassis", partial(record_pinned_chassis, self.servers[0], wanted))
+
+    def _probe_pinned_chassis(self) -> None:
+        """Increment nb_cfg, so that even a dry run can tell which chassis have stopped applying changes."""
+        with suppress(OvnError, RpcError, *TIMEOUTS):  # the health checks report a database that is down
+            if self.servers and not self.check_mode and pinned_chassis(self.servers[0]):
+                transact(self.servers[0], pinning.INCREMENT)
+
     def install(self) -> None:
         """Download the packages, override the chassis settings, then install the packages. The running daemons are not touched."""
         resuming = self.params["step"] == "resume"
@@ -163,8 +187,19 @@ class Host:
                 self._record(settings={**{key: current.get(key) for key in settings}, **self.progress.settings})
                 self._do(f"Set {', '.join(settings)}", partial(write_chassis_settings, settings))
         if needed:
-            self._record(target_packages=wanted)
-            self._do(f"Install {', '.join(map(' '.join, wanted.items()))}", partial(packages.install, wanted, self.params["timeout"]), "install")
+            self._record(target_packages=wanted, holds=sorted({*self.progress.holds, *packages.held(wanted)}))
+            self._do(f"Install {', '.join(map(' '.join, wanted.items()))}", self._install_packages, "install")
+
+    def _install_packages(self) -> None:
+        """Install the recorded versions and restore their holds. After a failure, the holds stay recorded for the next run."""
+        try:
+            packages.install(self.progress.target_packages, self.params["timeout"])
+        except OvnError:
+            with suppress(OvnError):
+                packages.hold(self.progress.holds)
+            raise
+        packages.hold(self.progress.holds)
+        self._record(holds=[])
 
     def controllers(self) -> None:
         """Restart ovn-controller, keeping its flows, its tunnels and its chassis record."""
@@ -218,6 +253,7 @@ class Host:
             # A client that was connected during the conversion may still monitor only the columns of the previous schema.
             self._do("Reconnect the southbound clients", partial(self.servers[1].ask, "ovsdb-server/reconnect"))
             self._do("Restart ovn-northd", partial(self._restart, NORTHD, NORTHD), "northd")
+            self._probe_pinned_chassis()
 
     def settings(self) -> None:
         """Restore the chassis settings that the install step has overridden."""
@@ -249,18 +285,18 @@ class Host:
     def begin_maintenance(self) -> None:
         """Record that the host is about to be evacuated, unless it needs no maintenance. A reboot then keeps its chassis record."""
         tasks = self.params["user_tasks"] and self.progress.maintenance != "done"
-        if tasks or self._switch_needs_restart() or (self.params["chassis"] and ipsec_needs_restart()):
+        if tasks or self._switch_needs_restart() or outdated_services(self.params):
             self._require_convertible_switch_database()
             self._record("Record the start of the maintenance", maintenance="started", evacuated=self.params["evacuate"])
             self._keep_chassis_on_stop(True)
 
     def switch(self) -> None:
-        """Restart Open vSwitch and the IPsec monitor."""
+        """Restart Open vSwitch, the IPsec monitor and the BGP daemon."""
         if self._switch_needs_restart():
             self._require_convertible_switch_database()
             self._do("Restart Open vSwitch", self._restart_switch, "switch")
-        if self.params["chassis"] and ipsec_needs_restart():
-            self._do("Restart the IPsec monitor", partial(SYSTEMD.restart, "openvswitch-ipsec"))
+        for unit in outdated_services(self.params):
+            self._do(f"Restart {unit}", partial(SYSTEMD.restart, unit))
         if self.params["step"] == "switch":
             # The user's tasks may have rebooted the host.
             self._wait(partial(daemon_problems, *self.daemons.values()))
@@ -293,6 +329,7 @@ class Host:
         """Wait until the databases are healthy and a change reaches the given chassis."""
         for server in self.servers:
             self._wait(partial(database_problems, server, all_members=not self.params["rollback"]))
+        self._probe_pinned_chassis()
         if self.servers and self.params["verify_chassis"] is not None and not self.check_mode:
             wait_for_propagation(self.servers[0], self.servers[1], self.params["verify_chassis"], self.params["northd_version"])
 
@@ -313,6 +350,8 @@ class Host:
         elif (file := Path(self.params["progress_file"])).exists():
             if self.progress.step == "install":
                 self._do(f"Restore {packages.POLICY}", partial(packages.restore_policy, packages.POLICY))
+            if self.progress.holds:
+                self._do("Restore the package holds", partial(packages.hold, self.progress.holds))
             self._do(f"Delete {file}", file.unlink)
 
 

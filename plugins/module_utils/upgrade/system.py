@@ -57,6 +57,8 @@ class Progress:
     active: bool = False
     previous_packages: dict[str, str] = field(default_factory=dict)
     target_packages: dict[str, str] = field(default_factory=dict)
+    # The packages to put on hold again, because apt releases a hold when it installs a package.
+    holds: list[str] = field(default_factory=list)
     # The original values of the chassis settings that are overridden. None means that the key was not set.
     settings: dict[str, str | None] = field(default_factory=dict)
     # A step that has started but not finished.

@@ -16,6 +16,15 @@
     common_packages: "{{ ovn_bgp_packages }}"
     common_start: false
 
+# The package enables frr.service, which would start zebra at the next boot. The package facts are from before the installation.
+- name: Disable the packaged FRR service if this role installed it
+  ansible.builtin.systemd_service:
+    name: frr.service
+    enabled: false
+  when:
+    - __common_manages_packages and not ansible_check_mode
+    - "'frr' in ovn_bgp_packages | difference(__common_installed)"
+
 - name: Configure the BGP peers and announce the prefixes
   overlay.ovn.bgp_speaker:
     asn: "{{ __bgp_settings.asn }}"

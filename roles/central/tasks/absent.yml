@@ -54,3 +54,8 @@
 
 - name: Remove the firewall rules for the database cluster ports
   ansible.builtin.import_tasks: firewall_absent.yml
+
+- name: Delete the needrestart exemption and other leftovers of the central services
+  overlay.ovn.host_integration:
+    component: central
+    state: absent

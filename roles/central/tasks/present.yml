@@ -26,6 +26,10 @@
     name: overlay.ovn.pki
   when: __common_tls and __pki_looked is not defined
 
+- name: Exempt the central services from needrestart
+  overlay.ovn.host_integration:
+    component: central
+
 - name: Install the OVN central packages
   ansible.builtin.include_role:
     name: overlay.ovn.common

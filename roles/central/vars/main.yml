@@ -78,6 +78,7 @@ __central_plan_arguments: >-
 # The desired state that the survey role compares. The site playbook skips this role if it matches on all central hosts.
 __central_checks: >-
   {{ ([{'names': __central_packages}] if __common_manages_packages else []) | overlay.ovn._checks('packages')
+     + [{'component': 'central'}] | overlay.ovn._checks('host_integration')
      + __central_desired_files | overlay.ovn._checks('file', mode='0644')
      + [{'units': __central_services}] | overlay.ovn._checks('services')
      + __central_desired_ports | overlay.ovn._checks('port', host=__central_address) }}

@@ -77,3 +77,9 @@
     path: "{{ __common_pki }}/chassis"
     state: absent
   when: __common_rbac and __common_manages_services
+
+- name: Delete the needrestart exemption and other leftovers of the chassis
+  overlay.ovn.host_integration:
+    component: chassis
+    state: absent
+  when: __common_manages_services

@@ -9,6 +9,11 @@
     name: overlay.ovn.common
     tasks_from: prepare_tls
 
+- name: Exempt the chassis services from needrestart
+  overlay.ovn.host_integration:
+    component: chassis
+  when: __common_manages_services
+
 - name: Install Open vSwitch and OVN
   ansible.builtin.import_role:
     name: overlay.ovn.common

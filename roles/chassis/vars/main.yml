@@ -49,6 +49,7 @@ __chassis_arguments: >-
 __chassis_checks: >-
   {%- set ovs = {'ovs_connection': ovn_ovs_connection | default(none)} -%}
   {{ ([{'names': __common_chassis_packages}] if __common_manages_packages else []) | overlay.ovn._checks('packages')
+     + ([{'component': 'chassis'}] if __common_manages_services else []) | overlay.ovn._checks('host_integration')
      + ([{'units': __chassis_services}] if __common_manages_services else []) | overlay.ovn._checks('services')
      + ([{'path': __chassis_certificates.private_key}] if __common_rbac and __common_service_user != 'root' else [])
        | overlay.ovn._checks('file', owner=__common_service_user)

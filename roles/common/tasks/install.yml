@@ -17,6 +17,8 @@
     install_recommends: false
     update_cache: true
     policy_rc_d: "{{ omit if common_start | default(true) else 101 }}"
+  environment:
+    NEEDRESTART_SUSPEND: "1"
   when: __common_known.package_manager == 'apt' and not ansible_check_mode
 
 - name: Install the required RPM packages

@@ -11,6 +11,8 @@
         install_recommends: false
         update_cache: true
         policy_rc_d: 101
+      environment:
+        NEEDRESTART_SUSPEND: "1"
       loop: "{{ __interconnect_reachable | rejectattr('installed') | selectattr('apt') | map(attribute='item') }}"
       delegate_to: "{{ item }}"
 

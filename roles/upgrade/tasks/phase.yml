@@ -15,3 +15,12 @@
   vars:
     __upgrade_verified: "{{ __upgrade_phase.verify[ansible_play_batch | first] }}"
     __upgrade_northd_version: "{{ __upgrade_phase.northd_version }}"
+
+- name: Record that all chassis apply changes again
+  overlay.ovn.upgrade_step:
+    step: record_pinning
+    central: true
+    pinned_chassis: []
+  when: __upgrade_phase.step == 'settings'
+  run_once: true
+  delegate_to: "{{ __upgrade_plan.serving | first }}"

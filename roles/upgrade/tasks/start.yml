@@ -22,3 +22,11 @@
     # If this run installs nothing on the host, the versions from before the last installation stay recorded.
     previous_packages: "{{ __upgrade_host.state.installed if __upgrade_host.state.changes else {} }}"
   when: __upgrade_host.state.progress.name != __upgrade_plan.name
+
+- name: Record which chassis may ignore changes during the upgrade
+  overlay.ovn.upgrade_step:
+    step: record_pinning
+    central: true
+    pinned_chassis: "{{ __upgrade_plan.pinned }}"
+  run_once: true
+  delegate_to: "{{ __upgrade_plan.serving | first }}"

@@ -74,11 +74,11 @@ ALLOWED = {
     # The common module entry point and error handling
     "run": "normalize errors sendable report zipped",
     # Execution of many read-only host checks in one module run
-    "survey": "errors firewall normalize run cluster pki tasks tasks/host",
+    "survey": "host_integration errors firewall normalize run cluster pki tasks tasks/host",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
     # Code that writes the desired rows to the northbound database
-    "apply": "prerequisites errors ovsdb model reconcile northd arguments table_arguments connect run zipped",
+    "apply": "pinning prerequisites errors ovsdb model reconcile northd arguments table_arguments connect run zipped",
     # Helpers for addresses, names, external_ids keys and option parsing
     "network/base": "errors sendable model",
     # Data classes for parsed resources
@@ -112,12 +112,12 @@ ALLOWED = {
     # RAFT membership, database files and backups
     "cluster": "errors finding firewall ovsdb model/marks",
     # Package installation, daemon restarts and schema conversion on a host. plugins/plugin_utils/upgrade.py plans their order.
-    "upgrade": "errors ovsdb cluster pki health",
+    "upgrade": "pinning errors ovsdb cluster pki health",
     # Keys, certificates and CAs
     "pki": "errors ovsdb",
     # The interconnection databases, ovn-ic, and peerings between sites
     "interconnect": "errors firewall ovsdb model reconcile arguments table_arguments connect cluster pki network/base "
-        "network/state network/gateway host_changes",
+        "network/state network/gateway host_changes host_integration",
     # The client for the API of LXD and Incus, and the modules that use it
     "lxd": "errors ovsdb arguments connect host/ovs",
     # The BGP daemon of a gateway host
@@ -132,6 +132,10 @@ ALLOWED = {
     "metrics": "errors ovsdb cluster pki health",
     # File changes and commands on a host, with check mode and diff
     "host_changes": "errors",
+    # The needrestart exemptions, and the cleanup after a component is removed
+    "host_integration": "host_changes",
+    # Detection of chassis that ignore changes during an upgrade
+    "pinning": "errors ovsdb connect",
     # The systemd timers for metrics and backups, and the packaging of their programs
     "timers": "errors finding host_changes cluster pki health metrics",
     # Reachability checks with ovn-trace, and simulation on database copies

@@ -82,6 +82,40 @@ def test_daemon_needs_a_restart_only_if_its_program_differs(tmp_path: Path) -> N
     assert daemon.needs_restart()
 
 
+def test_replaced_library_needs_a_restart_except_in_a_rollback(tmp_path: Path) -> None:
+    libc = next(word for word in Path("/proc/self/maps").read_text().split() if "/libc.so" in word)
+    library = Path(shutil.copy(libc, tmp_path))
+    with subprocess.Popen(["/bin/cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0, env={"LD_PRELOAD": str(library)}) as process:
+        process.stdin.write(b"started\n")
+        process.stdout.readline()
+        (tmp_path / "cat.pid").write_text(str(process.pid))
+        assert not Daemon("cat", tmp_path, 1).needs_restart()
+        library.unlink()
+        assert [Daemon("cat", tmp_path, 1, rollback).needs_restart() for rollback in (False, True)] == [True, False]
+
+
+@pytest.mark.parametrize("error", [KeyboardInterrupt(), OvnError("dpkg failed")], ids=["killed", "failed"])
+def test_holds_survive_an_unfinished_installation(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, error: BaseException) -> None:
+    holds, errors = {"ovn-host", "other"}, [error]
+
+    def apt(*command: str, **_options: Any) -> str:
+        holds.update(command[2:] if command[1] == "hold" else ())
+        if "install" in command and "--download-only" not in command:
+            holds.discard("ovn-host")
+            if errors:
+                raise errors.pop()
+        return "\n".join(holds)
+
+    monkeypatch.setattr(packages, "run", apt)
+    monkeypatch.setattr(packages, "POLICY", tmp_path / "policy-rc.d")
+    given = params(steps.ARGUMENTS, {"step": "install", "progress_file": str(tmp_path / "file"), "packages": {"ovn-host": "2", "ovn-common": "2"}})
+    with pytest.raises(type(error)):
+        steps.run_upgrade_step(given, False)
+    assert ("ovn-host" in holds) == isinstance(error, OvnError)
+    steps.run_upgrade_step({**given, "step": "resume"}, False)
+    assert (holds, Progress.load(given["progress_file"]).holds) == ({"ovn-host", "other"}, [])
+
+
 @pytest.mark.parametrize("files", [{}, {"policy-rc.d": "exit 0"}])
 def test_service_policy_is_restored_after_a_killed_installation(tmp_path: Path, files: dict[str, str]) -> None:
     first, second = tmp_path / "first", tmp_path / "second"

@@ -251,3 +251,8 @@ def test_resumed_run_first_checks_the_chassis_that_are_not_frozen() -> None:
         perform(states, plan, *step)
         checked[step] = planner(states).plan("2")["verify_first"]
     assert [checked[step] for step in (("schemas", "a"), ("northd", "a"), ("northd", "c"), ("controllers", "b"))] == [list("abcde"), None, [], ["a", "b"]]
+
+
+def test_only_the_fail_safe_procedure_records_pinned_chassis() -> None:
+    assert planner(site()).plan("now")["pinned"] == list("abcde")
+    assert planner(site("25.03.0", "26.03.1")).plan("now")["pinned"] == []

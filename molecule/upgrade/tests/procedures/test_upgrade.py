@@ -5,13 +5,15 @@
 
 from __future__ import annotations
 
+import json
 import re
+import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from lab import CHASSIS, break_off, comes_true, host
+from lab import CHASSIS, LAB, PROJECT, break_off, comes_true, host, rows
 from loss import PACE
-from upgrade_lab import C1, C3, OUTSIDE, PACKAGES, SCENARIO, Site, failover_works, gateway_members, new_port_works, nothing_lost
+from upgrade_lab import C1, C3, OUTSIDE, PACKAGES, SCENARIO, Site, background, failover_works, gateway_members, new_port_works, nothing_lost
 
 
 def fingerprint() -> list[str]:
@@ -23,6 +25,19 @@ def fingerprint() -> list[str]:
 def backups(name: str, prefix: str) -> list[str]:
     """Return the names of the non-empty files in a host's backups with this prefix."""
     return sorted(set(host(name).check_output(f"find /var/backups/ovn/{prefix}-* -type f -size +0 | xargs -n 1 basename").split()))
+
+
+def assert_changes_are_rejected(site: Site) -> None:
+    """Check that site and instances write nothing that the pinned host3 would ignore."""
+    nic = {"name": "eth0", "network": "net1", "netns": "c3"}
+    acls = [{"name": "quarantine", "ingress": [{"action": "drop"}]}]
+    for name, change, variables in (("site.yml", {"security_acls": ["quarantine"]}, {"ovn_network_acls": acls}),
+                                    ("instances.yml", {"limits_ingress": "1Mbit"}, {"ovn_only": "c3"})):
+        instances = [{"name": "c3", "host": "host3", "nics": [{**nic, **change}]}]
+        run = site.play(name, "-e", json.dumps({"ovn_instances": instances, **variables}), status=2)
+        assert re.search(r"fatal:.*host3.*overlay\.ovn\.upgrade", run.text)
+        assert not any(run.changed.values())
+    assert not rows("ovn-nbctl", "QoS", "_uuid") + rows("ovn-nbctl", "ACL", "_uuid", where="action=drop")
 
 
 def test_check_mode_prints_the_plan(site: Site) -> None:
@@ -47,6 +62,29 @@ def test_unhealthy_site_is_rejected(site: Site) -> None:
         member.check_output("systemctl start ovn-ovsdb-server-sb")
 
 
+def test_library_update_restarts_nothing_until_the_playbook_runs(site: Site) -> None:
+    ask, install = host("host1").check_output, "NEEDRESTART_MODE=a apt-get -qy install --reinstall --no-install-recommends needrestart"
+    subprocess.run([PROJECT / "tests/tools/lab-packages", f"{LAB}-host1", site.suite, "needrestart"], check=True, stdout=subprocess.DEVNULL)
+
+    def processes(name: str) -> set[str]:
+        return set(host(name).check_output("cat /run/ovn/*.pid /run/openvswitch/*.pid").split())
+
+    ask(install)
+    before = {name: processes(name) for name in CHASSIS}
+    with background("host1", "unrelated", "exec python3 -c 'import ssl, time; print(1, flush=True); time.sleep(900)'"):
+        assert comes_true(lambda: host("host1").run("cat /run/unrelated").stdout)
+        unrelated = ask("systemctl show --property=MainPID unrelated")
+        ask(f"library=$(ls /usr/lib/*/libssl.so.3) && cp $library $library.new && mv $library.new $library && {install}")
+        assert ask("systemctl show --property=MainPID unrelated") != unrelated
+    assert processes("host1") == before["host1"]
+    with nothing_lost():
+        site.upgrade("-e", "ovn_manage_packages=false")
+    assert not processes("host1") & before["host1"]
+    assert processes("host2") == before["host2"]
+    assert not re.search("SVC: (ov[ns]|overlay-ovn)", ask("needrestart -b -r l"))
+    site.assert_runs(site.release)
+
+
 def test_killed_installation_and_rollback_before_the_conversion(site: Site) -> None:
     def kill_installation() -> int:
         """Kill dpkg, apt and the module on host3 while a package is being unpacked."""
@@ -55,6 +93,7 @@ def test_killed_installation_and_rollback_before_the_conversion(site: Site) -> N
             "apt=$(pidof -s apt-get) && kill -KILL $(ps -o ppid= $apt) $apt $dpkg; kill $(pgrep -P $$ -x timeout); }"
         ).rc
 
+    host("host3").check_output("apt-mark hold ovn-common ovn-host openvswitch-switch")
     with nothing_lost(), site.pings("rollback before the conversion") as loss, ThreadPoolExecutor() as pool:
         killed = pool.submit(kill_installation)
         site.upgrade(stop_after="install", status=2)
@@ -63,6 +102,7 @@ def test_killed_installation_and_rollback_before_the_conversion(site: Site) -> N
         site.upgrade(stop_after=site.phases[1])
         site.upgrade(rollback=True)
     site.assert_runs(site.release)
+    assert host("host3").check_output("apt-mark showhold").split() == ["openvswitch-switch", "ovn-common", "ovn-host"]
     loss.require_below(PACE)
 
 
@@ -77,6 +117,8 @@ def test_phase_loses_no_packet(site: Site, position: int) -> None:
         assert all(backups(name, "before-conversion") for name in site.central)
     pinned = site.procedure == "fail-safe" and phase == "northd"
     assert (new_port_works(), failover_works()) == (not pinned, not pinned)
+    if pinned:
+        assert_changes_are_rejected(site)
     loss.require_below(PACE)
 
 
@@ -103,6 +145,7 @@ def test_rollback_after_the_conversion(site: Site) -> None:
 
 
 def test_plain_package_upgrade_loses_packets_and_the_playbook_completes_it(site: Site) -> None:
+    host("host3").check_output("apt-mark unhold $(apt-mark showhold)")
     with site.pings("plain apt upgrade, one host at a time") as loss:
         for name in CHASSIS:
             host(name).check_output(f"DEBIAN_FRONTEND=noninteractive apt-get -qy -o DPkg::Options::=--force-confold install {' '.join(PACKAGES)}")
