@@ -20,11 +20,11 @@ from ..firewall.firewalld import firewalld_warnings
 from ..model.marks import OWNER_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
-from ..system.commands import command_output
 from .configuration import DEBIAN_OPTIONS, read_configuration
 from .control import ask
 from .exchange import BECOME
 from .files import CLUSTERED, DAMAGED, STANDALONE, File, has_rows, is_spoilt, log_end, read_file
+from .firewall import rules_are_loaded
 from .places import ADMIN_PORT, CLUSTER_PORTS, DATABASES, PORTS, Places, places
 from .places import ARGUMENTS as PLACES
 from .rbac import rbac_findings
@@ -47,8 +47,8 @@ ARGUMENTS = {
 NORTHD = "ovn-northd"
 FIREWALL = Path("/etc/overlay-ovn/central-firewall.nft")
 UNGUARDED = (
-    f"the firewall rules in {FIREWALL} are not loaded, so any chassis can modify the whole southbound database: run the overlay.ovn.site playbook to "
-    "load them"
+    f"the firewall rules in {FIREWALL} are not loaded or were modified, so any chassis may be able to modify the whole southbound database: "
+    "run the overlay.ovn.site playbook to load them"
 )
 SPOILT = (
     "the RAFT log is corrupt, so the server cannot start: if the other members have a leader, run the overlay.ovn.site playbook to rejoin this host; "
@@ -82,7 +82,7 @@ def _state(params: dict) -> dict:
         blocked = _blocked_by_rbac(params)
         southbound["findings"] += [each.message for each in blocked if each.severity != UNKNOWN]
         southbound["checks"] += [_check(each, southbound["name"]) for each in blocked]
-    northd, guarded = _northd(params), _is_guarded()
+    northd, guarded = _northd(params), rules_are_loaded(FIREWALL)
     ready = bool(northd) and all(each["schema_version"] and (each["model"] == STANDALONE or is_working(each)) for each in found)
     return {
         "databases": found, "northd": northd, "ready": ready, "guarded": guarded, "behind": list(_behind(params)),
@@ -224,14 +224,6 @@ def _connections(place: Places) -> Iterator[dict]:
         probe, marks = row["inactivity_probe"], dict(row["external_ids"][1])
         yield {"target": row["target"], "role": row.get("role", ""), "inactivity_probe": probe if isinstance(probe, int) else None,
                "owner": marks.get(OWNER_MARK)}
-
-
-def _is_guarded() -> bool | None:
-    """Whether the kernel has the rules of the file, by the checksum that they have as a comment. None where there is no such file."""
-    if not FIREWALL.exists():
-        return None
-    loaded = command_output("nft", "list table inet overlay_ovn_central")
-    return any(each in loaded for each in re.findall(r'comment "\w+"', FIREWALL.read_text(encoding="utf-8")))
 
 
 def _of_disk(place: Places, storage: str | None) -> Iterator[Finding]:
