@@ -181,7 +181,8 @@ def _nic(nic: Nic, document: Document, south: dict) -> dict:
         "lsp": nic.port,
         "hwaddr": nic.mac,
         "addresses": [str(each) for each in addressing(nic, document).known] if nic.network in document.networks else [],
-        "up": bound.get("up"),
+        # After a reboot of its host, a port can keep up=true although no chassis has claimed it.
+        "up": bound.get("up") and bound.get("chassis") is not None,
         "chassis": bound.get("chassis"),
     }
 

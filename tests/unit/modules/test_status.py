@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import importlib.util
 import json
+import subprocess
 
 import pytest
 
@@ -21,6 +22,7 @@ from ..cluster.test_member import packages
 from .test_role_values import play
 
 pytestmark = pytest.mark.once
+PORT = "overlay-net0-instance-c0-eth0"
 NICS = [{"network": "net0", "instance": f"c{number}", "name": "eth0", "addresses": [f"10.10.0.{number}"]} for number in range(3)]
 INSTANCES = [{"name": f"c{number}", "host": "h0", "nics": [{"network": "net0", "netns": f"n{number}"}]} for number in range(2)]
 
@@ -53,6 +55,9 @@ def attend(cloud: Cloud) -> None:
 def test_a_cluster_is_shown_and_judged(cloud, monkeypatch):
     assert cloud.play("site.yml").status == 0
     monkeypatch.setenv("ANSIBLE_SHOW_CUSTOM_STATS", "1")
+    # A reboot can leave a port marked as up without a chassis.
+    subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "--timeout=60", "wait-until", "Port_Binding", PORT, "up=false",
+                    "--", "set", "Port_Binding", PORT, "up=true"], check=True)
     run = cloud.play("status.yml")
     assert run.status != 0
     for fault in ("chassis h1 is not registered", "network net0 has no gateway", "NIC c0 eth0 of network net0 is down"):
