@@ -83,6 +83,16 @@
         tasks_from: validate_bridges
       when: inventory_hostname in hostvars.localhost.__survey_plan.hosts.uplink
 
+- name: Check the firewalls of the hosts
+  hosts: "{{ '!all' if hostvars.localhost.__survey_plan.idle.ports | default(true) else hostvars.localhost.__survey_plan.all }}"
+  tags: [central, chassis]
+  gather_facts: false
+  tasks:
+    - name: Warn about blocked database and tunnel ports
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_ports
+
 - name: Verify that every chassis will stay connected to the database
   hosts: >-
     {{ '!all' if hostvars.localhost.__survey_plan.idle.central | default(false)
@@ -191,6 +201,11 @@
     - name: Skip evacuated hosts
       ansible.builtin.meta: end_host
       when: inventory_hostname in __common_evacuated
+
+    - name: Test the tunnels of hosts that become gateways of working networks
+      ansible.builtin.import_role:
+        name: overlay.ovn.network
+        tasks_from: admit_gateways
 
     - name: Find NICs that were removed from the inventory and must be deleted
       ansible.builtin.include_role:

@@ -10,7 +10,7 @@ DOCUMENTATION:
     - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
   author:
     - overlay.ovn contributors (@overlay-ovn)
-  positional: wired, underlay
+  positional: wired, underlay, rejected
   options:
     _input:
       description:
@@ -28,6 +28,12 @@ DOCUMENTATION:
         - Tunnel options to add to every network, as returned by P(overlay.ovn.tunnel_underlay#filter).
       type: dict
       required: true
+    rejected:
+      description:
+        - Chassis that must not be added to any network.
+      type: list
+      elements: str
+      default: []
 
 EXAMPLES: |
   - name: Convert inventory networks to input for the networks module

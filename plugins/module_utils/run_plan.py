@@ -60,13 +60,15 @@ def run_plan(hostvars: Mapping[str, Mapping], hosts: Iterable[str], networks_unc
     others = {text: [host for host, variables in known.items() if (variables.get(name) or {}).get("changed")] for name, text in OTHERS.items()}
     each = [plan for plan in (shared, *plans.values()) if plan]
     orphans, scope = _orphans(known)
+    removals = _gateway_removals(known)
     return {
         **({"orphans": orphans} if orphans else {}),
-        "changed": any(others.values()) or any(plan["text"] != NOTHING["text"] for plan in each),
+        "changed": bool(removals) or any(others.values()) or any(plan["text"] != NOTHING["text"] for plan in each),
         **{verb: sum(plan.get("entries", plan)[verb] for plan in each) for verb in VERBS.values()},
         "lines": [
             *(f"{text} {first_few(some, MOST_HOSTS)}." for text, some in others.items() if some),
             f"Networks: {_told(shared) if shared else 'not checked.'}", *_of_hosts(plans), *_orphan_lines(orphans, scope),
+            *removals, *_connectivity_lines(known),
             *(hostvars["localhost"].get("__survey_plan", {}).get("warnings", ()) if "localhost" in hostvars else ()),
         ],
     }
@@ -81,6 +83,20 @@ def prune_warnings(known: Mapping[str, Mapping]) -> list[str]:
 def _undefined_variable(orphan: Mapping, scope: Mapping) -> str:
     """Return the name of the missing variable because of which a resource is kept, or an empty string."""
     return scope["undefined"].get(orphan["type"], "") if orphan["status"] == "type_excluded" else ""
+
+
+def _gateway_removals(known: Mapping[str, Mapping]) -> list[str]:
+    """Return a line for each chassis that left HA chassis groups."""
+    results: list[dict] = next(filter(None, ((each.get("__network_gateways_removed") or {}).get("results") for each in known.values())), [])
+    return [f"Gateways: {each['item']} removed from {first_few([gateway['name'] for gateway in each['gateways']]) or 'its HA chassis groups'}."
+            for each in results if each.get("changed") and "gateways" in each]
+
+
+def _connectivity_lines(known: Mapping[str, Mapping]) -> list[str]:
+    """Return the blocked ports, and the new gateways that did not pass the tunnel test."""
+    checks = (check for each in known.values() for check in (each.get("__common_ports_checked") or {}).get("checks", ()))
+    tunnels: list[str] = next(filter(None, ((each.get("__network_tunnel_test") or {}).get("lines") for each in known.values())), [])
+    return [line for check in checks for line in check["result"].get("firewalls", ())][:MOST_HOSTS] + list(tunnels)
 
 
 def _orphans(known: Mapping[str, Mapping]) -> tuple[list[dict], Mapping]:

@@ -168,6 +168,7 @@ def site_plan(hostvars: HostVars, scope: Mapping[str, Any], validation: Mapping[
         Display().warning(warning)
     runs = {
         **{stage: bool(work[stage]) for stage in ("pki", "central", "chassis", "uplink")},
+        "ports": bool(work["central"] or work["chassis"]),
         "membership": bool(work["central"]) or not scope["northbound_read"],
         "network": host_work or network_work,
         # Without the networks play, the instance_nic role writes the logical ports.

@@ -8,6 +8,6 @@ lab:
     lab_packages: [dnsmasq-base, iptables, libnss-resolve, systemd-resolved, ufw]
   hosts:
     host1:
-    # Joins only for the failover test.
+    # Joins only for the last tests.
     host2: {ansible_host: 198.18.0.12, lab_image: full}
     outside: {ansible_host: 198.18.0.1, lab_wire: [198.18.1.1/24, "fd42:18:1::1/64"]}

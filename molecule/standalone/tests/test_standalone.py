@@ -8,12 +8,14 @@ from __future__ import annotations
 import json
 import os
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
-from lab import PROJECT, STATE, Instance, Run, comes_true, host, restart, run_playbook_command
+from lab import PROJECT, STATE, Instance, Run, comes_true, host, restart, rows, run_playbook_command
 
 INVENTORY = Path(__file__).parents[1] / "inventory"
 QUICK_START = yaml.safe_load((INVENTORY / "quick_start.yml").read_text(encoding="utf-8"))["all"]["vars"]
@@ -36,6 +38,7 @@ TWO_BRIDGES = {
 }
 C1, C2 = Instance("c1", "host1", "net1", "c1"), Instance("c2", "host1", "net2", "c2")
 ORIGINAL = STATE / "original-settings"
+TWO_HOSTS = ("-i", str(INVENTORY.parent / "files" / "second_host.yml"))
 LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="part of make test-long")
 
 
@@ -214,16 +217,76 @@ def test_teardown_restores_the_host() -> None:
     assert not re.search("ovnbr|overlay.ovn|dnsmasq", sh("ip link; nft list ruleset; ps -e; systemctl list-units 'overlay-ovn-[bd]*'"))
     assert not sh("find /etc/systemd /etc/sysctl.d /var/lib/misc -regex '.*overlay-ovn-\\(bridge\\|dnsmasq\\|forwarding\\).*'")
     assert not any(host("host1").file(path).exists for path in ("/etc/netns/c1", "/etc/overlay-ovn/bridges", "/etc/overlay-ovn/netns"))
+    assert not host("host1").file("/etc/dnsmasq.d-available").exists
+
+
+def assert_host1_is_active(*gateways: str) -> None:
+    assert sorted(row["chassis_name"] for row in rows("ovn-nbctl", "HA_Chassis", "chassis_name")) == list(gateways)
+    assert comes_true(lambda: source_address(C1)) == "198.18.0.11"
+
+
+@contextmanager
+def blocked_tunnel(receiver: str) -> Iterator[None]:
+    """Drop Geneve packets in the underlay bridge, because the userspace datapath receives them before any firewall does."""
+    sh("ovs-ofctl add-flow br-underlay in_port=eth0,udp,tp_dst=6081,actions=drop", receiver)
+    try:
+        yield
+    finally:
+        sh("ovs-ofctl del-flows br-underlay udp", receiver)
 
 
 @LONG
-def test_failover_changes_the_source_address(tmp_path: Path) -> None:
-    second_host = tmp_path / "hosts.yml"
-    second_host.write_text("ovn_chassis: {hosts: {host2: {}}}", encoding="utf-8")
+def test_first_gateway_needs_no_tunnel_test() -> None:
     sh("systemctl start lab-underlay")
     for name in ("host1", "host2"):
         sh("ip route replace default via 198.18.0.1 && rm /etc/resolv.conf && echo nameserver 198.18.0.1 > /etc/resolv.conf", name)
-    run("site", "-i", str(second_host), ovn_networks=[{**NETWORK, "chassis_order": ["host2", "host1"]}])
+    assert "test packets" not in run("site").text
+    assert_host1_is_active("host1")
+
+
+@LONG
+def test_second_host_names_the_ports_that_ufw_blocks() -> None:
+    sh("ufw --force enable && ufw route allow in on ovnbr0 && ufw allow in on ovnbr0")
+    failure, _title, summary = run("site", *TWO_HOSTS, fails=True).text.partition("Show the summary of changes")
+    database, tunnel = (f"ufw allow proto {protocol} from 198.18.0.12 to any port {port}" for protocol, port in (("tcp", 6642), ("udp", 6081)))
+    assert re.search(rf"fatal: \[host2\].*{database}", failure)
+    assert f"{database} && {tunnel}" in summary.partition("PLAY RECAP")[0]
+    assert_host1_is_active("host1")
+    sh(database)
+
+
+@LONG
+def test_second_host_does_not_join_while_its_tunnel_is_blocked() -> None:
+    with blocked_tunnel("host1"):
+        for options in ([], ["--check"], ["--limit=host2"]):
+            text = run("site", *TWO_HOSTS, *options, fails="--check" not in options).text
+            remedy = re.search(r"fatal: \[host2\].*run: (ufw [\w .]+ 6081)", text)
+            assert remedy, text[-4000:]
+            assert_host1_is_active("host1")
+    sh(remedy[1])
+
+
+@LONG
+def test_second_host_joins_as_a_standby() -> None:
+    assert "ufw allow" not in run("site", *TWO_HOSTS).text
+    again = run("site", *TWO_HOSTS)
+    assert not any(again.changed.values()) and "test packets" not in again.text
+    assert_host1_is_active("host1", "host2")
+
+
+@LONG
+def test_evacuated_host_returns_only_with_a_working_tunnel() -> None:
+    run("evacuate", *TWO_HOSTS, ovn_hosts="host2")
+    with blocked_tunnel("host2"):
+        assert "from 198.18.0.11 to any port 6081" in run("return_to_service", *TWO_HOSTS, fails=True, ovn_hosts="host2").text
+        assert_host1_is_active("host1")
+    run("return_to_service", *TWO_HOSTS, ovn_hosts="host2")
+    assert_host1_is_active("host1", "host2")
+
+
+@LONG
+def test_failover_changes_the_source_address() -> None:
+    run("site", *TWO_HOSTS, ovn_networks=[{**NETWORK, "chassis_order": ["host2", "host1"]}])
     assert comes_true(lambda: source_address(C1) == "198.18.0.12", 60)
     # Failover after a crash would need a third chassis.
     sh("systemctl stop ovn-controller", "host2")

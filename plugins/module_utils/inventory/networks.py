@@ -5,15 +5,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from pathlib import PurePath
 
 from .hosts import facts_of, tunnel_addresses
 
 
-def network_entries(networks: Iterable[dict], wired: Mapping[str, list[str]], underlay: Mapping) -> list[dict]:
-    """Return the input of the networks module. `wired` and `underlay` come from wired_gateways() and tunnel_underlay()."""
-    return [{"chassis": wired.get(each.get("network", "none"), []), **underlay, **each} for each in networks]
+def network_entries(networks: Iterable[dict], wired: Mapping[str, list[str]], underlay: Mapping, rejected: Collection[str] = ()) -> list[dict]:
+    """Return the input of the networks module. `wired` and `underlay` come from wired_gateways() and tunnel_underlay().
+
+    The `rejected` chassis join no network, even one that lists them.
+    """
+    entries = [{"chassis": wired.get(each.get("network", "none"), []), **underlay, **each} for each in networks]
+    for entry in entries:
+        # An empty list would allow chassis_absent to remove the last gateway.
+        if rejected and entry["chassis"] and (admitted := [name for name in entry.pop("chassis") if str(name) not in rejected]):
+            entry["chassis"] = admitted
+    return entries
 
 
 def tunnel_underlay(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict:

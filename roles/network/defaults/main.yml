@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # meta/argument_specs.yml describes every variable. Defaults that several roles share are in the common role.
+ovn_gateway_tunnel_test: true  # noqa: var-naming[no-role-prefix]
 ovn_prune: false  # noqa: var-naming[no-role-prefix]
 ovn_prune_ignore: []  # noqa: var-naming[no-role-prefix]
 ovn_prune_max_deletes: 20  # noqa: var-naming[no-role-prefix]

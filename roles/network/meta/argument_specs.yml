@@ -987,6 +987,12 @@ argument_specs:
           - List of the OVN networks in the deployment. Each item defines one network with the options of P(overlay.ovn.network#module).
         type: raw
         default: []
+      ovn_gateway_tunnel_test:
+        description:
+          - Whether to test the tunnels of a host before it joins an HA chassis group that has an active gateway. The C(site) playbook
+            also uses this variable.
+        type: bool
+        default: true
       ovn_wait_timeout: *gateway_timeout
   restore:
     short_description: Add an evacuated host back to its HA chassis groups

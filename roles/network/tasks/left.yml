@@ -14,6 +14,7 @@
     nb_connection: "{{ __common_northbound }}"
     sb_connection: "{{ __common_southbound }}"
   loop: "{{ __common_gateways_left + __network_replaced + __network_unwired | list }}"
+  register: __network_gateways_removed
   run_once: true
   delegate_to: "{{ __common_northbound_host }}"
   environment: "{{ __common_credentials }}"

@@ -16,6 +16,11 @@
     tasks_from: return_to_service
   when: __network_gateways.ipsec.requested | default(false) or ansible_local.ovn_ipsec is defined
 
+- name: Test the tunnels of the host before it becomes a gateway again
+  ansible.builtin.import_tasks: admit_gateways.yml
+  vars:
+    network_returning: true
+
 - name: Add the evacuated chassis back to its HA chassis groups
   vars:
     __network_system_id: "{{ __common_system_id }}"

@@ -102,4 +102,6 @@ __network_uplinks_gone: >-
 __network_document: "{{ (__common_remembered | default({})).document | default({}) }}"
 
 # The networks of the inventory, with what the hosts know of them.
-__network_entries: "{{ __common_input_networks | overlay.ovn.network_entries(__network_wired, __network_underlay) }}"
+__network_entries: >-
+  {{ __common_input_networks
+     | overlay.ovn.network_entries(__network_wired, __network_underlay, __network_tunnel_test.rejected | default({}) | list) }}

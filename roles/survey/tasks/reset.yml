@@ -27,5 +27,8 @@
     __instance_nic_forgotten: {}
     __instance_nic_gone: {}
     __instance_nic_let_go: {}
+    __common_ports_checked: {}
+    __network_gateways_removed: {}
+    __network_tunnel_test: {}
     __network_pruned_nics: []
   run_once: true

@@ -13,6 +13,11 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ufw import ufw_warnings
+from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge import forwarding as forwarding_module
+from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.dnsmasq import dnsmasq_steps
+from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.spec import Names
+from ansible_collections.overlay.ovn.plugins.module_utils.system.units import UnitState
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.managed_bridge import run_check
 
 from .conftest import Host, Namespaces, ip, reaches
@@ -89,6 +94,27 @@ def test_forwarding_that_others_need_stays_enabled(server: Host, before: str, af
     sh(after)
     server.run("uplink", name="UP0", state="absent")
     assert forwarding()
+
+
+@pytest.mark.parametrize("docker_came_first", [True, False])
+def test_forwarding_is_enabled_after_docker_at_boot(server: Host, monkeypatch: pytest.MonkeyPatch, docker_came_first: bool) -> None:
+    sh(f"echo {docker_came_first:d} > /proc/sys/net/ipv4/ip_forward")
+    server.run("uplink", **uplink())
+    monkeypatch.setattr(forwarding_module, "unit_state", lambda unit: UnitState("active", "enabled"))
+    assert [server.run("uplink", **uplink())["changed"] for _run in range(2)] == [docker_came_first, False]
+    files = [path.read_text() for pattern in ("etc/sysctl.d/*", "units/*.service") for path in server.folder.glob(pattern)]
+    assert {"docker.service" in text for text in files if "all/forwarding" in text} == {docker_came_first}
+    server.run("uplink", name="UP0", state="absent")
+    assert not list(server.folder.glob("units/**/*.service"))
+
+
+def test_dnsmasq_configuration_moves_to_a_path_that_apparmor_allows(server: Host) -> None:
+    names = Names("UP0")
+    names.file("conf").parent.mkdir(parents=True)
+    names.file("conf").write_text("port=0")
+    files = {step.label: step.after for step in dnsmasq_steps(names, "port=0")}
+    assert files[f"file {server.folder}/etc/dnsmasq.d-available/{names.boot_unit}.conf"] == {"lines": ["port=0"]}
+    assert files[f"file {names.file('conf')}"] == {}
 
 
 def test_boot_and_repair(server: Host) -> None:
@@ -176,3 +202,15 @@ def test_rules_for_other_traffic_cause_no_warning(server: Host) -> None:
     sh("""iptables -t mangle -A FORWARD -m conntrack --ctstate INVALID -j DROP
         nft 'table inet host { chain through { type filter hook forward priority 0; meta nfproto ipv6 drop; }; }'""")
     assert not server.run("uplink", check=True, **uplink(ipv4_routes=["10.7.0.0/24"]))["warnings"]
+
+
+@pytest.mark.usefixtures("server")
+def test_ufw_warning_names_only_the_blocked_ports_and_sources() -> None:
+    ports = dict.fromkeys(("198.18.0.1", "198.18.0.2"), ("6642/tcp", "6081/udp", "esp"))
+    assert not ufw_warnings(ports)
+    sh("""iptables -P INPUT DROP; iptables -N ufw-before-input; iptables -A INPUT -j ufw-before-input
+        iptables -A ufw-before-input -i eth0 -p tcp -m multiport --dports 22,6641:6644 -j ACCEPT
+        iptables -A ufw-before-input -s 198.18.0.1 -p udp --dport 6081 -j ACCEPT
+        iptables -A ufw-before-input -s 198.18.0.2 -p esp -j ACCEPT""")
+    (warning,) = ufw_warnings(ports)
+    assert warning.endswith("run: ufw allow proto esp from 198.18.0.1 to any && ufw allow proto udp from 198.18.0.2 to any port 6081")

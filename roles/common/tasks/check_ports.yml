@@ -1,0 +1,15 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The chassis and cluster_info modules check firewalld.
+- name: List the ports that the hosts must open for each other
+  ansible.builtin.set_fact:
+    __common_required_ports: >-
+      {{ hostvars | overlay.ovn._required_ports(__common_chassis_hosts, __common_central_addresses, __common_tls) }}
+  run_once: true
+
+- name: Warn about OVN ports that ufw blocks
+  overlay.ovn.survey:
+    checks: "{{ [{'ports': __common_required_ports[inventory_hostname]}] | overlay.ovn._checks('ufw') }}"
+  register: __common_ports_checked
+  when: inventory_hostname in __common_required_ports
