@@ -21,7 +21,6 @@ sections:
       - guide_ipsec
       - guide_bgp
       - guide_dns
-      - guide_topology
   - title: Operations
     toctree:
       - guide_changes

@@ -25,10 +25,9 @@ def test_each_playbook_is_explained():
 
 
 def test_each_module_is_found_by_its_subject():
-    listed = re.findall(r"^\* :ansplugin:`overlay\.ovn\.(\w+)#module` -- (.+)$", guide("modules"), re.MULTILINE)
-    modules = {file.stem: file.read_text() for file in (ROOT / "plugins/modules").glob("[!_]*.py")}
-    described = [(name, re.search(r"^short_description: (.+)$", text, re.MULTILINE)[1]) for name, text in modules.items()]
-    assert sorted(listed) == sorted(described), "Give each module one line in docs/docsite/rst/guide_modules.rst, with its short_description."
+    listed = re.findall(r"overlay\.ovn\.(\w+)#module", guide("modules").partition("Modules by subject")[2])
+    modules = [file.stem for file in (ROOT / "plugins/modules").glob("[!_]*.py")]
+    assert sorted(listed) == sorted(modules), "List each module once in the last table of docs/docsite/rst/guide_modules.rst."
 
 
 def test_the_table_of_contents_lists_each_guide_and_links_lead_to_one():
