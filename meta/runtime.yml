@@ -174,3 +174,46 @@ plugin_routing:
     topology: {action_plugin: overlay.ovn.northbound}
     topology_graph: {action_plugin: overlay.ovn.northbound}
     topology_info: {action_plugin: overlay.ovn.northbound}
+    # The other modules only use the launcher: plugins/plugin_utils/launcher.py
+    acl_log_info: {action_plugin: overlay.ovn._launcher}
+    backup_timer: {action_plugin: overlay.ovn._launcher}
+    bgp_speaker: {action_plugin: overlay.ovn._launcher}
+    bridge_mapping: {action_plugin: overlay.ovn._launcher}
+    chassis: {action_plugin: overlay.ovn._launcher}
+    chassis_info: {action_plugin: overlay.ovn._launcher}
+    cluster_info: {action_plugin: overlay.ovn._launcher}
+    cluster_member: {action_plugin: overlay.ovn._launcher}
+    database_backup: {action_plugin: overlay.ovn._launcher}
+    database_restore: {action_plugin: overlay.ovn._launcher}
+    external_ports: {action_plugin: overlay.ovn._launcher}
+    health_info: {action_plugin: overlay.ovn._launcher}
+    host_integration: {action_plugin: overlay.ovn._launcher}
+    interconnect_daemon: {action_plugin: overlay.ovn._launcher}
+    interconnect_database: {action_plugin: overlay.ovn._launcher}
+    interconnect_database_info: {action_plugin: overlay.ovn._launcher}
+    ipsec_host: {action_plugin: overlay.ovn._launcher}
+    ipsec_info: {action_plugin: overlay.ovn._launcher}
+    lxd_connection: {action_plugin: overlay.ovn._launcher}
+    lxd_info: {action_plugin: overlay.ovn._launcher}
+    metrics_timer: {action_plugin: overlay.ovn._launcher}
+    nic: {action_plugin: overlay.ovn._launcher}
+    nics: {action_plugin: overlay.ovn._launcher}
+    ovs_bond: {action_plugin: overlay.ovn._launcher}
+    ovs_bridge: {action_plugin: overlay.ovn._launcher}
+    ovs_manager: {action_plugin: overlay.ovn._launcher}
+    ovs_patch: {action_plugin: overlay.ovn._launcher}
+    ovs_port: {action_plugin: overlay.ovn._launcher}
+    ovs_ssl: {action_plugin: overlay.ovn._launcher}
+    package_facts: {action_plugin: overlay.ovn._launcher}
+    pki_authority: {action_plugin: overlay.ovn._launcher}
+    pki_certificate: {action_plugin: overlay.ovn._launcher}
+    pki_info: {action_plugin: overlay.ovn._launcher}
+    sb_connection: {action_plugin: overlay.ovn._launcher}
+    sb_ssl: {action_plugin: overlay.ovn._launcher}
+    survey: {action_plugin: overlay.ovn._launcher}
+    transit_switch: {action_plugin: overlay.ovn._launcher}
+    tunnel_info: {action_plugin: overlay.ovn._launcher}
+    undo_history: {action_plugin: overlay.ovn._launcher}
+    upgrade_info: {action_plugin: overlay.ovn._launcher}
+    upgrade_step: {action_plugin: overlay.ovn._launcher}
+    uplink: {action_plugin: overlay.ovn._launcher}
