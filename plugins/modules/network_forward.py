@@ -70,9 +70,18 @@ options:
         to create a floating IP. If omitted, only the listed ports are forwarded.
       - This option is not allowed if O(listen_address) is the network's source NAT address.
     type: str
+  target_instance:
+    description:
+      - The name of the instance that is the default target, instead of O(target_address). The forward follows the address of its NIC.
+      - The NIC must exist when you set the option. If it is deleted later, tasks warn, and nothing receives its traffic.
+    type: str
+  target_device:
+    description:
+      - The name of the NIC of O(target_instance), such as V(eth0). Needed only to select a nested NIC.
+    type: str
   ports:
     description:
-      - The ports to forward. Each item forwards one or more ports of the listen address to one target address.
+      - The ports to forward. Each item forwards one or more ports of the listen address to one target.
     type: list
     elements: dict
     suboptions:
@@ -91,8 +100,16 @@ options:
       target_address:
         description:
           - The IP address of the instance to forward the ports to. The address must be in the network's subnet.
+          - Either this option or O(ports[].target_instance) is required.
         type: str
-        required: true
+      target_instance:
+        description:
+          - The name of the instance to forward the ports to. The forward follows the address of its NIC.
+        type: str
+      target_device:
+        description:
+          - The name of the NIC of O(ports[].target_instance), such as V(eth0). Needed only to select a nested NIC.
+        type: str
       target_port:
         description:
           - The destination ports on the target instance. Specify a single port, or one for each listen port in the same order. By default,
@@ -119,7 +136,7 @@ EXAMPLES = r"""
     listen_address: 198.18.2.10
     ports:
       - {protocol: tcp, listen_port: "80,443", target_address: 10.1.1.10}
-      - {protocol: tcp, listen_port: "2222", target_address: 10.1.1.11, target_port: "22"}
+      - {protocol: tcp, listen_port: "2222", target_instance: bastion, target_port: "22"}
       - {protocol: udp, listen_port: "6000-6009", target_address: 10.1.1.12, target_port: "7000-7009"}
 
 - name: Allocate a floating IP and forward all its traffic to one instance

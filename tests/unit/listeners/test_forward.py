@@ -302,3 +302,29 @@ def test_a_network_with_forwards_is_removed_by_force_only(tasks):
         tasks.networks({"networks": [{"name": "alone"}]}, state="absent")
     tasks.networks({"networks": [{"name": "alone"}]}, state="absent", force=True)
     assert not tasks.rows("Load_Balancer")
+
+
+@pytest.mark.parametrize(("target", "option"), [
+    ({}, "target_address"), ({"target_instance": "typo"}, "target_instance"), ({"target_instance": "db"}, "target_instance"),
+    ({"target_instance": "www1", "target_device": "eth9"}, "target_instance"),
+    ({"target_instance": "www1", "target_address": "10.10.1.11"}, "target_instance"),
+    ({"target_device": "eth0", "target_address": "10.10.1.11"}, "target_device"),
+])
+def test_a_port_needs_exactly_one_existing_target(target, option):
+    entry = {"network": "net1", "listen_address": "198.18.3.9", "ports": [{"protocol": "tcp", "listen_port": "80", **target}]}
+    assert list(faults(SITE, {"network_forwards": [entry]})) == [f"network_forwards[0].ports[0].{option}"]
+
+
+def test_a_named_target_follows_its_nic(tasks, four_steps):
+    def vips_after(**options) -> dict:
+        tasks.networks({"network_nics": [{"network": "net1", "instance": "www1", "name": "vlan5", "nested": "eth0", "vlan": 5, **options}]})
+        return {vip: target for row in tasks.rows("Load_Balancer") for vip, target in row["vips"].items()}
+
+    entry = {"network": "net1", "listen_address": "198.18.3.9", "target_instance": "www1", "target_device": "vlan5",
+             "ports": [{"protocol": "tcp", "listen_port": "80", "target_instance": "www1"}]}
+    port = {"198.18.3.9:80": "10.10.1.11:80"}
+    assert tasks.forward(check=True, **entry)["changed"] and not vips_after()
+    four_steps(tasks.forward, **entry)
+    assert vips_after(ipv4_address="10.10.1.50") == {"198.18.3.9": "10.10.1.50", **port}
+    assert vips_after(state="absent") == port and "vlan5" in tasks.forward(**entry)["warnings"][0]
+    assert vips_after() == {"198.18.3.9": "10.10.1.2", **port}

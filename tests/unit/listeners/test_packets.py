@@ -82,6 +82,24 @@ def test_listen_addresses_answer_every_documented_client(northbound, fabric, fla
 
 
 @pytest.mark.parametrize("flavor", ["lxd", "incus"])
+def test_named_targets_answer_and_do_not_receive_the_ports_of_a_deleted_one(northbound, fabric, flavor):
+    site, config, gone = Site(northbound), configuration(flavor), nic("a1", 20)
+    for forward in config["network_forwards"]:
+        forward.update(target_address=None, target_instance=DEFAULT_TARGET["instance"], ports=[
+            {"protocol": "tcp", "listen_port": [port], "target_instance": target["instance"], "target_port": ["80"]}
+            for port, target in (("8080", PORT_TARGET), ("8081", gone))])
+    site.document(**{**config, "network_nics": [gone, {**PORT_TARGET, "ipv4_address": "10.0.1.99", "ipv6_address": "fd42:10:1::99"}, DEFAULT_TARGET]})
+    site.document(uplinks=[], network_nics=[{**gone, "state": "absent"}, *config["network_nics"]])
+    fabric.attach(config["network_nics"])
+    for client, version in product((OUTSIDE_HOST, NEARBY["neighbor"]), (4, 6)):
+        prefix = PREFIXES["external", version]
+        assert any(handshake(fabric, client, version, prefix, "port") == "ok" for _attempt in range(2))
+        orphaned = fabric.connect(client["instance"], syn(client, gone, version, 8081, f"{prefix}200"))
+        assert handshake(fabric, client, version, prefix, "default target") == "ok"
+        assert not fabric.seen(orphaned, SYN)
+
+
+@pytest.mark.parametrize("flavor", ["lxd", "incus"])
 def test_peer_switches_follow_single_resource_tasks(northbound, flavor):
     site, config = Site(northbound), configuration(flavor)
     peering = config["network_peers"][:1]

@@ -11,7 +11,6 @@ from ...errors import never
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
 from ...model.rows import Row, Scope, row
-from ..base import forms
 from ..base.addresses import Address
 from ..base.ports import paired, read_listen, read_ports
 from ..base.reading import Reading
@@ -22,6 +21,7 @@ from .addresses import is_internal, listen_address, read_addresses
 from .check import check_listener, check_targets
 from .peers import peer_switch_rows
 from .rows import marks, memory, responder, route_rows
+from .targets import Target, check_named, read_target
 from .uplink_use import listeners
 from .vips import Balancers, Vip, balancer, balancers_absent
 
@@ -30,31 +30,50 @@ TABLES = (nb.LOAD_BALANCER, nb.NAT, nb.STATIC_ROUTE)
 
 
 @dataclass(frozen=True)
-class Forward(Listener):
-    """C(default) is who answers where no port says otherwise; C(targets) all who answer, each with its option's name."""
+class PortMapping:
+    """An item of the option ports. C(ports) pairs each listen port with a target port."""
 
-    default: Address | None = None
-    vips: tuple[Vip, ...] = ()
-    targets: tuple[tuple[str, Address], ...] = ()
+    protocol: str
+    ports: tuple[tuple[int, int], ...]
+    target: Target
+
+
+@dataclass(frozen=True)
+class Forward(Listener):
+    """C(default) receives the traffic that no mapping matches."""
+
+    default: Target | None = None
+    mappings: tuple[PortMapping, ...] = ()
+
+    @property
+    def targets(self) -> list[Target]:
+        return [*([self.default] if self.default else []), *(each.target for each in self.mappings)]
 
     @property
     def target_addresses(self) -> list[Address]:
-        return [address for _option, address in self.targets]
+        return [each.address for each in self.targets if each.address]
+
+    @property
+    def follows_nics(self) -> bool:
+        return bool(self.instances())
+
+    def instances(self) -> set[str]:
+        return {each.instance for each in self.targets if each.instance}
 
 
 def read_forward(reading: Reading, _things: dict | None = None) -> Forward:
     """The forward of an entry; what is wrong with it goes to the reading."""
     address, picked = read_addresses(reading)
-    default = reading.checked("target_address", forms.address, reading.get("target_address")) if reading.get("target_address") else None
-    targets = [("target_address", default)] if default else []
-    vips: list[Vip] = []
+    default = read_target(reading)
+    mappings = []
     seen: dict[tuple[str, int], str] = {}
     for index, port in enumerate(reading.each("ports")):
-        target = port.checked("target_address", forms.address, port.get("target_address"))
-        for listen, its in _pairs(port, seen, f"ports[{index}]").items():
-            vips.append(Vip(port.get("protocol"), listen, ((target, its),)))
-        targets.append((f"ports[{index}].target_address", target))
-    return Forward(KIND, identity(reading.options), address, picked, reading.options, default, tuple(vips), tuple(targets))
+        target, pairs = read_target(port, f"ports[{index}]."), _pairs(port, seen, f"ports[{index}]")
+        if target:
+            mappings.append(PortMapping(port.get("protocol"), tuple(pairs.items()), target))
+        else:
+            port.fault("target_address", "a target is required. Set target_address or target_instance.")
+    return Forward(KIND, identity(reading.options), address, picked, reading.options, default, tuple(mappings))
 
 
 def _pairs(port: Reading, seen: dict[tuple[str, int], str], where: str) -> dict[int, int]:
@@ -78,7 +97,10 @@ def check_forward(forward: Forward, document: Document, reading: Reading) -> Non
     """The rules that need the others."""
     network = check_listener(forward, document, reading)
     if network:
-        check_targets(forward, list(forward.targets), network, reading)
+        check_targets(forward, [(each.option, each.address) for each in forward.targets if each.address], network, reading)
+        former = document.former_listener(forward)
+        for target in dict.fromkeys(forward.targets):
+            check_named(target, forward, document, reading, is_stored=bool(former and target in former.targets))
         _check_replies(forward, network, document, reading)
 
 
@@ -89,7 +111,7 @@ def _check_replies(forward: Forward, network: Network, document: Document, readi
         return
     hidden = side.nat_address or (network.outer[side.version].ip if side.version in network.outer else None)
     if address == hidden:
-        reading.fault("target_address", (
+        reading.fault(forward.default.option, (
             f"{address} is the network's NAT address (ipv{side.version}_nat), so forwarding all of its ports would capture the replies to "
             "outgoing connections. Forward selected ports with the ports option, or use a different listen_address."
         ))
@@ -99,10 +121,16 @@ def forward_rows(forward: Forward, document: Document) -> list[Row]:
     """Its load balancers; where Incus is followed, its route, and a translation for the default target."""
     network = document.networks[forward.network]
     address = listen_address(forward, document) or never()
-    every = () if forward.default is None or _by_translation(address, network) else (Vip("tcp", None, ((forward.default, None),)),)
+    default = forward.default.resolve(forward, document) if forward.default else None
+    vips = [] if default is None or _by_translation(address, network) else [Vip("tcp", None, ((default, None),))]
+    for mapping in forward.mappings:
+        target = mapping.target.resolve(forward, document)
+        # A port without a backend drops its traffic, which would otherwise reach the default target.
+        if target or default:
+            vips += [Vip(mapping.protocol, listen, ((target, port),) if target else ()) for listen, port in mapping.ports]
     who = marks(forward, network), memory(forward, address, network)
-    balancers = Balancers(network.names, address, (*every, *forward.vips), *who, responder(address, network))
-    rows = [*balancers.rows(), *route_rows(forward, address, network), *_translation(forward, address, network)]
+    balancers = Balancers(network.names, address, tuple(vips), *who, responder(address, network))
+    rows = [*balancers.rows(), *route_rows(forward, address, network), *_translation(forward, default, address, network)]
     return [*rows, *peer_switch_rows(rows, address, network, document)]
 
 
@@ -110,15 +138,15 @@ def _by_translation(address: Address, network: Network) -> bool:
     return network.settings.is_incus and not is_internal(address, network)
 
 
-def _translation(forward: Forward, address: Address, network: Network) -> list[Row]:
+def _translation(forward: Forward, default: Address | None, address: Address, network: Network) -> list[Row]:
     """Return the NAT rule for a default target. It applies only to packets from the uplink, so the switch gets a load balancer as well."""
-    if forward.default is None or not _by_translation(address, network):
+    if default is None or not _by_translation(address, network):
         return []
     refs, mark = Refs(network.names), Merge(dict([forward.mark(network.names)]))
     inside = balancer(network.names, address, "default")
     return [
-        row(nb.NAT, ("dnat", str(address), str(forward.default)), {"options": Merge({"stateless": "false"}), "external_ids": mark}, parent=refs.router),
-        Row(inside, {"protocol": "tcp", "vips": {str(address): str(forward.default)}, "external_ids": mark}),
+        row(nb.NAT, ("dnat", str(address), str(default)), {"options": Merge({"stateless": "false"}), "external_ids": mark}, parent=refs.router),
+        Row(inside, {"protocol": "tcp", "vips": {str(address): str(default)}, "external_ids": mark}),
         Row(refs.internal_switch, {"load_balancer": Members(add=frozenset([inside]))}),
     ]
 

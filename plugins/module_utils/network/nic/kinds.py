@@ -38,7 +38,7 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     """Return the resources to recompute when a NIC changes.
 
     They include the network, if its ACL rules, port security filters, shared addresses or external routes change, the peerings that route to
-    the NIC, and the load balancers whose backends are derived from NICs.
+    the NIC, and the forwards and load balancers whose targets are derived from NICs.
     """
     nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
     network = identity[0]
@@ -55,7 +55,7 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
         found.append(("networks", (network,)))
     if changed or any(nic and nic.has_prefixes for nic in nics):
         found += [("network_peers", each.identity) for each, _other in document.peers_of(network)]
-    return found + [("network_load_balancers", each.identity) for each in document.load_balancers_of(network) if each.follows_nics]
+    return found + [(each.kind, each.identity) for each in listeners(network, document) if each.follows_nics]
 
 
 def _published_by_nic(nic: Nic) -> list[tuple]:

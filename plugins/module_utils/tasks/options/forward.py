@@ -21,10 +21,9 @@ PORT_OPTIONS = {
     "listen_port": {"type": "list", "elements": "str", "required": True},
     "description": TEXT,
 }
-OPTIONS = merge(LISTEN_OPTIONS, {
-    "target_address": TEXT,
-    "ports": {"type": "list", "elements": "dict", "options": merge(PORT_OPTIONS, {
-        "target_address": {"type": "str", "required": True},
+TARGET_OPTIONS = {"target_address": TEXT, "target_instance": TEXT, "target_device": TEXT}
+OPTIONS = merge(LISTEN_OPTIONS, TARGET_OPTIONS, {
+    "ports": {"type": "list", "elements": "dict", "options": merge(PORT_OPTIONS, TARGET_OPTIONS, {
         "target_port": TEXTS,
     })},
 })
