@@ -103,6 +103,7 @@ options:
     description:
       - A static IPv4 address for the NIC within the network's subnet, or V(none) for no IPv4 address in OVN.
       - If omitted, the NIC gets the lowest free address in the network's C(ipv4_dhcp_ranges), which default to the whole subnet.
+        Addresses that existing forwards, load balancers, DHCP options or allow rules refer to are skipped, with a warning.
       - If you use V(none) in a dual-stack network, you must also set O(ipv6_address).
     type: str
   ipv6_address:

@@ -34,8 +34,8 @@ options:
     required: true
   target_network:
     description:
-      - The name of the second network of the peering. The subnets of the two networks must not overlap. They also must not overlap with any
-        network that is already peered with either of the two.
+      - The name of the second network of the peering. The subnets and NIC routes of the two networks must not overlap. They also must not
+        overlap with the other network's uplink subnet or its other peers.
     type: str
     required: true
   description:

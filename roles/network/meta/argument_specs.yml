@@ -104,6 +104,7 @@ argument_specs:
         description:
           - Whether C(ovn_prune) may delete all networks and other resources when the inventory no longer defines any. Leave this disabled
             to guard against running with an empty inventory by mistake.
+          - With V(true), a list such as C(ovn_instances) that is not defined counts as empty. Otherwise, its resources are kept.
         type: bool
         default: false
       ovn_prune_ignore:

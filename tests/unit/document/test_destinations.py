@@ -35,6 +35,7 @@ CONFLICTS = {
     "route of the hub and peering": (route("hub", "10.10.4.8/29"), peer("green")),
     "IPv6": (route("red", "fd42:10:4::/80", "ipv6_routes"), peer("green")),
     "route and subnet": (route("red", "10.10.8.0/21"), {"networks": [network("blue", 9)]}),
+    "subnets": ({"networks": [network("red", 9)]}, {"networks": [network("blue", 9)]}),
     "routes of two peers": (route("red", "10.20.0.0/16"), route("blue", "10.20.1.0/24")),
     "routes of the hub and a peer": (route("hub", "10.20.0.0/24"), route("blue", "10.20.0.0/24")),
     "internal and external route": (route("red", "198.18.2.0/30"), route("blue", "198.18.2.0/28", "ipv4_routes_external")),

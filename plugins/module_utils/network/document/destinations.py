@@ -101,9 +101,11 @@ class RouterCheck:
                 own.add(name)
                 if _defined(name, self.document) != _defined(name, self.former):
                     with_peers.add(name)
+            elif kind == NICS and is_listed and self.document.entries[kind][identity].all_routes:
+                with_peers.add(name)
             elif kind == PEERS and is_listed:
                 own.update(identity)
-            elif kind == NICS and is_listed and self.document.entries[kind][identity].all_routes or kind in LISTENERS and identity not in self.former.entries[kind] and self.document.peers_of(name):
+            elif kind in LISTENERS and identity not in self.former.entries[kind] and self.document.peers_of(name):
                 with_peers.add(name)
         return own | with_peers | {peer.name for name in with_peers for _peering, peer in self.document.peers_of(name)}
 

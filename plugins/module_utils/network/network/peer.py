@@ -37,7 +37,7 @@ def read_peer(reading: Reading, _things: dict | None = None) -> Peer:
 
 
 def check_peer(peer: Peer, document: Document, reading: Reading) -> None:
-    """The rules that need the others: both networks are there, have routers and are told apart by their addresses."""
+    """The rules that need the others: both networks exist and share an IP version. document/destinations.py checks for overlaps."""
     both = [(option, getattr(peer, option)) for option in ("network", "target_network")]
     for option, name in both:
         if name not in document.networks:
@@ -47,22 +47,6 @@ def check_peer(peer: Peer, document: Document, reading: Reading) -> None:
     one, two = (document.networks[name] for _option, name in both)
     if not _families(one, two):
         reading.fault("target_network", f"networks {one.name} and {two.name} have no IP version in common. Configure IPv4 or IPv6 on both.")
-    _check_apart(two, one, one.name, reading)
-    for network, other in ((one, two), (two, one)):
-        for _peer, third in document.peers_of(network.name):
-            if third.name != other.name:
-                _check_apart(other, third, f"{third.name}, another peer of {network.name}", reading)
-
-
-def _check_apart(network: Network, other: Network, who: str, reading: Reading) -> None:
-    """A router knows one way to a subnet."""
-    for mine in network.settings.subnets():
-        for theirs in other.settings.subnets():
-            if mine.version == theirs.version and mine.overlaps(theirs):
-                reading.fault("target_network", (
-                    f"the subnet {mine} of {network.name} overlaps {theirs} of {who}. Peered networks must not overlap. "
-                    "Change one of the subnets."
-                ))
 
 
 def _families(one: Network, two: Network) -> list[int]:

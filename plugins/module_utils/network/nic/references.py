@@ -53,7 +53,7 @@ def all_references(network: str, document: Document) -> Iterator[Reference]:
 
 
 def _single_addresses(subject: Subject, document: Document) -> list[Address]:
-    prefixes = [ipaddress.ip_network(subject.words[0])] if subject.kind == "address" else []
+    prefixes = [ipaddress.ip_network(subject.words[0], strict=False)] if subject.kind == "address" else []
     if subject.kind == "set" and (address_set := document.address_sets.get(subject.words[0])):
         prefixes += address_set.networks
     return [prefix.network_address for prefix in prefixes if prefix.prefixlen == prefix.max_prefixlen]
