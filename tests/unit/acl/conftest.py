@@ -22,7 +22,8 @@ TABLES = ("ACL", "Port_Group", "Address_Set", "Logical_Switch_Port")
 def internal(*instances: str, of: str = "net1") -> str:
     """Return the match of the source @internal in a network with these instances."""
     ports = ", ".join(f'"overlay-{of}-instance-{instance}-eth0"' for instance in instances)
-    return f"(ip4.src == $overlay_{of}_routes_ip4 || ip6.src == $overlay_{of}_routes_ip6)" + (f" || (ip && inport == {{{ports}}})" if ports else "")
+    direct = f" || (!eth.src[40] && inport == {{{ports}}})" if ports else ""
+    return f"(ip4.src == $overlay_{of}_routes_ip4 || ip6.src == $overlay_{of}_routes_ip6){direct}"
 
 
 def routed_from(group: str) -> str:

@@ -46,9 +46,11 @@ DESTINATIONS = {name: source.replace(".src", ".dst").replace("inport", "outport"
 NAMED = ["db", "cache", "@internal", "@external"]
 
 
-def routed_back(destination: str) -> str:
-    """Return the part of an egress rule's sender that matches packets on their way back from the router."""
-    return "" if destination in ("@external", "@net1/net2") else f" || ({FROM_ROUTER} && {internal()})"
+def sender(group: str, destination: str) -> str:
+    """Return the condition for the senders of an egress rule."""
+    if destination in ("@external", "@net1/net2"):
+        return f"inport == @{group}"
+    return f"(!eth.src[40] && (inport == @{group})) || ({FROM_ROUTER} && {internal()})"
 
 
 def home(subject: str, *, otherwise: str) -> str:
@@ -66,8 +68,7 @@ def test_where_packets_come_from(source):
 @pytest.mark.parametrize("destination", DESTINATIONS)
 def test_where_packets_go(destination):
     group = home(destination, otherwise="overlay_acl_web__overlay_net1")
-    sender = f"inport == @overlay_acl_web{routed_back(destination)}"
-    match = f"({sender}) && ({DESTINATIONS[destination]})"
+    match = f"({sender('overlay_acl_web', destination)}) && ({DESTINATIONS[destination]})"
     assert rows("egress", {"destination": [destination]}) == [(group, 300, match, "allow-related", None)]
 
 
@@ -83,7 +84,7 @@ def test_incus_writes_each_ingress_rule_twice(source):
 @pytest.mark.parametrize("destination", NAMED)
 def test_incus_writes_each_egress_rule_twice(destination):
     group = home(destination, otherwise="overlay_acl_web_all__overlay_net1")
-    own = "(ip && inport == @overlay_acl_web_{0})" + routed_back(destination)
+    own = sender("overlay_acl_web_{0}", destination)
     assert rows("egress", {"destination": [destination]}, "incus") == [
         (group, priority, f"({own.format(variant)}) && ({DESTINATIONS[destination]})", "allow-related", None)
         for variant, priority in (("egress", 300), ("egress_reversed", 499))

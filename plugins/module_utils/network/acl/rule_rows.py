@@ -56,11 +56,11 @@ def rule_rows(acl: Acl, rule: Rule, document: Document, marks: Merge, network: N
     meter = meter_columns(acl, document.former_acl(acl.identity), rule.state == "logged")
     for variant in acl.flavor.variants(acl.group, rule.direction):
         log_name = rule_log_name(variant, rule) if rule.state == "logged" else None
-        for group, match in _matches(acl, rule, variant, Selectors(document, network)):
+        for group, match in _matches(acl, rule, variant, Selectors(rule, document, network)):
             yield acl_row(group, variant.priorities[rule.action], match, rule.action, marks, log_name, **meter)
         # Each port tracks connections separately, and drops replies as invalid if it has seen only one direction.
         for stage, reverse in ((FROM_PORT, False), (FROM_PORT, True), (TO_PORT, True)) if rule.is_stateless else ():
-            for group, match in _matches(acl, rule, variant, Selectors(document, network, stage, reverse)):
+            for group, match in _matches(acl, rule, variant, Selectors(rule, document, network, stage, reverse)):
                 yield row(nb.ACL, (stage, UNTRACKED_PRIORITY, match, None), {"action": rule.action, "external_ids": marks}, parent=group)
 
 
@@ -86,7 +86,7 @@ def fitted(name: str) -> str:
 def _matches(acl: Acl, rule: Rule, variant: Variant, selectors: Selectors) -> Iterator[tuple[Ref, str]]:
     """Yield the port group and the match of each row. OVN applies a row on every switch where its group has a port."""
     network = selectors.network
-    own = selectors.group("dst", acl, variant.group) if rule.direction == "ingress" else selectors.sender(acl, rule, variant.group)
+    own = selectors.group("dst", acl, variant.group) if rule.direction == "ingress" else selectors.sender(acl, variant.group)
     rows = [(_home(acl, rule, variant, network), [own, *_conditions(rule, selectors)])]
     if network and rule.direction == "egress" and (from_peers := _from_peers(acl, rule, variant, selectors)):
         rows.append((member_group(acl.everybody, network.names), from_peers))

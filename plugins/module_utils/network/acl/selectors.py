@@ -12,7 +12,7 @@ Each alternative is a separate AND with one set per field. OVN then uses conjunc
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from ipaddress import ip_network
 
 from ...errors import sure
@@ -28,6 +28,8 @@ TO_PORT, FROM_PORT = "to-lport", "from-lport"
 PORT = {"src": "inport", "dst": "outport"}
 OPPOSITE = {"src": "dst", "dst": "src"}
 VERSIONS = (4, 6)
+# True for every frame, because OVN drops multicast source addresses. It keeps a list of ports in an AND, with half the flows of "ip".
+ANY_FRAME = "!eth.src[40]"
 
 
 def value_set(values: Iterable[object]) -> str:
@@ -47,11 +49,12 @@ def within(field: str, first: str, last: str | None = None) -> str:
 
 @dataclass(frozen=True)
 class Selectors:
-    """Match conditions in one network, or without a network those that are the same everywhere.
+    """Match conditions of a rule in one network, or without a network those that are the same everywhere.
 
     `end` is src or dst, as the rule sees it. With `reverse`, the conditions match the replies instead.
     """
 
+    rule: Rule
     document: Document
     network: Network | None
     stage: str = TO_PORT
@@ -70,18 +73,19 @@ class Selectors:
         """Match the ports of one of the ACL's own groups."""
         if self.stage == TO_PORT and self.field(end) == "dst":
             return f"outport == @{group}"
-        listed = self._ports(end, member_nics(acl, group, sure(self.network), self.document))
+        listed = self._list(end, member_nics(acl, group, sure(self.network), self.document))
         if self._lacks_port(end):
-            return listed[0] if listed else nobody(group)
-        return " || ".join([acl.flavor.local_sender(group), *(listed if self.stage == TO_PORT else ())])
+            return f"({ANY_FRAME} && {listed[0]})" if listed else nobody(group)
+        ports = " || ".join([f"inport == @{group}", *(listed if self.stage == TO_PORT else ())])
+        return f"({ANY_FRAME if self.rule.allows or acl.flavor.blocks_all_frames else 'ip'} && ({ports}))"
 
-    def sender(self, acl: Acl, rule: Rule, group: str) -> str:
+    def sender(self, acl: Acl, group: str) -> str:
         """Match the senders of an egress rule. An allow rule also matches their packets that the router sends back into the network."""
         network = sure(self.network)
-        if rule.only_leaves_network:  # the router's port is on the sender's chassis
-            return self.group("src", acl, group) if self.reverse else acl.flavor.local_sender(group)
+        if self.rule.only_leaves_network:  # the router's port is on the sender's chassis
+            return self.group("src", acl, group) if self.reverse else f"inport == @{group}"
         direct, settings = self.group("src", acl, group), network.settings
-        if not rule.action.startswith("allow"):
+        if not self.rule.allows:
             return direct
         nics = member_nics(acl, group, network, self.document)
         if acl.name in settings.acls and not settings.host_ports() and len(nics) == len(self.document.nics_of(network.name)):
@@ -109,7 +113,7 @@ class Selectors:
             return f"ip6.{field} == ${set_name(base, 6)} || ip4.{field} == ${set_name(base, 4)}"
         if subject.kind == "peer":
             local, peer = (document.networks[name] for name in subject.words)
-            return f"({Selectors(document, local, self.stage, self.reverse).router(end)} && {self._in_network(end, peer)})"
+            return f"({replace(self, network=local).router(end)} && {self._in_network(end, peer)})"
         if subject.kind == "acl":
             return self._named(end, document.acls[subject.words[0]])
         return self._internal(end) if subject.kind == "internal" else self._external(end)
@@ -135,12 +139,15 @@ class Selectors:
         return f"(ip4.{self.field(end)} == ${network.names.routes(4)} || ip6.{self.field(end)} == ${network.names.routes(6)})"
 
     def _ports(self, end: str, nics: Sequence[Nic], other_ports: Sequence[str] = ()) -> list[str]:
-        """Return the condition for IP packets of these ports, or nothing if there are none."""
+        """Return the alternative that selects these ports, if there are any. A selector never blocks ARP."""
+        return [f"({ANY_FRAME if self.rule.allows else 'ip'} && {listed})" for listed in self._list(end, nics, other_ports)]
+
+    def _list(self, end: str, nics: Sequence[Nic], other_ports: Sequence[str] = ()) -> list[str]:
         if self._lacks_port(end):
             field, values = "eth.dst", [nic.mac for nic in nics]
         else:
             field, values = PORT[self.field(end)], [f'"{port}"' for port in (*(nic.port for nic in nics), *other_ports)]
-        return [f"(ip && {field} == {value_set(sorted(values))})"] if values else []
+        return [f"{field} == {value_set(sorted(values))}"] if values else []
 
     def _lacks_port(self, end: str) -> bool:
         """Return whether the end is the output port, before the switch has looked it up."""

@@ -24,6 +24,9 @@ class Variant:
 class Lxd:
     """One group holds the rules and the ports."""
 
+    # Whether an egress rule without conditions also blocks frames other than IP, such as ARP.
+    blocks_all_frames = True
+
     def groups(self, base: str) -> list[str]:
         return [base]
 
@@ -38,13 +41,11 @@ class Lxd:
     def variants(self, base: str, direction: str) -> list[Variant]:
         return [Variant(base, PRIORITIES)]
 
-    def local_sender(self, group: str) -> str:
-        """Match packets from the group's ports on this chassis."""
-        return f"inport == @{group}"
-
 
 class Incus(Lxd):
     """Groups for each direction and each kind of default action, and one of all ports."""
+
+    blocks_all_frames = False
 
     def groups(self, base: str) -> list[str]:
         variants = [each.group for direction in ("ingress", "egress") for each in self.variants(base, direction)]
@@ -59,10 +60,6 @@ class Incus(Lxd):
 
     def variants(self, base: str, direction: str) -> list[Variant]:
         return [Variant(f"{base}_{direction}", PRIORITIES), Variant(f"{base}_{direction}_reversed", REVERSED)]
-
-    def local_sender(self, group: str) -> str:
-        """As in Incus, egress rules match only IP packets."""
-        return f"(ip && inport == @{group})"
 
 
 FLAVORS = {"lxd": Lxd(), "incus": Incus()}

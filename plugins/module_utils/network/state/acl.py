@@ -75,6 +75,11 @@ class Rule:
         return [subject.words[0] for subject in (*self.source, *self.destination) if subject.kind == "acl"]
 
     @property
+    def allows(self) -> bool:
+        """Whether the rule lets packets pass."""
+        return self.action.startswith("allow")
+
+    @property
     def is_stateless(self) -> bool:
         """Whether the rule disables connection tracking."""
         return self.action == "allow-stateless"
