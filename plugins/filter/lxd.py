@@ -1,12 +1,15 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The internal filter of the import_lxd playbook, documented in _lxd_import.yml."""
+"""The internal filters of the lxd role, each documented in a YAML file of the same name."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_hosts import cluster_error
+from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def _lxd_import(*arguments: Any) -> dict[str, Any]:
@@ -16,7 +19,7 @@ def _lxd_import(*arguments: Any) -> dict[str, Any]:
 
 
 class FilterModule:
-    """Registers the filter with Ansible."""
+    """Registers the filters with Ansible."""
 
     def filters(self) -> dict[str, Callable[..., object]]:
-        return {"_lxd_import": _lxd_import}
+        return text_filters({"_lxd_cluster_error": cluster_error, "_lxd_import": _lxd_import})

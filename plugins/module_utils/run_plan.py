@@ -23,6 +23,7 @@ OTHERS = {
     "__ipsec_host": "IPsec: configuration changed on", "__ipsec_database": "IPsec: encryption switched on or off for",
     "__interconnect_servers": "Interconnection: database servers changed for", "__interconnect_daemon": "Interconnection: ovn-ic configured on",
     "__interconnect_applied": "Interconnection: site registration or peerings changed on",
+    "__lxd_prepared": "LXD and Incus: client certificate linked on",
     "__lxd_connected": "LXD and Incus: connection to OVN configured on", "__lxd_disconnected": "LXD and Incus: disconnected from OVN on",
     "__metrics_applied": "Metrics: timer configured on", "__metrics_removed": "Metrics: timer removed from",
     "__backup_schedule_applied": "Backups: timer configured on", "__backup_schedule_removed": "Backups: timer removed from",

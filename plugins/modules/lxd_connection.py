@@ -31,7 +31,7 @@ options:
     type: path
   endpoints:
     description:
-      - The northbound database endpoints for the daemon, such as V(ssl:198.18.0.11:6641). Required with O(state=present).
+      - The northbound database endpoints for the daemon, such as V(ssl:198.18.0.11:6641). Required unless O(state=absent).
     type: list
     elements: str
   integration_bridge:
@@ -60,15 +60,17 @@ options:
     default: false
   skip_if_stopped:
     description:
-      - Whether to print a warning and change nothing, instead of failing, if the daemon is not running. Applies only to O(state=present).
+      - Whether to print a warning and change nothing, instead of failing, if the daemon is not running. Ignored with O(state=absent).
     type: bool
     default: false
   state:
     description:
+      - V(prepared) only creates the certificate links. In a cluster, use it on every member before V(present), because all members of an
+        Incus cluster connect as soon as one of them gets the endpoints.
       - V(absent) deletes the certificate links and restores the previous server configuration.
       - On a member of an LXD or Incus cluster, V(absent) keeps the server configuration, because all members share it.
     type: str
-    choices: [present, absent]
+    choices: [present, prepared, absent]
     default: present
   timeout:
     description:
@@ -88,13 +90,18 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+required_members:
+  description: The cluster members that need O(state=prepared) first. Empty for a standalone daemon or a cluster that was already connected.
+  returned: if the daemon is running, unless O(state=absent)
+  type: list
+  elements: str
 restarted:
   description: Whether Incus was restarted.
   returned: success
   type: bool
 server:
   description: The daemon's C(product) (V(lxd) or V(incus)), C(version), C(name) and certificate C(fingerprint), and whether it is C(clustered).
-  returned: if O(state=present) and the daemon is running
+  returned: if the daemon is running, unless O(state=absent)
   type: dict
 """
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 from dataclasses import dataclass
 from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException
@@ -49,12 +50,16 @@ class Client:
 
     def request(self, method: str, url: str, body: Json | None = None) -> Any:
         """Return the metadata of the daemon's response."""
+        return self._exchange(method, url, body, {})[0]
+
+    def _exchange(self, method: str, url: str, body: Json | None, headers: dict[str, str]) -> tuple[Any, str]:
+        """Return the metadata and the ETag of the daemon's response."""
         connection = HTTPConnection("localhost")
         try:
             connection.sock = socket(AF_UNIX)
             connection.sock.settimeout(self.timeout)
             connection.sock.connect(self.path)
-            connection.request(method, url, None if body is None else json.dumps(body), {"Content-Type": "application/json"})
+            connection.request(method, url, None if body is None else json.dumps(body), {"Content-Type": "application/json", **headers})
             response = connection.getresponse()
             reply = json.loads(response.read())
         except (OSError, HTTPException, ValueError) as exc:
@@ -64,7 +69,7 @@ class Client:
         if response.status >= HTTPStatus.BAD_REQUEST:
             error = NotFound if response.status == HTTPStatus.NOT_FOUND else Refused
             raise error(f"LXD or Incus rejected {method} {url}: {reply.get('error')}.")
-        return reply.get("metadata")
+        return reply.get("metadata"), response.getheader("ETag", "")
 
     def get(self, *path: str, **query: str) -> Any:
         """Return the resource with these path components below /1.0."""
@@ -81,6 +86,30 @@ class Client:
         """Return the rows of a SELECT statement on the global database, like the commands `lxd sql` and `incus admin sql`."""
         batch = self.request("POST", "/internal/sql", {"database": "global", "query": query})
         return (batch.get("Results") or batch["results"])[0]["rows"] or []
+
+    def stored_config(self, *keys: str) -> dict[str, str]:
+        """Return cluster-wide server keys from the database. After a failed update, GET /1.0 still shows the rejected values."""
+        stored = dict(self.select(f"SELECT key, value FROM config WHERE key IN ({', '.join(map(sql_string, keys))})"))
+        return {key: stored.get(key) or "" for key in keys}
+
+    def update_config(self, changes: dict[str, str]) -> None:
+        """Change server keys, and keep all others even if the update fails. An empty value unsets a key.
+
+        PATCH is unsafe: LXD 5 and Incus before 6.0.6 and 6.18 revert a failed update by resetting every key that the request omits.
+        """
+        server, etag = self._exchange("GET", "/1.0", None, {})
+        self._exchange("PUT", "/1.0", {"config": server["config"] | changes}, {"If-Match": etag})
+
+    def store_config(self, key: str, value: str) -> None:
+        """Write a cluster-wide server key to the database. The daemon loads it with the next update, without acting on the change."""
+        query = (f"INSERT OR REPLACE INTO config (key, value) VALUES ({sql_string(key)}, {sql_string(value)})" if value else
+                 f"DELETE FROM config WHERE key = {sql_string(key)}")
+        self.request("POST", "/internal/sql", {"database": "global", "query": query})
+
+
+def sql_string(text: str) -> str:
+    """Return an SQL string. The daemon splits its input at every semicolon, even inside quotes, so unusual text is hex-encoded."""
+    return f"'{text}'" if re.fullmatch(r"[\w.:/ -]*", text) else f"CAST(X'{text.encode().hex()}' AS TEXT)"
 
 
 def feature_project(project: Json, feature: str) -> str:

@@ -9,12 +9,14 @@ import hashlib
 import json
 import os
 import platform
-import subprocess
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
 from ..errors import Fault, InvalidInput, Refused, Unreachable, first_few, having_done
 from ..ovsdb.endpoint import parse_endpoints
+from ..system.commands import CommandError
+from ..system.units import Systemd
 from .client import Client, Json, existing_sockets, feature_project, find_socket, identity
 
 ARGUMENTS = {
@@ -25,10 +27,10 @@ ARGUMENTS = {
     "restart": {"type": "bool", "default": True},
     "force": {"type": "bool", "default": False},
     "skip_if_stopped": {"type": "bool", "default": False},
-    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "state": {"type": "str", "choices": ["present", "prepared", "absent"], "default": "present"},
     "timeout": {"type": "int", "default": 360},
 }
-RULES = {"required_if": [("state", "present", ["endpoints"])]}
+RULES = {"required_if": [("state", "present", ["endpoints"]), ("state", "prepared", ["endpoints"])]}
 CONNECTION, BRIDGE = "network.ovn.northbound_connection", "network.ovn.integration_bridge"
 # These keys take precedence over the files.
 INLINE_TLS = ("network.ovn.ca_cert", "network.ovn.client_cert", "network.ovn.client_key")
@@ -60,7 +62,7 @@ class Settings:
 def run_lxd_connection(params: Json, check_mode: bool) -> Json:
     """Run the module and return its result."""
     record = json.loads(RECORD.read_text(encoding="utf-8")) if RECORD.exists() else {}
-    return (_connect if params["state"] == "present" else _disconnect)(params, record, check_mode)
+    return (_disconnect if params["state"] == "absent" else _connect)(params, record, check_mode)
 
 
 def _connect(params: Json, record: Json, check_mode: bool) -> Json:
@@ -71,30 +73,42 @@ def _connect(params: Json, record: Json, check_mode: bool) -> Json:
         ]}
     client = Client(find_socket(params["socket"]), params["timeout"])
     server = client.get()
-    current = _current(server["config"], wanted.links)
+    _require_cluster_address(server)
+    current = _current(client, wanted.links)
     faults = _tls_faults(server["config"], current, wanted, record)
     if not params["force"]:
         faults += _other_database_faults(client, current, wanted, record)
     if faults:
         raise InvalidInput(faults)
+    facts = {"server": identity(server), "required_members": _required_members(client, server, current, wanted, record)}
+    with_links = Settings(current.config, {name: target or current.links[name] for name, target in wanted.links.items()})
+    started = {"original": current.config, **record, "socket": client.path, "links": record.get("links", {}) | with_links.links}
+    if params["state"] == "prepared":
+        if not check_mode and current != with_links:
+            _save(started)
+            _write_links(current, with_links)
+        return {**_result(current, with_links, False, False), **facts}
     digest = wanted.digest()
     is_incus, moved = identity(server)["product"] == "incus", current.config[CONNECTION] != wanted.config[CONNECTION]
     needs_restart = is_incus and (moved or record.get("loaded") != digest)
     # A restart that is left to the user is reported once, but stays pending for a later run that may restart Incus.
     stale = needs_restart and (params["restart"] or moved or record.get("written") != digest)
-    result = {**_result(current, wanted, stale, params["restart"]), "server": identity(server)}
-    if check_mode or record and not (stale or result["changed"]):
+    # The daemon works with a copy of the stored keys, which differs after a failed update.
+    if current.config == wanted.config:
+        current = Settings({key: server["config"].get(key, "") for key in wanted.config}, current.links)
+    result = {**_result(current, wanted, stale, params["restart"]), **facts}
+    if check_mode or record.get("connection") == wanted.config[CONNECTION] and not result["changed"]:
         return result
-    record = {"original": current.config, **record, "socket": client.path, "links": record.get("links", {}) | wanted.links,
-              "written": None, "loaded": None}
-    _save(record)
-    with having_done("The daemon's OVN settings may be incomplete."):
-        _write_links(current, wanted)
-        _write_config(client, current, wanted)
+    _save({**started, "written": None, "loaded": None})
+    with having_done("The daemon's OVN settings may be incomplete. Its other settings are unchanged."):
+        _write_links(current, with_links)
+        if current.config != wanted.config:
+            _write_config(client, wanted.config)
+        _write_links(with_links, wanted)
         if result["restarted"]:
             _restart_incus(params["timeout"])
     loaded = None if needs_restart and not result["restarted"] else digest
-    _save({**record, "written": digest, "loaded": loaded, "connection": wanted.config[CONNECTION]})
+    _save({**started, "written": digest, "loaded": loaded, "connection": wanted.config[CONNECTION]})
     return result
 
 
@@ -112,7 +126,9 @@ def _disconnect(params: Json, record: Json, check_mode: bool) -> Json:
             f"Delete the networks in LXD or Incus first, or {FORCE}."
         ))])
     links = _own_links(record)
-    current = _current(server["config"] if server else {}, links)
+    if server:
+        _require_cluster_address(server)
+    current = _current(client if server else None, links)
     # The keys apply to a whole cluster, whose other members may still need them.
     wanted = Settings(record["original"] if server and not identity(server)["clustered"] else current.config, links)
     result = {**_result(current, wanted, bool(server and identity(server)["product"] == "incus"), params["restart"]), "changed": True}
@@ -120,7 +136,8 @@ def _disconnect(params: Json, record: Json, check_mode: bool) -> Json:
         result["warnings"] = [f"LXD or Incus is not running on {platform.node()}, so it keeps its settings {CONNECTION} and {BRIDGE}."]
     if not check_mode:
         with having_done("The daemon's OVN settings may be partly removed."):
-            _write_config(client, current, wanted)
+            if current.config != wanted.config:
+                _restore_config(client, wanted.config)
             _write_links(current, wanted)
             if result["restarted"]:
                 _restart_incus(params["timeout"])
@@ -147,8 +164,32 @@ def _wanted(params: Json, record: Json) -> Settings:
     return Settings(config, {name: os.path.relpath(Path(params["certificate_dir"], file), OVN_DIR) for name, file in LINKS.items()})
 
 
-def _current(config: Json, links: dict[str, str]) -> Settings:
-    return Settings({key: config.get(key, "") for key in (CONNECTION, BRIDGE)}, {name: _target(name) for name in links})
+def _current(client: Client | None, links: dict[str, str]) -> Settings:
+    config = client.stored_config(CONNECTION, BRIDGE) if client else {}
+    # The database keeps the default value of a key that was unset, whereas the API omits it.
+    return Settings({key: "" if (key, value) == (BRIDGE, "br-int") else value for key, value in config.items()},
+                    {name: _target(name) for name in links})
+
+
+def _require_cluster_address(server: Json) -> None:
+    """Reject a cluster member whose local configuration was erased. It works only until its next restart."""
+    daemon = identity(server)
+    if daemon["clustered"] and not server["config"].get("cluster.https_address"):
+        raise Refused(
+            f"The cluster member {daemon['name']} has lost its setting cluster.https_address and would not start again. Do not restart it. "
+            f"Restore the address that 'cluster list' shows: {'incus admin' if daemon['product'] == 'incus' else 'lxd'} sql local "
+            "\"INSERT OR IGNORE INTO config (key, value) VALUES ('cluster.https_address', 'ADDRESS:PORT'), "
+            "('core.https_address', 'ADDRESS:PORT')\". Then review the other server settings, which may also be lost."
+        )
+
+
+def _required_members(client: Client, server: Json, current: Settings, wanted: Settings, record: Json) -> list[str]:
+    """Return all cluster members if the new endpoints are the first that need the members' certificates or chassis."""
+    old, new = current.config[CONNECTION], wanted.config[CONNECTION]
+    connected = old == new or old and record.get("connection") and ("ssl:" in old or "ssl:" not in new)
+    if connected or not identity(server)["clustered"]:
+        return []
+    return sorted(member["server_name"] for member in client.items("cluster", "members"))
 
 
 def _target(name: str) -> str:
@@ -215,14 +256,29 @@ def _write_links(current: Settings, wanted: Settings) -> None:
                 (OVN_DIR / name).symlink_to(target)
 
 
-def _write_config(client: Client, current: Settings, wanted: Settings) -> None:
-    if current.config != wanted.config:
-        client.request("PATCH", "/1.0", {"config": wanted.config})
+def _write_config(client: Client, config: dict[str, str]) -> None:
+    try:
+        client.update_config(config)
+    except Refused as exc:
+        # Incus reverts only its database. An update without changes makes every member discard the rejected values.
+        with suppress(Refused, Unreachable):
+            client.update_config(client.stored_config(*config))
+        raise Refused(f"{exc.reason} Check that the daemon can reach both OVN databases. In a cluster, every member must be a chassis "
+                      "with a client certificate (in playbooks, a host of the group ovn_lxd).") from exc
+
+
+def _restore_config(client: Client, config: dict[str, str]) -> None:
+    try:
+        client.update_config(config)
+    except Refused:
+        # Incus rejects an endpoint that it cannot reach. That includes its default, a socket that only central hosts have.
+        client.store_config(CONNECTION, config[CONNECTION])
+        client.update_config(config)
 
 
 def _restart_incus(timeout: int) -> None:
     """Restart only the daemon. Its instances and networks keep running."""
     try:
-        subprocess.run(["systemctl", "restart", "incus.service"], check=True, capture_output=True, timeout=timeout)
-    except (OSError, subprocess.SubprocessError) as exc:
-        raise Refused(f"Cannot restart Incus ({exc}). Look for the cause with: journalctl -u incus.service") from exc
+        Systemd(timeout).restart("incus.service")
+    except CommandError as exc:
+        raise Refused(f"Cannot restart Incus: {exc.reason} Look for the cause with: journalctl -u incus.service") from exc

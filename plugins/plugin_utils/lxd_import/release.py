@@ -8,12 +8,11 @@ The API cannot do this: deleting a network or changing a NIC also deletes its OV
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 from shlex import join, quote
 
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import DEFAULT_PROJECT, Json
+from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import DEFAULT_PROJECT, Json, sql_string
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import NETWORK_MARK, NIC_MARK, UPLINK_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import Names
 
@@ -123,17 +122,17 @@ def _statements(source: Deployment) -> Iterator[str]:
         yield from _replace_snapshot_devices(instances, network["name"], {"nictype": "p2p"})
     for profile in source.info["profiles"]:
         for name, _device, _network in source.nics(profile):
-            yield f"DELETE FROM profiles_devices WHERE profile_id = {profile['id']} AND name = {_literal(name)}"
+            yield f"DELETE FROM profiles_devices WHERE profile_id = {profile['id']} AND name = {sql_string(name)}"
     for network in _released_networks(source):
         yield f"DELETE FROM networks WHERE id = {network['id']}"
 
 
 def _replace_device(instance: int, name: str, config: Json) -> Iterator[str]:
     """Yield statements that replace a device of an instance. An empty `config` deletes the device."""
-    where = f"WHERE name = {_literal(name)} AND instance_id = {instance}"
+    where = f"WHERE name = {sql_string(name)} AND instance_id = {instance}"
     yield f"DELETE FROM instances_devices {where}"
     if config:
-        yield f"INSERT INTO instances_devices (instance_id, name, type) VALUES ({instance}, {_literal(name)}, {NIC_DEVICE_TYPE})"
+        yield f"INSERT INTO instances_devices (instance_id, name, type) VALUES ({instance}, {sql_string(name)}, {NIC_DEVICE_TYPE})"
         yield ("INSERT INTO instances_devices_config (instance_device_id, key, value)\n"
                f"    SELECT id, column1, column2 FROM instances_devices, {_values(config)}\n    {where}")
 
@@ -144,19 +143,19 @@ def _copy_profile_device(source: Deployment, instance: int, name: str, network: 
     if profiles:
         snapshots = ("FROM instances_snapshots WHERE instance_id IN\n"
                      f"    (SELECT instance_id FROM instances_profiles WHERE instance_id = {instance} AND profile_id IN ({profiles}))")
-        named = f"FROM instances_snapshots_devices WHERE name = {_literal(name)}"
+        named = f"FROM instances_snapshots_devices WHERE name = {sql_string(name)}"
         yield ("INSERT INTO instances_snapshots_devices (instance_snapshot_id, name, type)\n"
-               f"    SELECT id, {_literal(name)}, {NIC_DEVICE_TYPE} {snapshots}\n    AND id NOT IN (SELECT instance_snapshot_id {named})")
+               f"    SELECT id, {sql_string(name)}, {NIC_DEVICE_TYPE} {snapshots}\n    AND id NOT IN (SELECT instance_snapshot_id {named})")
         yield (f"INSERT INTO {SNAPSHOT_CONFIG} (instance_snapshot_device_id, key, value)\n"
-               f"    SELECT id, 'network', {_literal(network)} {named} AND type = {NIC_DEVICE_TYPE}\n"
+               f"    SELECT id, 'network', {sql_string(network)} {named} AND type = {NIC_DEVICE_TYPE}\n"
                f"    AND instance_snapshot_id IN (SELECT id {snapshots})\n    AND id NOT IN (SELECT instance_snapshot_device_id FROM {SNAPSHOT_CONFIG})")
 
 
 def _replace_snapshot_devices(instances: list[int], network: str, config: Json, name: str = "") -> Iterator[str]:
     """Yield statements that replace the NICs on a network in snapshots, optionally only those with a name. An empty `config` deletes them."""
-    devices = (f"FROM instances_snapshots_devices WHERE type = {NIC_DEVICE_TYPE}{f' AND name = {_literal(name)}' if name else ''}\n"
+    devices = (f"FROM instances_snapshots_devices WHERE type = {NIC_DEVICE_TYPE}{f' AND name = {sql_string(name)}' if name else ''}\n"
                f"    AND instance_snapshot_id IN (SELECT id FROM instances_snapshots WHERE instance_id IN ({', '.join(map(str, instances))}))\n"
-               f"    AND id IN (SELECT instance_snapshot_device_id FROM {SNAPSHOT_CONFIG} WHERE key = 'network' AND value = {_literal(network)})")
+               f"    AND id IN (SELECT instance_snapshot_device_id FROM {SNAPSHOT_CONFIG} WHERE key = 'network' AND value = {sql_string(network)})")
     if not config:
         yield f"DELETE {devices}"
         return
@@ -170,12 +169,7 @@ def _replace_snapshot_devices(instances: list[int], network: str, config: Json, 
 
 def _values(config: Json) -> str:
     """Return an SQL table of the keys that have a value."""
-    return "(VALUES " + ", ".join(f"({_literal(key)}, {_literal(value)})" for key, value in config.items() if value) + ")"
-
-
-def _literal(text: str) -> str:
-    """Return an SQL string. The daemon splits its input at every semicolon, even inside quotes, so unusual text is hex-encoded."""
-    return f"'{text}'" if re.fullmatch(r"[\w.:/ -]*", text) else f"CAST(X'{text.encode().hex()}' AS TEXT)"
+    return "(VALUES " + ", ".join(f"({sql_string(key)}, {sql_string(value)})" for key, value in config.items() if value) + ")"
 
 
 def _uplink_commands(source: Deployment, host: str) -> Iterator[str]:

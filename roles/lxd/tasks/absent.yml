@@ -1,11 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Disconnect LXD or Incus from OVN
-  overlay.ovn.lxd_connection:
-    restart: "{{ ovn_lxd_restart }}"
-    force: "{{ ovn_lxd_force }}"
-    state: absent
-  throttle: 1
-  any_errors_fatal: true
-  register: __lxd_disconnected
+# main.yml explains the loop.
+- name: Disconnect one LXD or Incus host at a time
+  ansible.builtin.include_tasks: disconnect.yml
+  loop: ["{{ inventory_hostname }}"]
+  loop_control:
+    loop_var: __lxd_host

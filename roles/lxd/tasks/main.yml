@@ -1,15 +1,26 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Validate the LXD or Incus host
-  ansible.builtin.include_tasks: validate.yml
-  when: __common_optional_role is not defined and ovn_state | default('present') == 'present'
+- name: Prepare all members, which connect as soon as one of them gets the endpoints
+  when: ovn_state | default('present') == 'present'
+  block:
+    - name: Validate the LXD or Incus host
+      ansible.builtin.include_tasks: validate.yml
+      when: __common_optional_role is not defined
 
-# One host at a time, so that an Incus cluster keeps its quorum while its daemons restart.
-- name: Configure the connection from LXD or Incus to OVN  # noqa: args[module]
-  overlay.ovn.lxd_connection:
-    state: "{{ ovn_state | default('present') }}"
-  module_defaults:
-    overlay.ovn.lxd_connection: "{{ __lxd_arguments }}"
-  throttle: 1
-  register: __lxd_connected
+    - name: Link the client certificate for LXD or Incus  # noqa: args[module]
+      overlay.ovn.lxd_connection:
+        state: prepared
+      module_defaults:
+        overlay.ovn.lxd_connection: "{{ __lxd_arguments }}"
+      register: __lxd_prepared
+
+    - name: Verify that no member has failed since the validation
+      ansible.builtin.import_tasks: require_cluster.yml
+
+# Includes with different loop items run one after another. With throttle, the next member would restart even after a failure.
+- name: Configure one LXD or Incus host at a time
+  ansible.builtin.include_tasks: connect.yml
+  loop: ["{{ inventory_hostname }}"]
+  loop_control:
+    loop_var: __lxd_host

@@ -15,6 +15,7 @@
     __interconnect_servers: {}
     __interconnect_daemon: {}
     __interconnect_applied: {}
+    __lxd_prepared: {}
     __lxd_connected: {}
     __lxd_disconnected: {}
     __metrics_applied: {}

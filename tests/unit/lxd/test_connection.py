@@ -1,11 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The lxd_connection module against a minimal API server. molecule/incus tests it with the real daemons."""
+"""The lxd_connection module against a minimal API server. The Molecule scenarios incus and incus_cluster use real daemons."""
 
 from __future__ import annotations
 
 import json
+import sqlite3
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler
@@ -15,12 +16,13 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Unreachable
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import HalfDone, InvalidInput, Refused, Unreachable
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd import connection
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd.connection import CONNECTION
 from ansible_collections.overlay.ovn.plugins.module_utils.run import perform
 from ansible_collections.overlay.ovn.plugins.modules.lxd_connection import TASK
+from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_hosts import cluster_error
 
 OLD, NEW = "tcp:198.18.0.99:6641", "ssl:198.18.0.11:6641"
 
@@ -30,13 +32,28 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_GET(self) -> None:
         resources = {"/1.0": {"config": self.server.config, "environment": self.server.environment},
-                     "/1.0/projects": [{"name": "default", "config": {}}], "/1.0/networks": self.server.networks}
-        self.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n" + json.dumps({"metadata": resources[self.path.partition("?")[0]]}).encode())
+                     "/1.0/projects": [{"name": "default", "config": {}}], "/1.0/networks": self.server.networks,
+                     "/1.0/cluster/members": [{"server_name": "h"}, {"server_name": "second"}]}
+        self.reply(200, resources[self.path.partition("?")[0]])
 
-    def do_PATCH(self) -> None:
-        config = self.server.config | json.loads(self.rfile.read(int(self.headers["Content-Length"])))["config"]
-        self.server.config = {key: value for key, value in config.items() if value}
-        self.do_GET()
+    def do_POST(self) -> None:
+        self.reply(200, {"results": [{"rows": self.server.database.execute(self.body()["query"]).fetchall()}]})
+
+    def do_PUT(self) -> None:
+        """Like Incus, connect only to a changed endpoint, and keep rejected values in memory."""
+        assert self.headers["If-Match"] == '"tag"'
+        self.server.config = {key: value for key, value in self.body()["config"].items() if value}
+        if not self.server.reaches_ovn and self.server.config.get(CONNECTION) != self.server.stored().get(CONNECTION):
+            self.reply(500, None)
+        else:
+            self.server.store()
+            self.reply(200, None)
+
+    def body(self) -> Json:
+        return json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+
+    def reply(self, status: int, metadata: object) -> None:
+        self.wfile.write(f'HTTP/1.0 {status} -\r\nETag: "tag"\r\n\r\n{json.dumps({"metadata": metadata})}'.encode())
 
 
 class Daemon(UnixStreamServer):
@@ -47,6 +64,21 @@ class Daemon(UnixStreamServer):
         self.environment = {"server": "incus", "server_version": "6.0.4", "server_name": "h", "server_clustered": False, "certificate_fingerprint": ""}
         self.networks: list[Json] = []
         self.restarts: list[int] = []
+        self.reaches_ovn = True
+        self.database = sqlite3.connect(":memory:", check_same_thread=False)
+        self.database.execute("CREATE TABLE config (key TEXT UNIQUE, value TEXT)")
+        self.store()
+
+    def store(self) -> None:
+        self.database.execute("DELETE FROM config")
+        self.database.executemany("INSERT INTO config VALUES (?, ?)", self.config.items())
+
+    def stored(self) -> Json:
+        return dict(self.database.execute("SELECT key, value FROM config"))
+
+    def form_cluster(self) -> None:
+        self.environment["server_clustered"] = True
+        self.config["cluster.https_address"] = "198.18.0.11:8443"
 
     def run(self, check: bool = False, **options: Any) -> Json:
         params = {name: spec.get("default") for name, spec in TASK.argument_spec.items()}
@@ -73,6 +105,7 @@ def daemon(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyP
         threading.Thread(target=server.serve_forever, args=(0.01,)).start()
         yield server
         server.shutdown()
+        server.database.close()
 
 
 def test_connect_and_disconnect(daemon: Daemon) -> None:
@@ -134,10 +167,65 @@ def test_networks_protect_the_connection(daemon: Daemon) -> None:
 
 
 def test_a_cluster_keeps_its_shared_configuration(daemon: Daemon) -> None:
-    daemon.environment["server_clustered"] = True
+    daemon.form_cluster()
     daemon.run()
     daemon.run(state="absent")
-    assert daemon.config == {CONNECTION: NEW} and not (daemon.directory / "cert_host").exists()
+    assert daemon.config[CONNECTION] == NEW and not (daemon.directory / "cert_host").exists()
+
+
+def test_preparing_only_adds_links(daemon: Daemon) -> None:
+    original = daemon.state()
+    assert daemon.run(check=True, state="prepared")["changed"] and daemon.state() == original
+    assert [daemon.run(state="prepared")["changed"] for _run in range(2)] == [True, False]
+    daemon.run(state="prepared", certificate_dir=None)
+    assert (daemon.directory / "cert_host").exists() and daemon.config == {CONNECTION: OLD} and not daemon.restarts
+    daemon.run(state="absent")
+    assert daemon.state() == original
+
+
+def test_only_the_first_connection_needs_all_members(daemon: Daemon) -> None:
+    def error(*hosts: str, force: bool = False, fingerprint: str = "") -> str:
+        result = daemon.run(state="prepared")
+        second = {"server": result["server"] | {"name": "second", "fingerprint": fingerprint}}
+        return cluster_error({"a": {"__lxd_prepared": result}, "b": {"__lxd_prepared": second}}, "a", hosts, force)
+
+    daemon.form_cluster()
+    assert "second" in error("a") and not error("a", "b") and not error("a", force=True)
+    daemon.run()
+    assert not error("a") and error("a", "b", fingerprint="another cluster")
+
+
+def test_a_failed_update_changes_no_key(daemon: Daemon) -> None:
+    daemon.form_cluster()
+    before, daemon.reaches_ovn = dict(daemon.config), False
+    with pytest.raises(HalfDone):
+        daemon.run()
+    assert daemon.config == daemon.stored() == before and not daemon.restarts
+
+
+def test_an_endpoint_that_is_only_in_memory_is_stored(daemon: Daemon) -> None:
+    daemon.config[CONNECTION] = NEW
+    daemon.run()
+    assert daemon.stored() == {CONNECTION: NEW}
+
+
+@pytest.mark.parametrize("original", [{}, {CONNECTION: "unix:/it's; here"}])
+def test_disconnect_restores_an_unreachable_endpoint(daemon: Daemon, original: Json) -> None:
+    daemon.config = before = {"user.note": "kept", **original}
+    daemon.store()
+    daemon.run(integration_bridge="br-other")
+    daemon.reaches_ovn = False
+    daemon.run(state="absent")
+    assert daemon.config == daemon.stored() == before
+
+
+@pytest.mark.parametrize("state", ["present", "absent"])
+def test_a_member_without_its_address_is_not_restarted(daemon: Daemon, state: str) -> None:
+    daemon.run(restart=False)
+    daemon.environment["server_clustered"] = True
+    with pytest.raises(Refused, match="https_address"):
+        daemon.run(state=state, force=True)
+    assert not daemon.restarts
 
 
 def test_invalid_input(daemon: Daemon) -> None:

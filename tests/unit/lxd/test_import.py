@@ -18,11 +18,10 @@ import yaml
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd import info as lxd_info
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Client, Json
+from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Client, Json, sql_string
 from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp_keys import without_bgp
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.deployment import Deployment, unique_names
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.files import lxd_import
-from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.release import _literal
 from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
 
 from ..document.conftest import Site
@@ -184,6 +183,6 @@ def test_a_prefixed_name_does_not_collide() -> None:
 @pytest.mark.parametrize("text", ["eth0", "it's; here", "two\nEND\nlines"])
 def test_sql_strings_stay_text(text: str) -> None:
     database = sqlite3.connect(":memory:")
-    assert database.execute(f"SELECT {_literal(text)}").fetchone() == (text,)
+    assert database.execute(f"SELECT {sql_string(text)}").fetchone() == (text,)
     database.close()
-    assert not set(";\n") & set(_literal(text))
+    assert not set(";\n") & set(sql_string(text))
