@@ -26,7 +26,7 @@ attributes:
 options:
   path:
     description:
-      - The path of the log file of ovn-controller.
+      - The path of the log file of ovn-controller, or of a syslog file with its messages.
     type: path
     default: /var/log/ovn/ovn-controller.log
   since:
@@ -36,7 +36,7 @@ options:
     type: str
   until:
     description:
-      - The time of the newest log entry to return, as an age or an ISO 8601 time.
+      - The time of the newest log entry to return, as an age or an ISO 8601 time. A date includes that whole day (UTC).
     type: str
   names:
     description:

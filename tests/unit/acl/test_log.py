@@ -126,3 +126,23 @@ def test_memory_does_not_grow_with_the_log(tmp_path):
                                      {"acls": ["nope"]}, {"instances": ["nope"]}])
 def test_invalid_filters_are_rejected(filters):
     assert f"ovn_acl_log_{next(iter(filters))}:" in acl_log_query({"document": {}}, {**FILTERS, **filters})["error"]
+
+
+@pytest.mark.parametrize("before", [
+    "", "\0" * 4000, line(1)[:150], line(1)[:10],
+], ids=["nothing", "nul", "cut entry", "cut time"])
+@pytest.mark.parametrize("start", [
+    "2020-01-01T00:00:02.000Z", "2020-01-01T01:00:02.000123+01:00 host1 ovn-controller[7]: ovs",
+    time.strftime("%b %e %T host1 ovn-controller[7]: ovs", time.localtime(1577836802)),
+], ids=["native", "rfc3339", "traditional"])
+def test_log_formats_and_damaged_lines(tmp_path, before, start):
+    log = tmp_path / "log"
+    log.write_text(f"{before}{start}|{line(2).partition('|')[2]}")
+    os.utime(log, (1577900000, 1577900000))
+    result = read(log, since="2020-01-01", until="2020-01-01")
+    assert [(each["time"], each["destination_port"]) for each in result["log_entries"]] == [("2020-01-01T00:00:02.000Z", 2)]
+
+
+def test_entries_in_an_unknown_format_are_reported(tmp_path):
+    (tmp_path / "log").write_text(f"ovs|{line(2).partition('|')[2]}")
+    assert read(tmp_path / "log")["warnings"]

@@ -39,6 +39,12 @@ ENTRY = re.compile(
     r'(?P<time>[-0-9]{10}T[:0-9]{8}\.[0-9]{3}Z)\|\d+\|acl_log[^|]*\|INFO\|name="(?P<name>[^"\\]*(?:\\.[^"\\]*)*)", '
     r"verdict=(?P<verdict>[^,]+), severity=[^:]+: (?P<flow>.*)\n"
 )
+# Matches up to the last message of a line. A crash or a full disk can leave NUL bytes or an incomplete message before it.
+LAST_MESSAGE = re.compile(
+    r".*(?:(?P<native>[-0-9]{10}T[:0-9]{8}\.[0-9]{3}Z)|"
+    r"(?P<syslog>[-0-9]{10}T[:0-9]{8}(?:\.\d+)?(?:Z|[+-][:0-9]{4,5})|[A-Z][a-z]{2} [ 0-9]\d [:0-9]{8}(?:\.\d+)?) [^|]{1,300} ovs)(?=\|\d+\|)"
+)
+MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 ENDPOINTS = re.compile(r"dl_src=([^,]+),dl_dst=([^,]+)(?:,(?:nw|ipv6)_src=([^,]+),(?:nw|ipv6)_dst=([^,]+))?")
 PROTOCOLS = {"tcp6": "tcp", "udp6": "udp", "sctp6": "sctp", "icmp": "icmp4"}
 NUMBERS = {"source_port": "tp_src", "destination_port": "tp_dst", "icmp_type": "icmp_type", "icmp_code": "icmp_code"}
@@ -68,7 +74,7 @@ class Query:
 
 def read_query(params: dict[str, Any], prefix: str = "") -> Query:
     """Return the validated filters. Raises InvalidInput, with C(prefix) before the option name."""
-    since, until = (_parse_time(prefix + option, params.get(option)) for option in ("since", "until"))
+    since, until = (_parse_time(prefix + option, params.get(option), option == "until") for option in ("since", "until"))
     if since and until and since > until:
         raise InvalidInput([Fault(f"{prefix}since", f"{params['since']!r} is later than {prefix}until ({params['until']!r}). Swap the two values.")])
     if not 1 <= params["limit"] <= MAX_LIMIT:
@@ -77,14 +83,16 @@ def read_query(params: dict[str, Any], prefix: str = "") -> Query:
     return Query(since, until, names, frozenset(each.lower() for each in params.get("endpoints") or ()) or None, params["limit"])
 
 
-def _parse_time(option: str, text: str | None) -> str | None:
-    """Convert an age such as 10m, or an ISO 8601 time, to a log timestamp."""
+def _parse_time(option: str, text: str | None, end_of_day: bool) -> str | None:
+    """Convert an age such as 10m, or an ISO 8601 time, to a log timestamp. `end_of_day` applies to a date without a time."""
     if not text:
         return None
     try:
         if age := re.fullmatch(r"([0-9]+) *([smhd])", text.strip()):
             return _timestamp(datetime.now(timezone.utc) - timedelta(seconds=int(age[1]) * UNITS[age[2]]))
         moment = datetime.fromisoformat(text.strip().replace("Z", "+00:00"))
+        if end_of_day and re.fullmatch("[-0-9]{8,10}", text.strip()):
+            moment += timedelta(days=1, milliseconds=-1)
         return _timestamp(moment if moment.tzinfo else moment.replace(tzinfo=timezone.utc))
     except (ValueError, OverflowError):
         raise InvalidInput([Fault(option, (
@@ -125,19 +133,46 @@ def _log_files(path: Path, since: str | None) -> list[Path]:
 
 
 def _entries(file: Path, deadline: float, skipped: list[dict[str, str]]) -> Iterator[re.Match[str]]:
-    """Yield the complete ACL log entries of a file. A corrupt or unsupported archive is added to C(skipped)."""
+    """Yield the complete ACL log entries of a file. A corrupt archive or an unsupported format is added to C(skipped)."""
     if file.suffix in (".xz", ".bz2", ".zst", ".lz4"):
         skipped.append({"path": str(file), "reason": "only gzip compression is supported"})
         return
+    unreadable, line = 0, ""
     try:
+        written = datetime.fromtimestamp(file.stat().st_mtime, timezone.utc)
         with (gzip.open if file.suffix == ".gz" else open)(file, "rt", encoding="utf-8", errors="replace") as stream:
-            for line in iter(partial(stream.readline, MAX_LINE), ""):
+            for piece in iter(partial(stream.readline, MAX_LINE), ""):
                 if time.monotonic() > deadline:
                     raise OvnError(f"Timed out while reading the log file {file}. Set the option since to skip older files, or raise timeout.")
-                if entry := ENTRY.match(line):
-                    yield entry
+                line = piece if line.endswith("\n") else line[-MAX_LINE:] + piece
+                if "|acl_log" in line and line.endswith("\n"):
+                    try:
+                        if entry := ENTRY.match(_last_message(line, written)):
+                            yield entry
+                    except ValueError:
+                        unreadable += 1
     except (EOFError, FileNotFoundError, gzip.BadGzipFile, zlib.error) as exc:
         skipped.append({"path": str(file), "reason": str(exc)})
+    if unreadable:
+        skipped.append({"path": str(file), "reason": f"ACL entries without a timestamp in the format of OVN or syslog: {unreadable}"})
+
+
+def _last_message(line: str, written: datetime) -> str:
+    """Return the last message of a line in the format of OVN's own log files. Raise ValueError if it has no known timestamp."""
+    if line.find("Z|") == line.rfind("Z|") == len("2026-03-01T14:30:00.000") and " ovs|" not in line:  # The fast path for almost every line
+        return line
+    if not (found := LAST_MESSAGE.match(line)):
+        raise ValueError("unknown log format")
+    return (found["native"] or _timestamp(_syslog_time(found["syslog"], written))) + line[found.end():]
+
+
+def _syslog_time(text: str, written: datetime) -> datetime:
+    """Parse a syslog timestamp. The traditional format is in local time, and its year follows from when the file was last written."""
+    clock = "%H:%M:%S.%f" if "." in text else "%H:%M:%S"
+    if text[0].isdigit():
+        return datetime.strptime(text, f"%Y-%m-%dT{clock}%z")
+    month, latest = MONTHS.index(text[:3]) + 1, written + timedelta(days=1)
+    return datetime.strptime(f"{latest.year - (month > latest.month)} {month}{text[3:]}", f"%Y %m %d {clock}").astimezone()
 
 
 def _name(entry: re.Match[str]) -> str:
