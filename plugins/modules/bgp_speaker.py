@@ -100,6 +100,11 @@ options:
           - Additional prefixes to announce for the uplink, such as the subnet of the bridge.
         type: list
         elements: str
+      managed:
+        description:
+          - Whether the bridge exists only on this host. The module then warns about each prefix whose IP version has no next hop.
+        type: bool
+        default: false
   routes:
     description:
       - For each uplink, a dictionary that maps each prefix to its next hop, as returned by M(overlay.ovn.bgp_info). All other prefixes are

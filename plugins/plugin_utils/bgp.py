@@ -44,8 +44,10 @@ def speaker_settings(uplinks: list[Any], host: Mapping[str, Any]) -> Speaker:
                 f"the managed bridge {uplink['name']} exists separately on several gateway hosts, so BGP peers cannot tell which host "
                 "serves a network. Use one gateway host, or a physical uplink."
             )))
-        if own and (next_hops := list(_next_hops(path, uplinks[index], addresses if uplink.get("managed") else [], parser))):
-            bridges.append({"uplink": uplink["name"], "next_hops": next_hops, "prefixes": list(_bridge_prefixes(uplink))})
+        managed = bool(uplink.get("managed"))
+        if own and ((next_hops := list(_next_hops(path, uplinks[index], addresses if managed else [], parser))) or managed):
+            prefixes = list(bridge_prefixes(uplink)) if managed else []
+            bridges.append({"uplink": uplink["name"], "next_hops": next_hops, "prefixes": prefixes, "managed": managed})
     router_id = host.get("router_id") or _first(addresses, 4)
     return parser.speaker({"asn": host.get("asn"), "router_id": router_id, "source_addresses": sources, "bridges": bridges}, peers, "ovn_bgp_")
 
@@ -63,9 +65,9 @@ def _next_hops(path: str, uplink: Mapping[str, Any], defaults: list[str], parser
             yield address
 
 
-def _bridge_prefixes(uplink: Mapping[str, Any]) -> Iterator[str]:
-    """Yield the subnets without NAT and the NAT addresses of a managed bridge."""
-    for family in ("ipv4", "ipv6") if uplink.get("managed") else ():
+def bridge_prefixes(uplink: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the subnets without NAT and the NAT addresses of a bridge."""
+    for family in ("ipv4", "ipv6"):
         # The value can be missing or "none". The uplink role reports invalid addresses.
         with suppress(ValueError):
             yield str(ip_network(uplink.get(f"{family}_nat_address" if uplink.get(f"{family}_nat") else f"{family}_address", ""), strict=False))

@@ -32,6 +32,7 @@ ARGUMENTS = {
         "uplink": {"type": "str", "required": True},
         "next_hops": {"type": "list", "elements": "str", "required": True},
         "prefixes": {"type": "list", "elements": "str"},
+        "managed": {"type": "bool", "default": False},
     }},
     "routes": {"type": "dict"},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
@@ -56,6 +57,8 @@ def run_bgp_speaker(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     speaker = _speaker(_stored_settings() if routes_only else params)
     result = _apply(daemon, speaker, build(speaker, routes), routes_only, check_mode)
     negotiated = {each["address"]: each["families"] for each in result["sessions"] if each["state"] == "Established"}
+    if warnings := [each for bridge in speaker.bridges if bridge.uplink in routes for each in bridge.warnings(routes[bridge.uplink])]:
+        result["warnings"] = warnings
     return {**result, "missing_families": list(missing_families(speaker, routes, negotiated))}
 
 

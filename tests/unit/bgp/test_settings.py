@@ -87,6 +87,21 @@ def test_a_managed_bridge_is_reached_through_its_host():
     assert build(settings, {}).views["198.18.0.1"].prefixes == {}
 
 
+@pytest.mark.parametrize(("options", "lost"), [
+    ({}, "fd42:1::/64"), ({"ipv6_nat": False}, "fd42:18:1::/64"), ({"bgp_ipv6_nexthop": "fd42:18::99"}, ""),
+    ({"managed": False, "bgp_ipv4_nexthop": "198.18.0.99"}, ""),
+])
+def test_prefixes_without_a_next_hop_are_named(options, lost):
+    (bridge,) = speaker_settings([BRIDGE | options], {**HOST, "addresses": ["198.18.0.11"]}).bridges
+    assert [lost in each and "bgp_ipv6_nexthop" in each for each in bridge.warnings(ROUTES["A"])] == [True] * bool(lost)
+
+
+def test_a_newline_after_a_password_is_named():
+    with pytest.raises(InvalidInput, match="newline") as caught:
+        speaker({**PEER, "password": SECRET + "\n"})
+    assert SECRET not in str(caught.value)
+
+
 def test_changing_prefixes_changes_no_neighbor():
     before = parse(build(speaker(PEER), ROUTES).text())
     assert not list(commands(before, build(speaker(PEER), ROUTES)))
