@@ -21,6 +21,7 @@ from typing import Any
 from ansible.module_utils.common.validation import check_type_bool, check_type_dict, check_type_int
 
 from .errors import Fault, InvalidInput, path_to
+from .lxd_keys import convert_values, is_read_only, unsupported_error
 from .spelling import canonical_choice, canonical_mac, fold
 
 Spec = Mapping[str, Any]
@@ -40,7 +41,7 @@ MAC_SUFFIXES = ("hwaddr", "mac")
 # Options in which whitespace and empty values are always significant.
 VERBATIM = frozenset({"owner", "system_id_file"})
 # Options outside LXD-style resources whose values cannot begin or end with whitespace.
-TRIMMED = re.compile(r"\w+_(connection|ip)|dns_(nameservers|contact)|address|remotes?|parent|guest_name|integration_bridge|from|to")
+TRIMMED = re.compile(r"\w+_(connection|ip)|dns_(nameservers|contact)|address|remotes?|parent|guest_name|integration_bridge|from|to|target_(site|network)")
 # Options that take the keywords none or auto in place of an address.
 ADDRESS_OR_KEYWORD = frozenset({"ipv4_address", "ipv6_address", "ipv4_dhcp_gateway", "ipv4_gateway", "ipv6_gateway"})
 CONVERTERS: dict[str, tuple[Callable[[Any], Any], str]] = {
@@ -83,6 +84,8 @@ class Normalizer:
             if not _is_unset(name, option, value, resource):
                 result[name] = self.value(name, option, value, path_to(path, name), resource)
         self._deleting = was_deleting
+        if resource:
+            convert_values(spec, result)
         if path:  # Top-level options can have fallbacks, so Ansible checks whether they are missing.
             for name, option in spec.items():
                 if "required" in option and option["required"] and name not in result:
@@ -112,6 +115,8 @@ class Normalizer:
 
     def _converted(self, name: str, option: Spec, value: Any, path: str, resource: bool) -> Any:
         kind = option.get("type")
+        if kind == "str" and resource and name not in DESCRIPTIONS:
+            self._error(path, f"must be a single string, got {_describe(value)}.")
         if kind in CONVERTERS:
             convert, expected = CONVERTERS[kind]
             try:
@@ -135,6 +140,8 @@ class Normalizer:
         items = list(given.items())
         if _is_resource(spec) and isinstance(given.get("config"), dict):
             items = [*(item for item in items if item[0] != "config"), *given["config"].items()]
+        from_lxd = _is_resource(spec) or "listen_port" in spec
+        items = [item for item in items if not (from_lxd and is_read_only(spec, given, item[0]))]
         if "tunnels" in spec:
             items = _group_tunnel_keys(items)
         result: dict[str, Any] = {}
@@ -146,7 +153,7 @@ class Normalizer:
             if _is_resource(spec) and str(key).startswith("user."):
                 user[key.partition(".")[2]] = value
             elif name not in known and (path or not name.startswith("_ansible_")):
-                self._error(path_to(path, key), _unknown_option(name, known))
+                self._error(path_to(path, key), unsupported_error(spec, name) or _unknown_option(name, known))
             elif result.setdefault(name, value) is not value and result[name] != value:
                 self._error(path_to(path, key), f"{name} is set twice, with different values. Remove one of them.")
         if user:
@@ -180,7 +187,7 @@ class Normalizer:
             return value
         if not self._fits(name, value, path):
             return value
-        if element["type"] != "str":
+        if element["type"] != "str" or resource and name.startswith(("ipv4_", "ipv6_", "dns_", "vlan_")):
             element["required"] = True
         return [self.value(name, element, item, f"{path}[{index}]", resource) for index, item in enumerate(value)]
 

@@ -172,8 +172,7 @@ options:
     type: str
   limits_max:
     description:
-      - The bandwidth limit for each direction of the NIC's traffic, such as V(100Mbit). Cannot be combined with O(limits_ingress) or
-        O(limits_egress).
+      - The bandwidth limit for each direction of the NIC's traffic, such as V(100Mbit). Overrides O(limits_ingress) and O(limits_egress).
     type: str
   limits_priority:
     description:

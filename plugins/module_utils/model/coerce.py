@@ -14,6 +14,14 @@ from .table import Option, Table
 
 # What nearly all lists and maps hold, and nothing else.
 _TEXTS = {str}
+# The keys whose values OVN splits at commas without trimming the items.
+COMMA_LISTS = frozenset({
+    "activation-strategy", "dnssl", "dynamic-routing-advertise-ifname", "dynamic-routing-bridge-ifname", "dynamic-routing-redistribute",
+    "dynamic-routing-vxlan-ifname", "ic-route-blacklist", "ic-route-deny-adv", "ic-route-deny-learn", "ic-route-denylist", "ic-route-filter-adv",
+    "ic-route-filter-learn", "requested-chassis", "route_info", "routing-protocols", "virtual-parents", "domain_search", "domain_search_list",
+    "dynamic-routing-port-mapping", "ovn-bridge-mappings", "ovn-chassis-mac-mappings", "ovn-cms-options", "ovn-encap-ip", "ovn-encap-type",
+    "ovn-evpn-local-ip", "ovn-evpn-vxlan-ports", "ovn-transport-zones",
+})
 
 
 def scalar(option: Option | None, value):
@@ -57,6 +65,8 @@ def items_of(value, option: Option) -> dict:
     """A map of texts."""
     if not isinstance(value, dict):
         raise ValueError(f"the value must be a dictionary, not {kind(value)}.")
+    if lists := COMMA_LISTS.intersection(value):
+        value = {**value, **{key: ",".join(map(str.strip, value[key].split(","))) for key in lists if isinstance(value[key], str)}}
     if option.entry is None and _TEXTS.issuperset(map(type, (*value, *value.values()))):
         return dict(value)
     if option.several:

@@ -46,6 +46,7 @@ AccuracySec=1
 [Install]
 WantedBy=timers.target
 """
+PATH_MAX, NAME_MAX = 4096, 255
 
 
 class Timer:
@@ -118,5 +119,10 @@ def _interpreter() -> str:
 
 def folder_faults(params: dict[str, Any]) -> list[Fault]:
     """Return an error for each directory option that the service could not use."""
-    return [Fault(name, f"{value!r} is not usable as a directory. Give an absolute path that is not an existing file.")
-            for name, value in params.items() if name.endswith("folder") and (not value.startswith("/") or Path(value).is_file())]
+    return [Fault(name, f"{value!r} is not usable as a directory. Give an absolute path of valid length that is not an existing file.")
+            for name, value in params.items() if name.endswith("folder") and not _is_usable(value)]
+
+
+def _is_usable(directory: str) -> bool:
+    too_long = len(directory.encode()) >= PATH_MAX or any(len(name) > NAME_MAX for name in directory.encode().split(b"/"))
+    return directory.startswith("/") and not too_long and not Path(directory).is_file()

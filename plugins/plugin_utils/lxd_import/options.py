@@ -10,10 +10,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
+from ansible_collections.overlay.ovn.plugins.module_utils.lxd_keys import convert_values, is_read_only
 from ansible_collections.overlay.ovn.plugins.module_utils.normalize import Normalizer, Spec
 
-# API fields that describe the daemon's state instead of configuring anything.
-READ_ONLY = frozenset({"used_by", "status", "location", "locations", "project", "id", "access_entitlements"})
 # Keys of the form PREFIX.NAME.KEY, by the list option that replaces them.
 NAMED_GROUPS = {"tunnels": "tunnel.", "bgp_peers": "bgp.peers.", "peers": "peers."}
 
@@ -29,7 +28,7 @@ class Mapper:
 
     def options(self, resource: str, spec: Spec, given: Mapping[str, Any], path: str = "") -> Json:
         """Return the options for an API resource, whose keys are at the top level or in `config`."""
-        keys = {key: value for key, value in given.items() if key != "config" and (key not in READ_ONLY or key in spec)}
+        keys = {key: value for key, value in given.items() if key != "config" and (key in spec or key != "id" and not is_read_only(spec, given, key))}
         result: Json = {}
         for key, value in _grouped(spec, keys | (given.get("config") or {})).items():
             name = key.replace(".", "_")
@@ -48,6 +47,7 @@ class Mapper:
                     self.skip(resource, path + key, f"the option {name} does not accept the value")
                 else:
                     result[name] = converted
+        convert_values(spec, result)
         return result
 
 

@@ -12,9 +12,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.managed_bridge import MANAGED_ONLY
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.network_zone import RECORD_OPTIONS
 
+from ..bgp import bridge_prefixes
 from ..role_input import declared_variables, item_options
 from .deployment import Deployment, interface, key_of, unique_names
 from .options import Mapper, split, without
+from .validation import validation_errors, zone_errors
 
 # Uplink keys that can differ between cluster members, besides the parent.
 NEXT_HOPS = ("bgp.ipv4.nexthop", "bgp.ipv6.nexthop")
@@ -53,7 +55,20 @@ class Converter(Mapper):
             "ovn_dns_zones": [self._zone(each) for each in source.info["zones"]],
             "ovn_instances": [self._instance(each) for each in source.instances],
         }
-        return {name: value for name, value in variables.items() if value}
+        variables = {name: value for name, value in variables.items() if value}
+        self._validate(variables)
+        return variables
+
+    def _validate(self, variables: Json) -> None:
+        """Report what the playbooks would reject, and block a takeover that would fail or change which packets are allowed."""
+        self.blockers += [each["resource"] for each in self.unmapped
+                          if each["key"].startswith("security.acls") and each["resource"].startswith(("network ", "NIC "))]
+        faults = dict.fromkeys(validation_errors(variables, list(self.source.hosts)))
+        for fault in faults:
+            self.skip(fault.about or "inventory", fault.path, fault.message)
+        for fault in zone_errors(variables):
+            self.skip(f"zone {fault.about}", fault.path, fault.message)
+        self.blockers = list(dict.fromkeys(self.blockers or (fault.about or fault.path for fault in faults)))
 
     def host_variables(self, host: str) -> Json:
         """Return the variables of a chassis, which need not run the daemon."""
@@ -116,11 +131,17 @@ class Converter(Mapper):
             if len({self.source.config_on(host, uplink).get(key) for host in self.source.hosts}) > 1:
                 config.pop(key, None)
                 self.skip(label, key, "the value differs between cluster members")
+        if uplink["type"] == "bridge":
+            config = {"ipv4.address": "none", "ipv6.address": "none", **config}
         if uplink["type"] == "bridge" and self.managed_bridges:
             # LXD applies NAT only if the key is set.
-            nat = {f"{ip}.nat": "false" for ip in ("ipv4", "ipv6") if config.get(f"{ip}.address", "none") != "none"}
+            nat = {f"{ip}.nat": "false" for ip in ("ipv4", "ipv6") if config[f"{ip}.address"] != "none"}
             config = {"managed": True, "dns.domain": self.source.product, **nat, **config}
         elif uplink["type"] == "bridge":
+            bridge = Mapper().options(label, item_options("ovn_uplinks"), config)
+            if "bgp_peers" in bridge and (prefixes := ", ".join(bridge_prefixes(bridge))):
+                self.skip(label, "bgp.peers.*", f"the collection does not announce {prefixes}, because it does not manage this bridge; "
+                                                "add a static route on the BGP peers before you stop the daemon's BGP speaker")
             config["mtu"] = config.pop("bridge.mtu", None)
             for key in [key for key in config if key.replace(".", "_") in MANAGED_ONLY]:
                 del config[key]
@@ -171,8 +192,7 @@ class Converter(Mapper):
                 direction, index, key = found[1], int(found[2]), found[3]
                 options[direction][index][key] = given[direction][index][key]
                 each["reason"] += "; the site playbook rejects the imported rule until you change or delete it"
-                if label not in self.blockers:
-                    self.blockers.append(label)
+                self.blockers.append(label)
         return options
 
     def _subject(self, project: str, subject: str) -> str:
@@ -235,8 +255,6 @@ class Converter(Mapper):
                     self.skip(label, f"record {record['name']}", f"the record type {entry['type']} is not supported")
             if entries:
                 records.append(record | {"entries": entries})
-        if not zone["config"].get("dns.nameservers"):
-            self.skip(label, "dns.nameservers", "the key is unset, but the collection requires dns_nameservers; add it to the zone")
         return self.options(label, {**spec, "records": {"options": RECORD_OPTIONS}}, {"name": zone["name"], **zone, "records": records})
 
     def _instance(self, instance: Json) -> Json:

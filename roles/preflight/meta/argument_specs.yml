@@ -808,8 +808,8 @@ argument_specs:
                 type: str
               limits_max:
                 description:
-                  - The bandwidth limit for each direction of the NIC's traffic, such as V(100Mbit). Cannot be combined with
-                    C(limits_ingress) or C(limits_egress).
+                  - The bandwidth limit for each direction of the NIC's traffic, such as V(100Mbit). Overrides C(limits_ingress) and
+                    C(limits_egress).
                 type: str
               limits_priority:
                 description:

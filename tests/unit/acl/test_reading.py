@@ -82,7 +82,6 @@ TCP = {**ALLOW, "protocol": "tcp"}
 BROKEN = {
     "neither address nor name": (
         {**ALLOW, "source": ["10.0.0"]}, "source", ["'10.0.0'"]),
-    "host bits": ({**ALLOW, "source": ["10.0.0.1/24"]}, "source", ["'10.0.0.1/24'", "host bits", "10.0.0.0/24"]),
     "empty word": ({**ALLOW, "source": ["10.0.0.1,,10.0.0.2"]}, "source", ["''"]),
     "range backwards": ({**ALLOW, "source": ["10.0.0.9-10.0.0.1"]}, "source", ["'10.0.0.9-10.0.0.1'"]),
     "range of two families": ({**ALLOW, "source": ["10.0.0.1-fd42::1"]}, "source", ["'10.0.0.1-fd42::1'"]),
@@ -144,7 +143,7 @@ def test_all_faults_are_found_at_once():
         "acl.name", "acl.ingress[0].source", "acl.ingress[0].icmp_type", "acl.egress[0].destination_port"]
 
 
-@pytest.mark.parametrize("other", [{}, {"description": "again"}, {"state": "logged"}, {"action": "allow-stateless"}])
+@pytest.mark.parametrize("other", [{}, {"action": "allow-stateless"}])
 def test_two_rules_that_would_be_one_row_are_refused(other):
     _acl, faults = read(ingress=[TCP, ALLOW, {**TCP, **other}])
     assert is_one_fault(faults, "acl.ingress[2]", "ingress[0]")

@@ -55,7 +55,7 @@ VALUES = [
     ("networks", {"ipv4_dhcp_expiry": "\u0663m"}, "ipv4_dhcp_expiry", "'\u0663m' is not a duration"),
     ("networks", {"ipv4_dhcp_expiry": "\u00b2"}, "ipv4_dhcp_expiry", "'\u00b2' is not a duration"),
     ("networks", {"chassis": ["c1", ""]}, "chassis[1]", "is empty"),
-    ("network_address_sets", {"addresses": ["10.0.0.1/8"]}, "addresses[0]", "'10.0.0.1/8'"),
+    ("network_address_sets", {"addresses": ["10.0.0.1/88"]}, "addresses[0]", "'10.0.0.1/88'"),
     ("network_acls", {"ingress": [{**RULE, "destination_port": "80"}]}, "ingress[0].destination_port", "80 requires protocol tcp or udp"),
     ("network_acls", {"ingress": [{**RULE, "protocol": "tcp", "destination_port": "\u0668\u0660"}]}, "ingress[0].destination_port",
      "'\u0668\u0660' is not a port or port range"),

@@ -123,6 +123,7 @@ def test_a_missed_backup_is_overdue(tmp_path: Path, schedule: str, overdue: bool
 @pytest.mark.parametrize("option, value", [
     ("schedule", "0 2 * * *"), ("schedule", "2020-01-01"), ("schedule", "--help"), ("schedule", "daily\nUnit=other.service"), ("schedule", ""),
     ("schedule", "750"), ("keep", 0), ("folder", "backups"), ("folder", __file__), ("interval", 0),
+    pytest.param("schedule", "x" * 10**6, id="long schedule"), pytest.param("folder", "/" + "x" * 300, id="long folder"),
 ])
 def test_invalid_options(option: str, value: Any) -> None:
     arguments, work = (metrics.ARGUMENTS, metrics.run_metrics_timer) if option == "interval" else (backup.ARGUMENTS, backup.run_backup_timer)

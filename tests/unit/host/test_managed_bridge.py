@@ -144,8 +144,8 @@ def test_invalid_bridges_are_rejected(server: Host) -> None:
     sh("ip route add blackhole 10.9.16.0/24; ip route add unreachable 10.9.17.0/25; ip route add prohibit 10.9.18.0/23")
     for path, options in [
         *(("ipv4_address", uplink(number)) for number in (16, 17, 18)),
-        ("ipv4_dhcp_gateway", uplink(ipv4_dhcp_gateway="10.9.1.1")),
-        ("ipv6_dhcp_ranges", uplink(ipv6_address="fd42:9::1/64", ipv6_dhcp_ranges=["fd42:9::10-fd42:9::20"])),
+        ("ipv4_dhcp_gateway", uplink(ipv4_dhcp_gateway="fd42:9::1")),
+        ("ipv6_dhcp_ranges", uplink(ipv6_address="fd42:9::1/64", ipv6_dhcp_stateful=True, ipv6_ovn_ranges=["::10-::20"])),
         ("ipv4_address", uplink(2)),
         ("ipv4_address", uplink(9)),
         ("ipv4_routes[0]", uplink(ipv4_routes=["198.18.0.0/28"])),
@@ -157,7 +157,7 @@ def test_invalid_bridges_are_rejected(server: Host) -> None:
         ("bridge_driver", uplink(bridge_driver="openvswitch")),
         ("bridge_mtu", uplink(bridge_mtu=100)),
         ("ipv4_dhcp_ranges", uplink(ipv4_dhcp=True)),
-        ("ipv4_dhcp_expiry", uplink(ipv4_dhcp_expiry="5s")),
+        ("ipv4_dhcp_expiry", uplink(ipv4_dhcp_expiry="0s")),
         ("ipv6_nat", uplink(ipv6_nat=True)),
         ("dns_domain", uplink(dns_domain="a\nport=0")),
     ]:

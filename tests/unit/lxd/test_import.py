@@ -97,6 +97,49 @@ def test_bridge_keys_are_mapped_only_for_a_managed_bridge(info: Json, northbound
     assert result["hosts"]["host1"]["ovn_uplink_parents"] == {"UPLINK": {"parent": "UPLINK", "force": True}}
 
 
+def use_bridge(info: Json, config: Json) -> None:
+    info["networks"][UPLINK] |= {"type": "bridge", "config": {
+        "ipv4.address": "198.18.1.1/24", "ipv6.address": "fd42:18:1::1/64", "ipv4.routes": "198.18.1.208/28",
+        "ipv4.ovn.ranges": "198.18.1.100-198.18.1.199", "ipv4.dhcp.ranges": "198.18.1.10-198.18.1.99", **config,
+    }}
+
+
+def test_unusual_valid_values_are_imported(info: Json, northbound: Any) -> None:
+    use_bridge(info, {"ipv4.dhcp.expiry": "infinite", "ipv6.dhcp.stateful": "true"})
+    info["networks"][BLUE]["config"] = {"network": "none", "ipv4.address": "10.1.2.1/24", "ipv4.nat": "true"}
+    info["acls"][0]["ingress"].append(info["acls"][0]["ingress"][0] | {"description": "again"})
+    result = convert(info, managed_bridges=True)
+    assert not result["blockers"]
+    apply(Site(northbound), result["vars"])
+
+
+@pytest.mark.parametrize(("network", "config", "key"), [
+    (NETWORK, {"dns.domain": "not a domain"}, "ovn_networks[1].dns_domain"),
+    (NETWORK, {"ipv4.address": "10.9.1.1/24"}, "ovn_instances[3].nics[0].ipv4_address"),
+    (NETWORK, {"security.acls.default.egress.action": "allow-stateless"}, "security.acls.default.egress.action"),
+    (UPLINK, {"vlan": "0"}, "ovn_uplinks[0].vlan"),
+    (UPLINK, {"bgp.peers.r.address": "198.18.1.1", "bgp.peers.r.password": "top secret"}, "ovn_uplinks[0].bgp_peers[0].password"),
+])
+def test_a_rejected_value_is_listed_and_blocks_the_takeover(info: Json, network: int, config: Json, key: str) -> None:
+    info["networks"][network]["config"] |= config
+    result = convert(info)
+    assert result["blockers"] and key in result["keys"] and "secret" not in str(result["report"])
+
+
+def test_an_invalid_zone_is_listed(info: Json) -> None:
+    del info["zones"][0]["config"]["dns.nameservers"]
+    result = convert(info)
+    assert "ovn_dns_zones[0].dns_nameservers" in result["keys"] and not result["blockers"]
+
+
+@pytest.mark.parametrize("managed", [False, True])
+def test_a_bridge_subnet_that_is_no_longer_announced_is_named(info: Json, managed: bool) -> None:
+    info["server"]["config"]["core.bgp_asn"] = "65000"
+    use_bridge(info, {"ipv4.nat": "false", "ipv6.nat": "true", "bgp.peers.r.address": "198.18.0.1", "bgp.peers.r.asn": "65001"})
+    report = str(convert(info, managed_bridges=managed)["report"])
+    assert ("198.18.1.0/24" in report) != managed and "fd42:18:1::/64" not in report
+
+
 def test_pools_and_address_sets(info: Json, northbound: Any) -> None:
     network = info["networks"][NETWORK]
     network["load_balancer_pools"] = [{"name": "web", "config": {"target_port": "80", "healthcheck": "false"}, "instances": [{"name": "iweb"}]}]

@@ -10,6 +10,7 @@ import copy
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.interconnect import peering
 from ansible_collections.overlay.ovn.plugins.module_utils.normalize import MAX_DESCRIPTION, MAX_ITEMS, MAX_NAME, MAX_STRING, normalize
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import DOCUMENT, ENTRIES
 from ansible_collections.overlay.ovn.plugins.modules import logical_switch_port, nic, ovs_bond
@@ -34,6 +35,18 @@ AS_TYPED = {
         {"action": "drop", "protocol": "", "source": ""}]}],
     "network_nics": [{"network": 7, "instance": 102, "name": None, "hwaddr": "0016.3E0A.0203", "ipv4-address": "10.1.0.5\n", "security.acls": "ssh"}],
 }
+
+
+def test_spaces_in_a_comma_separated_option_are_removed(database, run):
+    database.topology({"switches": [{"name": "s", "ports": [{"name": "p1"}, {"name": "p2"}]}]})
+    options = {"virtual-ip": "10.0.0.8", "virtual-parents": "p1, p2", "requested-chassis": "a ,b"}
+    port = {"nb_connection": [database.server.endpoint], "switch": "s", "name": "v", "type": "virtual", "options": options}
+    assert [run("logical_switch_port", **port)["changed"] for _run in range(2)] == [True, False]
+    assert database.row("Logical_Switch_Port", name="v")["options"] == {**options, "virtual-parents": "p1,p2", "requested-chassis": "a,b"}
+
+
+def test_the_target_of_a_peering_is_trimmed():
+    assert normalize(peering.OPTIONS, {"target_site": " west", "target_network": "b "}) == {"target_site": "west", "target_network": "b"}
 
 
 def test_typed_and_clean_configurations_are_equivalent(database, run):

@@ -242,7 +242,7 @@ def test_rows_of_others_survive_everything(tasks):
     ({"volatile_network_ipv4_address": "198.18.1.9"}, "volatile_network_ipv4_address", "is outside the uplink's ranges"),
     ({"uplinks": [{"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24"}]}, "uplinks[0].ipv4_ovn_ranges", "is required with"),
     ({"uplinks": [{"name": "UPLINK"}]}, "uplinks[0]", "has neither ipv4_gateway nor ipv6_gateway"),
-    ({"network": "none"}, "ipv4_nat", "needs an uplink"),
+    ({"network": None}, "ipv4_nat", "needs an uplink"),
     ({"ipv4_address": "none", "ipv6_address": "none", "ipv4_nat": False, "ipv6_nat": False}, "ipv4_address", "needs a subnet"),
     ({"ipv6_address": "fd42:10:1::1/80", "ipv6_dhcp_stateful": True}, "ipv6_dhcp", "prefix of /64 or shorter"),
 ])

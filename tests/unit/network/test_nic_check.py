@@ -38,7 +38,6 @@ def expect(found: dict[str, str], path: str, *words: str) -> None:
     ({"limits_ingress": "fast"}, "limits_ingress", ["'fast' is not a bandwidth", "10Mbit"]),
     ({"limits_max": "10bit"}, "limits_max", ["'10bit' is out of range", "1kbit"]),
     ({"limits_egress": "10Pbit"}, "limits_egress", ["out of range"]),
-    ({"limits_max": "1Mbit", "limits_egress": "1Mbit"}, "limits_egress", ["limits_max", "only one"]),
     ({"limits_priority": 40000}, "limits_priority", ["40000 is out of range (0 to 32767"]),
     ({"dns_domain": "a b"}, "dns_domain", ["'a b' is not a domain name"]),
 ])

@@ -35,8 +35,10 @@ ALLOWED = {
     "sendable": "errors",
     # Equivalent spellings of MAC addresses, choices and option names
     "spelling": "",
+    # Read-only fields, unsupported keys and special values of LXD and Incus
+    "lxd_keys": "",
     # Input normalization and size limits
-    "normalize": "errors spelling",
+    "normalize": "errors lxd_keys spelling",
     # Size limits of module results
     "report": "errors",
     # The OVSDB client

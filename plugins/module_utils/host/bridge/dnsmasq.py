@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from ...errors import Fault
+from ...network.base.addresses import Range
+from ...network.base.forms import LEASE_MAX
 from ...system.commands import CommandError, find_program, run
 from ...system.units import unit_state
 from ..links import boot
@@ -49,11 +51,15 @@ def _dns(bridge: Bridge) -> Iterator[str]:
         yield "dhcp-ignore-names"
 
 
+def _lease_time(seconds: int) -> str:
+    return "infinite" if seconds == LEASE_MAX else str(seconds)
+
+
 def _dhcp4(bridge: Bridge) -> Iterator[str]:
     settings, family = bridge.settings, bridge.settings.families.get(4)
     if not family or not family.dhcp:
         return
-    yield from (f"dhcp-range={each.first},{each.last},{family.lease_seconds}" for each in bridge.uplink.sides[4].leased)
+    yield from (f"dhcp-range={each.first},{each.last},{_lease_time(family.lease_seconds)}" for each in bridge.uplink.sides[4].leased)
     yield f"dhcp-option-force=option:mtu,{settings.mtu}"
     yield ",".join(["dhcp-option=option:dns-server", *(str(each) for each in bridge.uplink.resolvers() if each.version == 4)])
     if settings.dhcp_gateway is not None:
@@ -69,9 +75,10 @@ def _dhcp6(bridge: Bridge) -> Iterator[str]:
     subnet = family.address.network
     yield "enable-ra"
     if family.leases:
-        yield from (f"dhcp-range={each.first},{each.last},{subnet.prefixlen},{family.lease_seconds}" for each in bridge.uplink.sides[6].leased)
+        ranges = bridge.uplink.sides[6].leased or [Range(subnet[min(2, subnet.num_addresses - 1)], subnet[-1])]
+        yield from (f"dhcp-range={each.first},{each.last},{subnet.prefixlen},{_lease_time(family.lease_seconds)}" for each in ranges)
     elif subnet.prefixlen == 64:  # SLAAC works with no other length
-        yield f"dhcp-range={subnet.network_address},{'ra-stateless' if family.dhcp else 'ra-only'},64,{family.lease_seconds}"
+        yield f"dhcp-range={subnet.network_address},{'ra-stateless' if family.dhcp else 'ra-only'},64,{_lease_time(family.lease_seconds)}"
     yield ",".join(["dhcp-option=option6:dns-server", *(f"[{each}]" for each in bridge.uplink.resolvers() if each.version == 6)])
     if bridge.settings.search:
         yield ",".join(["dhcp-option=option6:domain-search", *bridge.settings.search])

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from ...errors import Lack
 from ...model import values
@@ -40,19 +41,21 @@ def read_acl(reading: Reading, _things: dict | None = None) -> Acl:
         for index, each in enumerate(reading.each(direction))
         if (rule := read_rule(each, direction, index))
     ]
-    _check_duplicates(rules, reading)
+    rules = _merge_duplicates(rules, reading)
     return Acl(name, group, FLAVORS[reading.get("flavor", "lxd")], tuple(rules), reading.options, read_log_rate(reading, "log_rate_limit"))
 
 
-def _check_duplicates(rules: list[Rule], reading: Reading) -> None:
-    """Two rules that would be one row."""
+def _merge_duplicates(rules: list[Rule], reading: Reading) -> list[Rule]:
+    """Disable each rule whose row another rule already creates, preferring a logged rule. Like LXD, reject exact copies."""
     seen: dict[tuple, Rule] = {}
-    for rule in rules:
-        if rule.state == "disabled":
-            continue
-        other = seen.setdefault(rule.effect, rule)
+    redundant = set()
+    for rule in sorted((each for each in rules if each.state != "disabled"), key=lambda each: each.state != "logged"):
+        other, given = seen.setdefault(rule.effect, rule), reading.get(rule.direction)
         if other is not rule:
-            reading.fault(rule.where, f"this rule duplicates {other.where}: both rules have the same match and precedence. Remove one of them.")
+            redundant.add(rule.where)
+            report = reading.fault if rule.action != other.action or given[rule.index] == given[other.index] else reading.warn
+            report(rule.where, f"this rule duplicates {other.where}: both rules have the same match and precedence. Remove one of them.")
+    return [replace(rule, state="disabled") if rule.where in redundant else rule for rule in rules]
 
 
 def check_acl(acl: Acl, document: Document, reading: Reading) -> None:

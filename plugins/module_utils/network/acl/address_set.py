@@ -17,7 +17,7 @@ from ..base.memory import remembered
 from ..base.reading import Reading
 from ..state.acl import AddressSet
 from ..state.document import Document
-from .subjects import read_name
+from .subjects import read_name, without_host_bits
 
 PREFIX = "overlay_set_"
 RANGE_MAX = 256
@@ -40,7 +40,7 @@ def read_address_set(reading: Reading, _things: dict | None = None) -> AddressSe
         if text in seen:
             reading.fault(where, f"{text} duplicates {seen[text]}. Remove one of them.")
         seen.setdefault(text, where)
-        networks += reading.checked(where, _members, text) or ()
+        networks += reading.checked(where, _members, without_host_bits(reading, where, text)) or ()
     return AddressSet(name, base, tuple(dict.fromkeys(networks)), reading.options)
 
 
@@ -50,9 +50,7 @@ def _members(text: str) -> list[Prefix]:
         return _expanded(text)
     try:
         return [ipaddress.ip_network(values.ip_or_network(text))]
-    except ValueError as exc:
-        if "host bits" in str(exc):
-            raise
+    except ValueError:
         raise ValueError(f"{text!r} is not an IP address, CIDR network or address range. Use a value such as 10.0.0.1, 10.0.0.0/24 or "
                          "10.0.0.10-10.0.0.19.") from None
 

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from ...model import values
 from ..base.reading import Reading
 from ..state.acl import Rule, Subject
-from .subjects import read_subject
+from .subjects import read_subject, without_host_bits
 
 DIRECTIONS = ("ingress", "egress")
 # The side of a rule that may speak of names: the one that is not the instance itself.
@@ -49,6 +49,7 @@ def _each(reading: Reading, option: str, read: Callable) -> tuple:
     words = [word.strip() for text in reading.get(option, ()) for word in str(text).split(",")]
     if not any(words):
         return ()
+    words = [without_host_bits(reading, option, word) for word in words]
     return tuple(found for word in words if (found := reading.checked(option, read, word)) is not None)
 
 

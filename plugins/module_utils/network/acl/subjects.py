@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import ipaddress
 import re
+from contextlib import suppress
 
 from ...model import values
 from ..base.addresses import parse_range
+from ..base.reading import Reading
 from ..state.acl import Subject
 
 # Names of ACLs and address sets: what a host may be called, and no address.
@@ -22,6 +24,15 @@ def read_name(text: str) -> str:
     if not NAME.fullmatch(text):
         raise ValueError(f"{text!r} is not a valid ACL or address set name. Use 1 to 63 letters, digits and dashes, "
                          "with no dash at the start or end.")
+    return text
+
+
+def without_host_bits(reading: Reading, option: str, text: str) -> str:
+    """Return the subnet for a value such as 10.0.0.5/24, which LXD accepts, and warn about it. Other values are returned unchanged."""
+    with suppress(ValueError):
+        if "/" in text and "%" not in text and (given := ipaddress.ip_interface(text)).ip != given.network.network_address:
+            reading.warn(option, f"{text} has host bits, and matches the whole subnet. Use {given.network}, or {given.ip} for one address.")
+            return str(given.network)
     return text
 
 
@@ -52,9 +63,7 @@ def _addresses(text: str) -> Subject:
         return Subject("range", (str(found.first), str(found.last)), found.first.version)
     try:
         address = values.ip_or_network(text)
-    except ValueError as exc:
-        if "host bits" in str(exc):
-            raise
+    except ValueError:
         raise ValueError(f"{text!r} is not an IP address, CIDR network, address range or ACL name. Use a value such as "
                          "10.0.0.1, 10.0.0.0/24, 10.0.0.10-10.0.0.19, the name of an ACL, $SET, @internal, @external or "
                          "@NETWORK/TARGET.") from None

@@ -53,6 +53,12 @@ def parse_range(text: str, version: int | None = None) -> Range:
     return result
 
 
+def in_subnet(given: Range, subnet: Prefix) -> Range:
+    """Return a range with the subnet's prefix added to addresses that have only a host part, as in LXD's ::100-::200."""
+    ends = [subnet[int(end)] if int(end) < subnet.num_addresses else end for end in (given.first, given.last)]
+    return Range(*ends) if int(ends[0]) <= int(ends[1]) else given
+
+
 def lies_in(prefix: Prefix, network: Prefix) -> bool:
     """Whether a network is a part of another one, or all of it."""
     return network.prefixlen <= prefix.prefixlen and prefix.network_address in network

@@ -11,9 +11,10 @@ import re
 from ...model import values
 from .addresses import Address, Interface, Prefix, is_host
 
-SECONDS = {"h": 3600, "m": 60, "s": 1}
-DURATION = re.compile(r"(?:[0-9]+(?:\.[0-9]+)?[hms])+")
-PART = re.compile(r"([0-9.]+)([hms])")
+# The units of Go, in which Incus reads the lease time of an OVN network, and of dnsmasq.
+SECONDS = {"w": 604800, "d": 86400, "h": 3600, "ms": 1e-3, "m": 60, "s": 1, "us": 1e-6, "\u00b5s": 1e-6, "\u03bcs": 1e-6, "ns": 1e-9}
+PART = re.compile(rf"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)({'|'.join(SECONDS)})")
+DURATION = re.compile(rf"\+?(?:{PART.pattern})+")
 LABEL = re.compile(r"[a-zA-Z0-9_]([a-zA-Z0-9_/-]{0,61}[a-zA-Z0-9_])?")
 LINK = re.compile(r"[^\s/:]{1,15}")
 DOMAIN_MAX = 253
@@ -93,14 +94,16 @@ def _of_family(text: str, found: Address | Prefix | Interface, version: int) -> 
 
 def duration(text: str) -> int:
     """A time as LXD writes it, in seconds; a bare number is seconds."""
-    word = str(text).strip()
+    word = str(text).strip().lower()
+    if word == "infinite":  # RFC 2131, section 3.3
+        return LEASE_MAX
     is_bare = values.NUMBER.fullmatch(word)
     if not is_bare and not DURATION.fullmatch(word):
-        raise ValueError(f"{text!r} is not a duration. Use a number and a unit, for example 90m, 1h or 1h30m.")
-    seconds = int(word) if is_bare else int(sum(float(number) * SECONDS[unit] for number, unit in PART.findall(word)))
+        raise ValueError(f"{text!r} is not a duration. Use infinite, or numbers with the units s, m, h, d and w, for example 1h30m.")
+    seconds = int(word) if is_bare else sum(float(number) * SECONDS[unit] for number, unit in PART.findall(word))
     if not 1 <= seconds <= LEASE_MAX:
         raise ValueError(f"the lease time {text!r} is out of range (1 to {LEASE_MAX} seconds).")
-    return seconds
+    return int(seconds)
 
 
 def domain(text: str) -> str:

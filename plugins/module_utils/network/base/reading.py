@@ -59,6 +59,11 @@ class Reading:
         elif not self.is_remembered:
             self.checked(option, rule, *args)
 
+    def warn(self, option: str, message: str) -> None:
+        """Record a warning for a resource of the task."""
+        if not self.is_remembered:
+            self.warnings.append(Fault(self.where(option), message))
+
     def warn_unless(self, option: str, rule: Callable, *args: object) -> None:
         """Record a warning for a resource of the task if C(rule) raises ValueError."""
         try:

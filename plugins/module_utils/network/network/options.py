@@ -12,7 +12,7 @@ from ...errors import Lack
 from ...model import values
 from ..acl.log_meter import read_log_rate
 from ..base import forms
-from ..base.addresses import Address, Prefix, last_usable, parse_range, stable_mac
+from ..base.addresses import Address, Prefix, in_subnet, last_usable, parse_range, stable_mac
 from ..base.names import Names, base_name
 from ..base.reading import Reading
 from ..state.settings import (
@@ -134,12 +134,13 @@ class _NetworkReader:
         interface = self._checked(f"ipv{version}_address", forms.interface, version) if given and not auto else None
         if interface:
             self.reading.judged(f"ipv{version}_address", forms.for_instances, interface)
+        ranges = self._list("ipv4_dhcp_ranges", parse_range, version) if version == 4 else []
         return Side(
             version,
             interface,
             dhcp=self.get(f"ipv{version}_dhcp", True),
             nat=self.get(f"ipv{version}_nat", auto and uplink is not None),
-            ranges=tuple(self._list("ipv4_dhcp_ranges", parse_range, version)) if version == 4 else (),
+            ranges=tuple(in_subnet(each, interface.network) if interface else each for each in ranges),
             l3only=self.get(f"ipv{version}_l3only", False),
             nat_address=self._checked(f"ipv{version}_nat_address", forms.address, version),
         )
@@ -264,6 +265,7 @@ def _check_ranges(settings: Settings, reading: Reading) -> None:
     for where, text in reading.items("ipv4_dhcp_ranges"):
         with suppress(ValueError):
             each = parse_range(text, 4)
+            each = in_subnet(each, subnet) if subnet else each
             if subnet and not (each.first in subnet and each.last in subnet):
                 reading.fault(where, f"{text} is outside the subnet {subnet}. Use addresses inside that subnet.")
 

@@ -23,7 +23,7 @@ def read_bandwidth(reading: Reading) -> Bandwidth:
     most = reading.get("limits_max")
     for option in ("limits_ingress", "limits_egress"):
         if most and reading.get(option):
-            reading.fault(option, f"{reading.get(option)!r} conflicts with limits_max, which limits both directions. Set only one of them.")
+            reading.warn(option, f"{reading.get(option)!r} is overridden by limits_max, which limits both directions. Set only one of them.")
     priority = reading.get("limits_priority", PRIORITY)
     if not 0 <= priority <= PRIORITY_MOST:
         reading.fault("limits_priority", f"the priority {priority} is out of range (0 to {PRIORITY_MOST}).")
@@ -34,7 +34,7 @@ def _rate(reading: Reading, option: str, most: str | None) -> int | None:
     text = reading.get(option)
     if text is None and most is None:
         return None
-    return reading.checked(option if text else "limits_max", kilobits, text or most)
+    return reading.checked("limits_max" if most else option, kilobits, most or text)
 
 
 def kilobits(text: str) -> int:

@@ -76,7 +76,7 @@ def read_managed_bridge(reading: Reading, addresses: Mapping[int, Interface | No
         hwaddr=_parsed(reading, "bridge_hwaddr", values.unicast_mac) or stable_mac(f"bridge {reading.get('name')}"),
         mtu=_parsed(reading, "mtu" if reading.get("bridge_mtu") is None else "bridge_mtu", forms.within, MTU_RANGE, " bytes") or 1500,
         families={version: family for version, address in addresses.items() if (family := _family(reading, version, address))},
-        dhcp_gateway=_parsed(reading, "ipv4_dhcp_gateway", _gateway, addresses.get(4)),
+        dhcp_gateway=_gateway(reading, addresses.get(4)),
         domain=_parsed(reading, "dns_domain", _domain) or "ovn",
         dns_mode=reading.get("dns_mode", "managed"),
         search=tuple(reading.checked(where, _domain, text) for where, text in reading.items("dns_search")),
@@ -89,7 +89,9 @@ def _family(reading: Reading, version: int, address: Interface | None) -> Bridge
     if address is None:
         for option in (f"{ip}_nat", f"{ip}_dhcp_ranges", f"{ip}_dhcp_gateway", f"{ip}_routes"):
             if reading.get(option) and reading.get(f"{ip}_address", "none") == "none":
-                reading.fault(option, f"the bridge has no IPv{version} address. Set {ip}_address, or remove this option.")
+                # LXD keeps these keys when the address is set to none. An omitted address is more likely a mistake.
+                report = reading.warn if reading.get(f"{ip}_address") else reading.fault
+                report(option, f"the bridge has no IPv{version} address. Set {ip}_address, or remove this option.")
         return None
     ranges = reading.get(f"{ip}_dhcp_ranges")
     dhcp = reading.get(f"{ip}_dhcp", version == 6 or bool(ranges))
@@ -100,16 +102,16 @@ def _family(reading: Reading, version: int, address: Interface | None) -> Bridge
         nat_address=_parsed(reading, f"{ip}_nat_address", forms.address, version),
         dhcp=dhcp,
         leases=dhcp and (version == 4 or reading.get("ipv6_dhcp_stateful", False)),
-        lease_seconds=_parsed(reading, f"{ip}_dhcp_expiry", _lease) or 3600,
+        lease_seconds=_lease(reading, f"{ip}_dhcp_expiry"),
     )
-    if family.leases and not ranges:
+    if family.leases and not ranges and reading.get(f"{ip}_ovn_ranges"):
         reading.fault(f"{ip}_dhcp_ranges", f"this option is required to assign addresses through DHCP. Use a range outside {ip}_ovn_ranges.")
     if ranges and version == 6 and not reading.get("ipv6_dhcp_stateful"):
-        reading.fault("ipv6_dhcp_ranges", "this option has no effect without stateful DHCPv6. Set ipv6_dhcp_stateful: true, or remove this option.")
+        reading.warn("ipv6_dhcp_ranges", "this option has no effect without stateful DHCPv6. Set ipv6_dhcp_stateful: true, or remove this option.")
     if family.leases and version == 6 and address.network.prefixlen < 64:
         reading.fault("ipv6_address", f"{address} is too large a subnet for stateful DHCPv6. Use a prefix length of at least 64.")
     if family.nat_address and not family.nat:
-        reading.fault(f"{ip}_nat_address", f"{family.nat_address} has no effect without NAT. Set {ip}_nat: true, or remove this option.")
+        reading.warn(f"{ip}_nat_address", f"{family.nat_address} has no effect without NAT. Set {ip}_nat: true, or remove this option.")
     return family
 
 
@@ -127,13 +129,13 @@ def _name(text: str) -> str:
     return text
 
 
-def _gateway(text: str, bridge: Interface | None) -> str:
-    if text == "none":
+def _gateway(reading: Reading, bridge: Interface | None) -> str | None:
+    if reading.get("ipv4_dhcp_gateway") == "none":
         return ""
-    gateway = forms.address(text, 4)
-    if bridge and gateway not in bridge.network:
-        raise ValueError(f"{gateway} is outside the bridge's subnet {bridge.network}. Use an address in that subnet, or none.")
-    return str(gateway)
+    gateway = _parsed(reading, "ipv4_dhcp_gateway", forms.address, 4)
+    if gateway and bridge and gateway not in bridge.network:
+        reading.warn("ipv4_dhcp_gateway", f"{gateway} is outside the bridge's subnet {bridge.network}. Use an address in that subnet, or none.")
+    return str(gateway) if gateway else None
 
 
 def _domain(text: str) -> str:
@@ -142,8 +144,8 @@ def _domain(text: str) -> str:
     return forms.domain(text)
 
 
-def _lease(text: str) -> int:
-    seconds = forms.duration(text)
+def _lease(reading: Reading, option: str) -> int:
+    seconds = _parsed(reading, option, forms.duration) or 3600
     if seconds < MIN_LEASE_SECONDS:
-        raise ValueError(f"the lease time {text!r} is too short for dnsmasq. Use at least 2m.")
-    return seconds
+        reading.warn(option, f"dnsmasq extends the lease time {reading.get(option)!r} to its minimum. Use at least 2m.")
+    return max(seconds, MIN_LEASE_SECONDS)

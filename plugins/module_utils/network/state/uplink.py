@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from ...model import values
 from ...model.vlans import vlan_range
 from ..base import forms
-from ..base.addresses import Address, Interface, Prefix, Range, free, lies_in, parse_range
+from ..base.addresses import Address, Interface, Prefix, Range, free, in_subnet, lies_in, parse_range
 from ..base.reading import Reading
 from .managed_bridge import ManagedBridge, read_managed_bridge
 
@@ -162,6 +162,8 @@ def _ranges(reading: Reading, option: str, version: int, gateway: Interface | No
     found = []
     for where, text in reading.items(option):
         each = reading.checked(where, parse_range, text, version)
+        if each and gateway:
+            each = in_subnet(each, gateway.network)
         if each and gateway and not (each.first in gateway.network and each.last in gateway.network):
             reading.fault(where, f"{text} is outside the uplink's subnet {gateway.network}. Use addresses inside that subnet.")
         elif each:
