@@ -268,7 +268,7 @@ def test_second_host_does_not_join_while_its_tunnel_is_blocked() -> None:
 
 @LONG
 def test_second_host_joins_as_a_standby() -> None:
-    assert "ufw allow" not in run("site", *TWO_HOSTS).text
+    assert not re.search("ufw allow|RETRYING.*Ping", run("site", *TWO_HOSTS).text)
     again = run("site", *TWO_HOSTS)
     assert not any(again.changed.values()) and "test packets" not in again.text
     assert_host1_is_active("host1", "host2")

@@ -58,7 +58,7 @@ def run_tunnel_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]
     if len(sockets) == len(connection.ovs) and all(map(_is_missing, sockets)):
         return stopped
     with connection.open_vswitch() as session:
-        settings = next((row["external_ids"] for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0]), {})
+        settings: dict[str, str] = next((row["external_ids"] for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0]), {})
         path = Path(sockets[0].parent if sockets else "/var/run/openvswitch", f"{settings.get('ovn-bridge', 'br-int')}.mgmt")
         try:
             with open_bridge(path, params["timeout"]) as bridge:
