@@ -25,6 +25,7 @@ notes:
     without an O(origin) label are reported but never deleted.
   - The O(origin) label is stored in C(external_ids:overlay_origin). To label one resource differently, set the key C(origin) on its list
     item.
+  - With O(sb_connection) and O(state=present), the module rejects a change that chassis would ignore during an unfinished OVN upgrade.
   - In new playbooks, use the aliases O(rollback) and O(rollback_since) instead of O(restore) and O(restore_since).
 author:
   - overlay.ovn contributors (@overlay-ovn)

@@ -214,7 +214,7 @@ def test_quick_start_survives_a_reboot() -> None:
 def test_teardown_restores_the_host() -> None:
     run("teardown")
     assert settings() == ORIGINAL.read_text(encoding="utf-8")
-    assert not re.search("ovnbr|overlay.ovn|dnsmasq", sh("ip link; nft list ruleset; ps -e; systemctl list-units 'overlay-ovn-[bd]*'"))
+    assert not re.search("ovnbr|overlay.ovn|dnsmasq", sh("ip link; nft list ruleset; ps -e; systemctl list-units 'overlay-ovn-*'"))
     assert not sh("find /etc/systemd /etc/sysctl.d /var/lib/misc -regex '.*overlay-ovn-\\(bridge\\|dnsmasq\\|forwarding\\).*'")
     assert not any(host("host1").file(path).exists for path in ("/etc/netns/c1", "/etc/overlay-ovn/bridges", "/etc/overlay-ovn/netns"))
     assert not host("host1").file("/etc/dnsmasq.d-available").exists

@@ -13,6 +13,7 @@ from typing import Any
 from ..errors import REST, HalfDone, Refused, having_done
 from ..host.links.files import read_text
 from ..reconcile.summary import Item, summary
+from .apparmor import RULES_FILE
 from .config import Config, build, changes, commands, missing_families, parse, redact
 from .daemon import CONFIG_FILE, DIRECTORY, SERVICE, SETTINGS_FILE, UNIT_FILE, Daemon, find_bgpd, write_file
 from .settings import Parser, Speaker
@@ -87,7 +88,7 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
     # A running daemon cannot change its ASN.
     new_asn = running and any(view.asn != speaker.asn for view in (*current.views.values(), *current.empty_views.values()))
     edits = list(commands(current, Config(current.route_maps) if new_asn else desired))
-    restart = new_asn or not routes_only and (not running or UNIT_FILE in outdated)
+    restart = new_asn or not routes_only and (not running or UNIT_FILE in outdated or RULES_FILE in outdated)
     enable = not routes_only and not state.enabled
     changed = bool(edits or outdated or restart or enable)
     if changed:
@@ -101,8 +102,7 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
             if enable:
                 daemon.systemd.enable(SERVICE)
             if restart:
-                # Peers that support graceful restart keep the routes in the meantime.
-                daemon.systemd.restart(SERVICE)
+                daemon.restart()
             if running or restart:
                 _verify(daemon, desired)
         running = running or restart
