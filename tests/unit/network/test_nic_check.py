@@ -90,7 +90,6 @@ def test_a_nic_fits_its_network(options, network, path, words):
     ({"instance": "C1"}, "instance", ["'C1' and 'c1'"]),
     ({"instance": "c1", "name": "eth1"}, "name", ["c1 already has NIC eth0", "nested"]),
     ({"instance_id": "c1"}, "instance_id", ["overlay-net1-instance-c1-eth0 is already used by NIC c1 eth0"]),
-    ({"ipv4_routes": ["10.20.0.0/24"]}, "ipv4_routes[0]", ["10.20.0.0/24 is already routed to NIC c1 eth0"]),
     ({"ipv4_routes_external": ["198.18.2.8/30"]}, "ipv4_routes_external[0]", ["198.18.2.8/30 overlaps 198.18.2.0/28, which is already in use by"]),
 ])
 def test_no_two_nics_have_the_same(options, path, words):

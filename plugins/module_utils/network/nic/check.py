@@ -44,7 +44,7 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
     _check_families(nic, network.settings, reading)
     _check_unserved(nic, network.settings, reading)
     _check_nesting(nic, others, reading)
-    _check_routes(nic, network.settings, others, document, reading)
+    _check_routes(nic, network.settings, reading)
     _check_external(nic, network.settings, document, reading)
     _check_egress(nic, network.settings, document, reading)
     check_overrides(nic, network.settings, reading)
@@ -174,34 +174,21 @@ def _check_nesting(nic: Nic, others: Neighbours, reading: Reading) -> None:
             reading.fault("vlan", f"VLAN {nic.vlan} on {nic.nested} is already used by NIC {each.device}. Choose another VLAN ID.")
 
 
-def _check_routes(nic: Nic, settings: Settings, others: Neighbours, document: Document, reading: Reading) -> None:
-    if nic.all_routes:
-        taken = [(subnet, "the network's subnet") for subnet in settings.subnets()]
-        for _peer, other in document.peers_of(nic.network):
-            taken += [(subnet, f"the subnet of the peer network {other.name}") for subnet in other.settings.subnets()]
-        for version in VERSIONS:
-            for option, prefixes in ((f"ipv{version}_routes", nic.routes), (f"ipv{version}_routes_external", nic.external)):
-                for index, prefix in enumerate(prefixes[version]):
-                    reading.checked(f"{option}[{index}]", _route, prefix, settings, taken)
-            _check_duplicates(nic, version, others, reading)
+def _check_routes(nic: Nic, settings: Settings, reading: Reading) -> None:
+    """Validate the routes against the NIC's own network. document/destinations.py compares them with other NICs and with peers."""
+    for version in VERSIONS if nic.all_routes else ():
+        for option, prefixes in ((f"ipv{version}_routes", nic.routes), (f"ipv{version}_routes_external", nic.external)):
+            for index, prefix in enumerate(prefixes[version]):
+                reading.checked(f"{option}[{index}]", _route, prefix, settings)
 
 
-def _check_duplicates(nic: Nic, version: int, others: Neighbours, reading: Reading) -> None:
-    for index, prefix in enumerate(nic.routes[version]):
-        holder = others.other(others.routes, prefix, nic)
-        if holder:
-            reading.fault(f"ipv{version}_routes[{index}]", (
-                f"{prefix} is already routed to NIC {holder.instance} {holder.device}. Remove one of the routes."
-            ))
-
-
-def _route(prefix: Prefix, settings: Settings, taken: list[tuple[Prefix, str]]) -> None:
+def _route(prefix: Prefix, settings: Settings) -> None:
     """Raises ValueError where a route could not lead to the NIC, or would lead astray what is not behind it."""
     if settings.sides[prefix.version].subnet is None:
         raise ValueError(f"{prefix} cannot be routed to the NIC: the network has no IPv{prefix.version} subnet. Remove the route.")
-    for subnet, what in taken:
+    for subnet in settings.subnets():
         if subnet.overlaps(prefix):
-            raise ValueError(f"{prefix} overlaps {subnet}, which is {what}. Choose a prefix outside that subnet.")
+            raise ValueError(f"{prefix} overlaps {subnet}, which is the network's subnet. Choose a prefix outside that subnet.")
     gateway = settings.uplink.sides[prefix.version].gateway if settings.uplink else None
     if gateway and gateway.ip in prefix:
         raise ValueError(f"{prefix} contains {gateway.ip}, the uplink's gateway. Choose a prefix that excludes the gateway.")

@@ -27,7 +27,6 @@ class Neighbours:
         self.labels: dict[str, list[Nic]] = {}
         self.instances: dict[str, list[Nic]] = {}
         self.ports: dict[str, list[Nic]] = {}
-        self.routes: dict[Prefix, list[Nic]] = {}
         self.prefixes: dict[Prefix, list[Nic]] = {}
         for nic in nics:
             self._enter(nic, document)
@@ -35,8 +34,6 @@ class Neighbours:
     def _enter(self, nic: Nic, document: Document) -> None:
         for address in map(spelt, addressing(nic, document).known):
             self.addresses.setdefault(address, []).append(nic)
-        for prefix in nic.all_routes:
-            self.routes.setdefault(prefix, []).append(nic)
         for prefix in addressing(nic, document).prefixes if nic.has_prefixes else ():
             self.prefixes.setdefault(prefix, []).append(nic)
         for shared in nic.shared:
