@@ -42,7 +42,8 @@ notes:
   - B(Spoofing.) The router of a network that uses ACLs drops packets from the uplink whose source address belongs to the network.
     Set C(port_security) on the network or NIC to prevent an instance from using the address of another NIC.
   - B(Routed packets within one network,) as with C(ipv4_l3only), forwards and routed prefixes, must pass both checks. The sender's egress
-    rules with V(allow) or V(allow-stateless) also apply in the second check.
+    rules with V(allow) or V(allow-stateless) also apply in the second check. Those of an ACL that is assigned to the network can match any source
+    address of the network there.
   - B(Stateless rules.) A packet is not tracked if it, or a reply to it, matches an V(allow-stateless) rule. Each direction is then evaluated separately.
   - With O(flavor=lxd), OVN stores the ACL as one port group that holds all NICs that use the ACL. With O(flavor=incus), the ACL also has
     two port groups for ingress rules and two for egress rules.

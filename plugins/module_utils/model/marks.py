@@ -58,6 +58,8 @@ FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 ORIGIN_MARK = "overlay_origin"
 # On a network whose tunnels have logical ports. Earlier releases only stored the tunnel options.
 TUNNELS_MARK = "overlay_tunnel_ports"
+# On rows that are computed from several resources. Like those with ACL_NETWORK_MARK, any owner's task replaces them when they are obsolete.
+DERIVED_MARK = "overlay_derived"
 # On an ACL whose rows have the current layout, and on the networks and peerings that have its router policies.
 ACL_LAYOUT = ("overlay_acl_layout", "3")
 # Key prefix, followed by a site name. On a transit switch and a transit router, the value is that site's side of the peering as JSON.

@@ -135,6 +135,8 @@ class _Formats:
     def _is_obsolete_row(self, change: RowChange) -> bool:
         """Return whether one of the new rows replaces this row."""
         ids = self._ids(change.uuid)
+        if change.table == "Logical_Router_Policy":
+            return self._is_new_row(change)  # old and new policies have the same priorities
         return change.table == "ACL" and ids.get(ACL_MARK) in self.acls or change.table == "NAT" and ids.get(FORWARD_MARK) in self.incus_forwards
 
     def _updated(self, change: RowChange, name: str, column: ColumnChange) -> Any:

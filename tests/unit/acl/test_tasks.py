@@ -213,3 +213,18 @@ def test_whole_and_in_parts_is_the_same(site):
     site.document(networks=[network("net2", 2)])
     site.document(network_nics=[nic("c1", 11, security_acls=["db"])])
     assert site.dump() == before
+
+
+def test_a_nic_of_another_owner_leaves_no_obsolete_rules(site):
+    config = {"networks": [network(security_acls=["web"], port_security=True)], "network_acls": [{"name": "web", "ingress": [PLACES]}]}
+    site.document(**config)
+    before = site.dump()
+    site.document(network_nics=[nic("c1", 11)], owner="guest")
+    assert site.group("overlay_acl_web_net1")["rules"] == {f"(outport == @overlay_acl_web) && ({internal('c1')})"}
+    assert not site.document(**config, purge=True)["changed"]
+    site.document(network_nics=[nic("c2", 12)], owner="guest", purge=True)
+    assert site.group("overlay_acl_web_net1")["rules"] == {f"(outport == @overlay_acl_web) && ({internal('c2')})"}
+    site.document(network_nics=[nic("c3", 13)])
+    site.document(network_nics=[nic("c2", 12, state="absent")], owner="guest")
+    site.document(network_nics=[nic("c3", 13, state="absent")])
+    assert site.dump() == before and site.rows("QoS") == []

@@ -42,7 +42,7 @@ def test_of_a_large_document_only_the_nic_is_planned_that(site, planned, entry):
     foreseen, done = site.apply(document, check=True), site.apply(document)
     assert foreseen["diff"] == done["diff"] and done["changed"] is bool(entry)
     assert not site.apply(document)["changed"]
-    assert planned and not [row for row in planned if "-m21-" in row]
+    assert planned and not [row for row in planned if "-m21-" in row and "-m22-" not in row]  # a rule with @internal lists all ports
 
 
 @pytest.mark.parametrize("table, where, edit", [

@@ -101,13 +101,14 @@ def test_a_narrow_read_plans_what_a_whole_one_does(marked, monkeypatch, part):
 
 
 def test_what_a_task_does_not_touch_is_not_read(marked, reads, monkeypatch):
+    marked.apply({"network_nics": [nic(3, "i4", 11)]})  # not in the peer n2, whose NICs the rules of n1 can match
     seen: list[dict] = []
     remembered = recollection._remembered
     monkeypatch.setattr(recollection, "_remembered", lambda kind, table, row: seen.append(row) or remembered(kind, table, row))
     assert marked.apply({"network_nics": [nic(1, "i7", 17)]})["changed"]
     assert "all" not in reads and "some" in reads
     texts = [row["external_ids"][CONFIG_MARK] for row in seen]
-    assert any('"instance":"i1"' in text for text in texts) and not any('"instance":"i3"' in text for text in texts)
+    assert any('"instance":"i1"' in text for text in texts) and not any('"instance":"i4"' in text for text in texts)
 
 
 def test_the_nics_of_a_large_cloud_are_all_read_in_pieces(marked, monkeypatch):

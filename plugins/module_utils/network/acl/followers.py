@@ -7,14 +7,16 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
+from ...model import northbound as nb
+from ...model.rows import Row, Scope
 from ..base.uses import Address
 from ..state.acl import Acl
 from ..state.document import Document, Network
 from ..state.kind import is_same
-from ..state.nic import Nic
+from ..state.nic import KIND, Nic
 from ..state.nic_addresses import extra_prefixes
 from .members import peer_networks
-from .rows import acls_in_force
+from .rows import acl_network_rows, acl_network_scopes, acls_in_force
 from .rule import DIRECTIONS
 
 
@@ -39,17 +41,57 @@ def network_followers(network: str, document: Document, former: Document) -> lis
     return [*migration_followers(now | before, network, document), *usage_followers(now ^ before if same_members else now | before, network, document)]
 
 
-def member_followers(now: Nic | None, before: Nic | None, document: Document) -> list[Address]:
-    """Return the networks whose rules list the port or the addresses of a NIC that is created, changed or deleted."""
-    nics = [nic for nic in (now, before) if nic]
-    network = document.networks.get(nics[0].network) if nics else None
-    if network is None or now and before and _listed(now, network) == _listed(before, network):
+def member_followers(identity: tuple[str, ...], document: Document) -> list[Address]:
+    """Return the peers whose rules list addresses of a changed NIC, and the outdated ACLs among the rules that relisted_rows() writes."""
+    nics = _changed_member(identity, document)
+    if not nics:
         return []
-    acls = {*network.settings.acls, *(name for nic in nics for name in nic.acls)}
-    peers = usage_followers(acls, network.name, document) if any(extra_prefixes(nic, network.settings) for nic in nics) else []
-    places = {"internal", "external"} if any(nic.all_routes for nic in nics) else {"internal"}
-    is_listed = any(acl.matched_acls & acls or acl.subject_kinds & places for acl in _active_acls(network, document))
-    return [("networks", (network.name,)), *peers] if is_listed else peers
+    network = document.networks[identity[0]]
+    peers = usage_followers(_acl_names(nics, network), network.name, document) if any(extra_prefixes(nic, network.settings) for nic in nics) else []
+    rewritten = _active_acls(network, document) if document.outdated_acls and _is_listed(nics, network, document) else []
+    return [*peers, *migration_followers({name for acl in rewritten for name in (acl.name, *acl.matched_acls)}, network.name, document)]
+
+
+def relisted_rows(nic: Nic, document: Document) -> list[Row]:
+    """Return the rules of a NIC's network if the NIC changes their lists of ports or addresses. The network's other rows stay untouched."""
+    network = _relisted_network(nic, document)
+    if network is None:
+        return []
+    return [row for acl in _active_acls(network, document) for row in acl_network_rows(acl, network, document) if row.ref.table is nb.ACL]
+
+
+def relisted_scopes(nic: Nic, document: Document) -> list[Scope]:
+    """Return the scope that deletes the rules which relisted_rows() replaces."""
+    network = _relisted_network(nic, document)
+    return [scope for scope in acl_network_scopes(network, document) if scope.table is nb.ACL] if network else []
+
+
+def _relisted_network(nic: Nic, document: Document) -> Network | None:
+    """Return a NIC's network, if this is the first NIC of the task that changes its rules."""
+    key = "NIC that rewrites the rules", nic.network
+    if key not in document.cache and (nics := _changed_member(nic.identity, document)) and _is_listed(nics, document.networks[nic.network], document):
+        document.cache[key] = nic.identity
+    return document.networks[nic.network] if document.cache.get(key) == nic.identity else None
+
+
+def _changed_member(identity: tuple[str, ...], document: Document) -> list[Nic]:
+    """Return the new and the stored form of a NIC, as far as they exist, if rules can tell them apart."""
+    if identity[:1] not in document.entries["networks"]:
+        return []
+    now, before, network = document.entries[KIND].get(identity), document.former_nic(identity), document.networks[identity[0]]
+    if now is before or now and before and _listed(now, network) == _listed(before, network):
+        return []
+    return [nic for nic in (now, before) if nic]
+
+
+def _acl_names(nics: list[Nic], network: Network) -> set[str]:
+    return {*network.settings.acls, *(name for nic in nics for name in nic.acls)}
+
+
+def _is_listed(nics: list[Nic], network: Network, document: Document) -> bool:
+    """Return whether a rule of the network lists the port or the addresses of one of these NICs."""
+    names, places = _acl_names(nics, network), {"internal", "external"} if any(nic.all_routes for nic in nics) else {"internal"}
+    return any(acl.matched_acls & names or acl.subject_kinds & places for acl in _active_acls(network, document))
 
 
 def _listed(nic: Nic, network: Network) -> tuple[object, ...]:

@@ -10,14 +10,16 @@ from collections.abc import Collection
 from ...model import northbound as nb
 from ...model.rows import Row, row
 from ..base.addresses import Prefix
-from ..base.refs import network_marks, refs_of
+from ..base.refs import derived_marks, refs_of
 from ..state.document import Network
 from .selectors import value_set
 
 SPOOFING_PRIORITY = 510
+# Two policies need two flows, whereas one with != needs a flow for each host bit.
+ROUTER_PRIORITY, SUBNET_PRIORITY = 509, 508
 # Above the policy that accepts the network's own source addresses.
 LINK_LOCAL_PRIORITY = 610
-ACL_POLICY_PRIORITIES = (SPOOFING_PRIORITY, LINK_LOCAL_PRIORITY)
+ACL_POLICY_PRIORITIES = (SUBNET_PRIORITY, ROUTER_PRIORITY, SPOOFING_PRIORITY, LINK_LOCAL_PRIORITY)
 
 
 def spoofing_rows(network: Network) -> list[Row]:
@@ -30,12 +32,15 @@ def spoofing_rows(network: Network) -> list[Row]:
     for version, side in network.settings.sides.items() if network.outer else ():
         ip, own, uplink_address = f"ip{version}", names.routes(version), network.outer.get(version)
         if side.subnet and not (uplink_address and uplink_address.ip in side.subnet):
-            policies.append((SPOOFING_PRIORITY, f"{outside} && {ip}.src == ${own} && {ip}.dst == ${own}"))
-            if uplink_address:
-                policies.append((SPOOFING_PRIORITY, f"{outside} && {ip}.src == {side.subnet} && {ip}.src != {side.router}"))
+            policies += [
+                (SPOOFING_PRIORITY, f"{outside} && {ip}.src == ${own} && {ip}.dst == ${own}", "drop"),
+                (ROUTER_PRIORITY, f"{outside} && {ip}.src == {side.router}", "allow"),
+                (SUBNET_PRIORITY, f"{outside} && {ip}.src == {side.subnet}", "drop"),
+            ]
     if network.settings.sides[6].subnet:
-        policies.append((LINK_LOCAL_PRIORITY, f'inport == "{names.internal_router_port}" && ip6.dst == fe80::/10'))
-    return [row(nb.ROUTER_POLICY, key, {"action": "drop", "external_ids": network_marks(names)}, parent=refs_of(names).router) for key in policies]
+        policies.append((LINK_LOCAL_PRIORITY, f'inport == "{names.internal_router_port}" && ip6.dst == fe80::/10', "drop"))
+    return [row(nb.ROUTER_POLICY, (priority, match), {"action": action, "external_ids": derived_marks(names)}, parent=refs_of(names).router)
+            for priority, match, action in policies]
 
 
 def transit_matches(network: Network, own: Collection[Prefix], of_peer: Collection[Prefix]) -> list[str]:

@@ -9,7 +9,7 @@ from functools import cached_property, lru_cache
 
 from ...model import northbound as nb
 from ...model.edits import Merge
-from ...model.marks import NETWORK_MARK, NIC_MARK, NIC_NETWORK_MARK
+from ...model.marks import DERIVED_MARK, NETWORK_MARK, NIC_MARK, NIC_NETWORK_MARK
 from ...model.rows import Link, Ref
 from ...model.table import Table
 from .names import Names
@@ -80,6 +80,11 @@ def flag(value: bool | None) -> str | None:
 @lru_cache(maxsize=64)
 def network_marks(names: Names) -> Merge:
     return Merge({NETWORK_MARK: names.base})
+
+
+def derived_marks(names: Names) -> Merge:
+    """Return the external_ids of a network's rows that depend on its NICs."""
+    return Merge({NETWORK_MARK: names.base, DERIVED_MARK: "true"})
 
 
 @lru_cache(maxsize=64)

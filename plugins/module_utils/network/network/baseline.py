@@ -11,7 +11,7 @@ from ...errors import sure
 from ...model import northbound as nb
 from ...model.rows import Row, row
 from ..base.addresses import Address
-from ..base.refs import Refs, network_marks
+from ..base.refs import Refs, derived_marks, network_marks
 from ..state.settings import DNAT_AND_SNAT, Settings
 
 BASELINE_PRIORITY = 200
@@ -53,7 +53,7 @@ def failover_rows(settings: Settings, refs: Refs, shared: Collection[Address]) -
     return [
         row(nb.ACL, ("to-lport", HUSHED_PRIORITY + 1, f'outport == "{settings.names.internal_switch_port}" && arp.tpa == {address}', None), {
             "action": "allow",
-            "external_ids": network_marks(settings.names),
+            "external_ids": derived_marks(settings.names),
         }, parent=refs.internal_switch)
         for address in sorted(shared, key=str) if address.version == 4 and settings.proxy == DNAT_AND_SNAT
     ]

@@ -12,7 +12,7 @@ from ...errors import Lack, sure
 from ...model import northbound as nb
 from ...model import values
 from ...model.edits import Merge
-from ...model.marks import PEER_MARK
+from ...model.marks import DERIVED_MARK, PEER_MARK
 from ...model.rows import Row, Scope, row
 from ..acl.members import own_prefixes
 from ..acl.rows import acls_in_force, layout_mark
@@ -79,7 +79,10 @@ def _side(peer: Peer, local: Network, remote: Network, document: Document) -> It
         yield row(nb.ROUTER_POLICY, (DROP_PRIORITY, match), {"action": "drop", "external_ids": Merge(mark)}, parent=router)
     if acls_in_force(remote, document):
         for match in transit_matches(local, own_prefixes(local, document), own_prefixes(remote, document)):
-            yield row(nb.ROUTER_POLICY, (SPOOFING_PRIORITY, f"{match} // {port}"), {"action": "drop", "external_ids": Merge(mark)}, parent=router)
+            yield row(nb.ROUTER_POLICY, (SPOOFING_PRIORITY, f"{match} // {port}"), {
+                "action": "drop",
+                "external_ids": Merge({**mark, DERIVED_MARK: "true"}),
+            }, parent=router)
 
 
 def _behind(network: Network, families: list[int], document: Document) -> Iterator[Prefix]:

@@ -37,7 +37,7 @@ def _network_around(reading: Reading, entries: Mapping) -> Hashable:
 def _of_nic(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the resources to recompute when a NIC changes.
 
-    They include the network, if its ACL rules, port security filters, shared addresses or external routes change, the peerings that route to
+    They include the network, if its active ACLs, port security filters, shared addresses or external routes change, the peerings that route to
     the NIC, and the forwards and load balancers whose targets are derived from NICs.
     """
     nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
@@ -47,7 +47,9 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     found = migration_followers({*names, *inherited}, network, document)
     if changed := {acl for acl in names if document.is_in_force(acl, network) != former.is_in_force(acl, network)}:
         found += [("networks", (network,)), *usage_followers(changed, network, document)]
-    found += member_followers(nics[0], nics[1], document)
+    found += member_followers(identity, document)
+    if not any(nics) and any(home.kind == "network_nics" for home in document.observed.unread):  # rules may list a NIC that cannot be read
+        found.append(("networks", (network,)))
     if len({nic.shared if nic else () for nic in nics}) > 1 or uses_port_security(network, document) != uses_port_security(network, former):
         found.append(("networks", (network,)))
     uplinks = {nic.uplink for nic in nics if nic and nic.uplink and nic.published}

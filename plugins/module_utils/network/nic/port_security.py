@@ -11,7 +11,7 @@ from ...model.marks import NETWORK_MARK
 from ...model.rows import Link, Ref, Row, Scope, row
 from ..base.names import Names
 from ..base.reading import Reading
-from ..base.refs import network_marks, refs_of
+from ..base.refs import derived_marks, refs_of
 from ..state.document import Document
 from ..state.nic import KIND
 from ..state.nic_addresses import extra_prefixes, has_port_security
@@ -71,7 +71,7 @@ def port_security_rows(settings: Settings, document: Document) -> list[Row]:
     """Return a network's group of secured ports and its filters. A QoS row for each NIC would make ovn-northd recompute."""
     if not uses_port_security(settings.name, document):
         return []
-    group, marks = _group(settings.names), {"external_ids": network_marks(settings.names)}
+    group, marks = _group(settings.names), {"external_ids": derived_marks(settings.names)}
     secured = f"inport == @{group.key[0]}"
     return [
         row(nb.PORT_GROUP, group.key, {**marks}),

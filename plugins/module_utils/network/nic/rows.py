@@ -13,6 +13,7 @@ from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, KIND_MARK, NIC_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ...model.table import Table
 from ...model.values import spelt
+from ..acl.followers import relisted_rows, relisted_scopes
 from ..acl.rows import nic_default_rows, nic_group_rows
 from ..base.addresses import Prefix
 from ..base.refs import NIC_TABLES, Refs, nic_marks, refs_of
@@ -43,6 +44,7 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
         *dhcp,
         *dns_rows(here, refs, is_new=before is None),
         *group_rows(nic, port.ref, network, refs, document),
+        *relisted_rows(nic, document),
         *secured_member_rows(here, before, port.ref, document),
         *route_rows(here, refs),
         *source_rows(here.prefixes, _left(before, here.prefixes, document), refs),
@@ -103,7 +105,7 @@ def nic_scopes(nic: Nic, document: Document) -> list[Scope]:
         here = addressing(nic, document)
         tables = _tables(here) if here is before else dict.fromkeys([*_tables(before), *_tables(here)])
     was = before.nic if before else nic
-    return [Scope(table, ((NIC_MARK, was.port),), refs_of(was.names).nic_places.get(table)) for table in tables]
+    return [Scope(table, ((NIC_MARK, was.port),), refs_of(was.names).nic_places.get(table)) for table in tables] + relisted_scopes(nic, document)
 
 
 def _tables(here: Addressing) -> list[Table]:
@@ -125,4 +127,4 @@ def nic_absent(nic: Nic, document: Document) -> list[Row]:
     if before is None or (nic.network,) not in document.entries.get("networks", {}):
         return rows
     rows += source_rows((), _left(before, [], document), refs_of(nic.names))
-    return [*rows, *withdrawal_rows(before, document.networks[nic.network].settings)]
+    return [*rows, *relisted_rows(nic, document), *withdrawal_rows(before, document.networks[nic.network].settings)]

@@ -9,7 +9,7 @@ import re
 from dataclasses import dataclass
 
 from ...errors import Fault
-from ...model.marks import OWNER_MARK
+from ...model.marks import ACL_NETWORK_MARK, DERIVED_MARK, OWNER_MARK
 from ...model.rows import Row
 from .have import Existing
 
@@ -46,6 +46,8 @@ class Owner:
 
     def is_others(self, existing: Existing, holder: Existing | None = None) -> bool:
         owner = _marks(existing).get(OWNER_MARK)
+        if owner and not _marks(existing).keys().isdisjoint((ACL_NETWORK_MARK, DERIVED_MARK)):
+            return False
         # ovn-ic does not tag the ports that it creates for other sites.
         if not owner and existing.columns.get("type") == "remote":
             return True
