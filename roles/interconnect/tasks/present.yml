@@ -25,10 +25,11 @@
     # A gateway whose host is missing from the inventory stays until it is decommissioned.
     gateways: >-
       {{ __common_interconnect_gateways | map('extract', __common_system_ids) | list
-         + __common_gateway_members | default([]) | difference(__common_system_ids.values() | list) }}
+         + __common_membership.gateways | default([]) | rejectattr('network') | map(attribute='chassis') | flatten | map(attribute='name')
+           | difference(__common_system_ids.values() | list) }}
     origin: "{{ ovn_origin | default('inventory', true) }}"
     prune: >-
-      {{ ovn_prune | default(false) | overlay.ovn._bool('ovn_prune')
+      {{ ovn_prune | default(false, true) | overlay.ovn._bool('ovn_prune')
          and (ovn_interconnect_peers | default(none) is not none
               or ovn_prune_allow_empty | default(false) | overlay.ovn._bool('ovn_prune_allow_empty')) }}
     force: "{{ ovn_interconnect_force }}"
