@@ -15,8 +15,9 @@ description:
     peerings, NAT rules, forwards, every load balancer backend and every ECMP next hop.
   - If the flows allow a packet, the module checks the hosts on its path in the southbound database. Ports must be bound and up, gateways
     must be on a chassis with a bridge mapping for the uplink, and the chassis must share a transport zone.
-  - An expectation that forbids a connection also covers indirect paths to the target, such as forwards, load balancers, DNAT rules and
-    routed prefixes, unless it sets O(expectations[].direct=true).
+  - An expectation that forbids a connection also covers forwards, load balancers, DNAT rules, routed prefixes, shared and link-local
+    addresses, broadcast, multicast and detours through the router, unless it sets O(expectations[].direct=true).
+  - A connection does not count as blocked if packets are delivered in one direction, if only an outage stops them, or if the trace cannot decide.
   - The task fails if an expectation is not met, and reports the cause, such as an ACL, a missing route or a port that is down.
   - The module works with any northbound database. Instances, networks and ACLs are identified by name if M(overlay.ovn.networks) created
     them.
@@ -47,7 +48,8 @@ options:
     elements: str
     default: [unix:/var/run/ovn/ovnsb_db.sock]
 notes:
-  - The host that runs the task needs C(ovn-trace), which is installed on every central host.
+  - The host that runs the task needs C(ovn-trace), and for ports with port security C(ovsdb-client) and C(ovsdb-server).
+    They are installed on every central host.
   - The databases do not show whether a host is running or whether its tunnels carry traffic. The C(explain) playbook also checks the hosts.
   - The module does not check the physical network beyond the uplinks, or firewalls on hosts and in instances. It assumes that the physical
     network routes all addresses that are not behind NAT, and delivers replies to NAT addresses. It does not check BGP announcements.
@@ -107,8 +109,8 @@ expectations:
           type: str
         via:
           description:
-            - The indirect paths through which a connection that should be blocked still reaches its target. Each item is a port forward,
-              load balancer, NAT rule or routed prefix. If the direct path is open too, the list also contains V(a direct connection).
+            - The indirect paths through which a connection that should be blocked still reaches its target. Examples are a port forward,
+              a routed prefix and a link-local address. If the direct path is open too, the list also contains V(a direct connection).
           type: list
           elements: str
           sample: [forward 198.18.2.5 tcp port 2222]

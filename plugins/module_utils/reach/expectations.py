@@ -5,18 +5,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from ..errors import Fault, InvalidInput
+from .bypasses import bypasses, spoofed
 from .judge import Pair, Verdict
-from .packet import ICMP, Service
+from .packet import HIGHEST_PORT, ICMP, Service
 from .paths import indirect_paths, published_services
 from .places import Places, Spot
-from .reasons import OTHER_SITE
+from .reasons import UNDECIDED
 from .wiring import Wiring
 
-HIGHEST_PORT = 65535
 # Forwarded ports of one target that are traced for a warning. A port range can have thousands.
 MAX_PUBLISHED = 8
 MAX_NAMED_PATHS = 5
@@ -27,8 +27,8 @@ class Expectation:
     """An expectation resolved to connections.
 
     C(wanted) are the connections that it names, and C(others) those that C(only) forbids. C(indirect) are the other paths of all forbidden
-    connections. C(published) are forwarded ports that an expectation without a protocol does not cover. C(lack) explains why a positive
-    expectation has no connections.
+    connections. C(published) are forwarded ports that an expectation without a protocol does not cover. C(spoofed) are forbidden connections
+    from addresses that the sender does not own. C(lack) explains why a positive expectation has no connections.
     """
 
     text: str
@@ -38,10 +38,11 @@ class Expectation:
     lack: str = ""
     indirect: tuple[Pair, ...] = ()
     published: tuple[Pair, ...] = ()
+    spoofed: tuple[Pair, ...] = ()
 
     @property
     def pairs(self) -> tuple[Pair, ...]:
-        return (*self.wanted, *self.others, *self.indirect, *self.published)
+        return (*self.wanted, *self.others, *self.indirect, *self.published, *self.spoofed)
 
 
 @dataclass(frozen=True)
@@ -86,13 +87,27 @@ def _read(entry: dict, path: str, places: Places, faults: list[Fault], unknown: 
     forbidden = [] if entry.get("direct") else [*(wanted if is_negative else ()), *others]
     published = [] if entry.get("protocol") or service.port else _published(forbidden, places.wiring)
     return Expectation(_text(entry, service), entry, tuple(wanted), tuple(others), lack,
-                       _indirect(forbidden, places.wiring), _indirect(published, places.wiring))
+                       _indirect(forbidden, places.wiring, with_bypasses=True), _indirect(published, places.wiring), _spoofed(forbidden, places.wiring))
 
 
-def _indirect(pairs: list[Pair], wiring: Wiring) -> tuple[Pair, ...]:
+def _indirect(pairs: list[Pair], wiring: Wiring, *, with_bypasses: bool = False) -> tuple[Pair, ...]:
     """Return a copy of each connection for every indirect path to its target."""
     paths = {key: indirect_paths(*key, wiring) for key in {(pair.target, pair.service) for pair in pairs}}
-    return tuple(replace(pair, via=path) for pair in pairs for path in paths[pair.target, pair.service])
+    found = []
+    for pair in pairs:
+        usual = paths[pair.target, pair.service]
+        unusual = bypasses(pair.source, pair.target, pair.service, usual, wiring) if with_bypasses else ()
+        found += [replace(pair, via=path) for path in (*usual, *unusual)]
+    return tuple(found)
+
+
+def _spoofed(pairs: list[Pair], wiring: Wiring) -> tuple[Pair, ...]:
+    """Return copies with spoofed source addresses, for one connection of each combination of networks and ACLs."""
+    def profile(end: Spot) -> tuple[object, ...]:
+        return (end.port.switch, end.port.acls, bool(end.port.security), end.address.version) if end.port else (end.address,)
+
+    samples = {(profile(pair.source), profile(pair.target)): pair for pair in pairs}
+    return tuple(replace(pair, via=path) for pair in samples.values() for path in spoofed(pair.source, pair.target, pair.service, wiring))
 
 
 def _published(pairs: list[Pair], wiring: Wiring) -> list[Pair]:
@@ -117,7 +132,7 @@ def _ends(words: list[str], path: str, places: Places, faults: list[Fault]) -> l
     found: list[Spot] = []
     for index, word in enumerate(words):
         try:
-            found += places.find(word)
+            found += places.find(word, is_source=path.endswith(".from"))
         except ValueError as exc:
             faults.append(Fault(f"{path}[{index}]" if len(words) > 1 else path, str(exc)))
     return list(dict.fromkeys(found))
@@ -139,46 +154,70 @@ def finding(expectation: Expectation, verdicts: dict[Pair, Verdict]) -> Finding:
     """Compare the verdicts with an expectation and return the result."""
     shall = expectation.options.get("reachable") is not False
     exposed = _exposed(expectation.indirect, verdicts)
-    judged = [(exposed.get(pair, verdicts[pair]), expected) for pairs, expected in ((expectation.wanted, shall), (expectation.others, False))
-              for pair in pairs]
-    broken, kept = (tuple(verdict for verdict, expected in judged if verdict.is_as(expected) == good) for good in (False, True))
-    uncovered = next((verdicts[pair] for pair in expectation.published if verdicts[pair].is_reached), None)
-    if broken or not (uncovered and uncovered.pair.via):
-        return Finding(expectation, broken, kept)
-    example = in_words(replace(uncovered, via=(uncovered.pair.via.label,)), with_service=True)
-    return Finding(expectation, broken, kept, f"The expectation '{expectation.text}' checks only ping, but {example}. "
-                   "Set the port option to check that connection, or set protocol: icmp to silence this warning.")
+    judged = [verdicts[pair] if expected else replace(exposed.get(pair, verdicts[pair]), is_forbidden=True)
+              for pairs, expected in ((expectation.wanted, shall), (expectation.others, False)) for pair in pairs]
+    broken, kept = (tuple(verdict for verdict in judged if verdict.is_as(not verdict.is_forbidden) == good) for good in (False, True))
+    return Finding(expectation, broken, kept, "" if broken else " ".join(_warnings(expectation, verdicts)))
+
+
+def _warnings(expectation: Expectation, verdicts: dict[Pair, Verdict]) -> Iterator[str]:
+    """Describe open paths that the expectation does not forbid."""
+    def example(pairs: Iterable[Pair]) -> str:
+        return next((in_words(replace(verdicts[pair], via=(pair.via.label,), is_forbidden=True), with_service=True)
+                     for pair in pairs if pair.via and not verdicts[pair].is_as(False)), "")
+
+    if found := example(expectation.published):
+        yield (f"The expectation '{expectation.text}' checks only ping, but {found}. "
+               "Set the port option to check that connection, or set protocol: icmp to silence this warning.")
+    if found := example(expectation.spoofed):
+        yield (f"The expectation '{expectation.text}' holds only while the sender uses its own addresses: {found}. "
+               "Enable port_security on the sender's NIC or network.")
 
 
 def _exposed(indirect: Iterable[Pair], verdicts: dict[Pair, Verdict]) -> dict[Pair, Verdict]:
-    """Return, by direct connection, a verdict that names all open indirect paths."""
-    found: dict[Pair, Verdict] = {}
+    """Return, by direct connection, a verdict that names the open indirect paths. Bypasses are named only if nothing else is open."""
+    opened: dict[Pair, list[Verdict]] = {}
     for pair in indirect:
-        if pair.via and not verdicts[pair].is_as(False):
-            direct = replace(pair, via=None)
-            first = found.get(direct) or (replace(verdicts[direct], via=("a direct connection",)) if verdicts[direct].is_reached else verdicts[pair])
-            found[direct] = replace(first, via=tuple(sorted({*first.via, pair.via.label})))
+        if not verdicts[pair].is_as(False):
+            opened.setdefault(replace(pair, via=None), []).append(verdicts[pair])
+    found = {}
+    for direct, some in opened.items():
+        named = [each for each in (verdicts[direct], *some) if not (each.is_as(False) or each.pair.is_bypass)] or some
+        named = [each for each in named if each.is_reached] or named
+        if any(each.pair.via for each in named):
+            found[direct] = replace(named[0], via=tuple(sorted({each.pair.via.label if each.pair.via else "a direct connection" for each in named})))
     return found
 
 
 def in_words(verdict: Verdict, *, with_service: bool = False) -> str:
     """Describe a verdict in one sentence."""
-    pair = verdict.pair
-    does = "reaches" if verdict.is_reached or verdict.is_partial else "may reach" if verdict.obstacle == OTHER_SITE else "does not reach"
+    pair, caveat = verdict.pair, ""
+    if verdict.is_reached or verdict.is_partial:
+        does = "reaches"
+    elif verdict.caveat == UNDECIDED:
+        does, caveat = "may reach", f", but {UNDECIDED}"
+    elif verdict.caveat and verdict.is_forbidden:
+        does, caveat = "is not blocked from reaching", f", because {verdict.caveat}"
+    else:
+        does = "does not reach"
     return "".join((
         f"{pair.source} {does} {pair.target}",
         f" on {pair.service}" if with_service else "",
         f" through {', '.join(verdict.via[:MAX_NAMED_PATHS])}" if verdict.via else "",
         f" and {len(verdict.via) - MAX_NAMED_PATHS} more paths" if verdict.via[MAX_NAMED_PATHS:] else "",
-        " for only some backends or ECMP next hops" if verdict.is_partial else "",
+        " for only some backends or ECMP next hops" if verdict.is_partial else caveat,
         f": {verdict.reason}" if verdict.reason else "",
     ))
 
 
 def turned(before: Finding, after: Finding) -> list[Verdict]:
     """Return the verdicts that changed. NICs are matched by port, so a new address alone is not a change."""
-    were = {_ends_of(each.pair): (each.is_reached, each.is_partial) for each in (*before.broken, *before.kept)}
-    return [each for each in (*after.broken, *after.kept) if were.get(_ends_of(each.pair)) not in (None, (each.is_reached, each.is_partial))]
+    were = {_ends_of(each.pair): _outcome(each) for each in (*before.broken, *before.kept)}
+    return [each for each in (*after.broken, *after.kept) if were.get(_ends_of(each.pair)) not in (None, _outcome(each))]
+
+
+def _outcome(verdict: Verdict) -> tuple[bool, bool, bool]:
+    return verdict.is_reached, verdict.is_partial, verdict.is_as(not verdict.is_forbidden)
 
 
 def _ends_of(pair: Pair) -> tuple:

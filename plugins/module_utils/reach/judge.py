@@ -10,14 +10,18 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from ..progress import PROGRESS
-from .packet import NoWay, Service, handed_on, packet
+from .packet import NoWay, Packet, Service, handed_on, packet
 from .paths import Path
 from .placement import Placement
-from .places import Spot
-from .reasons import NO_WAY, OTHER_SITE, Obstacle, Reasons
-from .trace import Flow, Trace
-from .tracer import Tracer
+from .places import ANYWHERE, Spot
+from .reasons import NO_WAY, ONE_WAY, OTHER_SITE, OUTAGE, UNDECIDED, Obstacle, Reasons
+from .replies import ReplyCheck
+from .trace import Flow, Question, Trace
+from .tracer import ANSWER, FIRST
+from .tracers import Tracers
 from .wiring import LOCALNET, NORMAL, Door, Port, Wiring, address_and_port
+
+NOT_DELIVERED = Obstacle("the packet is not delivered to the target", NO_WAY)
 
 
 @dataclass(frozen=True)
@@ -31,8 +35,15 @@ class Pair:
 
     @property
     def as_sent(self) -> Pair:
-        """The connection with the destination address and service that the source uses."""
-        return replace(self, target=Spot(self.via.address, self.target.port), service=self.via.service) if self.via else self
+        """The connection with the addresses and the service that the source uses."""
+        if not self.via:
+            return self
+        return Pair(Spot(self.via.source or self.source.address, self.source.port), Spot(self.via.address, self.target.port), self.via.service, self.via)
+
+    @property
+    def is_bypass(self) -> bool:
+        """Whether only the delivery of the first packet matters."""
+        return bool(self.via and self.via.source)
 
 
 @dataclass(frozen=True)
@@ -55,6 +66,8 @@ class Verdict:
     uplink_source: str = ""
     # The labels of the indirect paths that reach the target.
     via: tuple[str, ...] = ()
+    # An expectation forbids the connection.
+    is_forbidden: bool = False
 
     @property
     def is_reached(self) -> bool:
@@ -62,42 +75,57 @@ class Verdict:
 
     def is_as(self, expected: bool) -> bool:
         """Return whether the verdict meets an expectation. A connection that may or may not work meets neither."""
-        return self.is_reached == expected and not self.is_partial and not (self.obstacle and self.obstacle.is_delivered)
+        return self.is_reached == expected and not self.is_partial and not self.caveat
+
+    @property
+    def caveat(self) -> str:
+        return self.obstacle.caveat if self.obstacle else ""
 
     @property
     def reason(self) -> str:
         return self.obstacle.reason if self.obstacle else ""
 
 
+@dataclass(frozen=True)
 class Judge:
     """Turns traces into verdicts. C(ignore_down) assumes that all ports are up and all chassis are connected."""
 
-    def __init__(self, wiring: Wiring, reasons: Reasons, placement: Placement, *, ignore_down: bool):
-        self.wiring = wiring
-        self.reasons = reasons
-        self.placement = placement
-        self.ignore_down = ignore_down
+    wiring: Wiring
+    reasons: Reasons
+    placement: Placement
+    ignore_down: bool
+    has_stateless_acls: bool
 
-    def judge(self, pairs: Iterable[Pair], first_packets: Callable[[], Tracer], answers: Callable[[], Tracer]) -> list[Verdict]:
-        """Return a verdict for each pair. First packets and replies need separate tracers, so all first packets are traced first."""
-        with first_packets() as tracer:
+    def judge(self, pairs: Iterable[Pair], tracers: Callable[[], Tracers]) -> list[Verdict]:
+        """Return a verdict for each pair. First packets and replies need separate daemons, so all first packets are traced first."""
+        with tracers() as tracer:
             verdicts = [self._arrives(pair, tracer) for pair in PROGRESS.counted(pairs)]
-        if not any(each.to_be_answered for each in verdicts):
-            return verdicts
-        with answers() as tracer:
+        with tracers() as tracer:
             return [self._with_reply(each, tracer) if each.to_be_answered else each for each in verdicts]
 
-    def _arrives(self, pair: Pair, tracer: Tracer) -> Verdict:
+    def _arrives(self, pair: Pair, tracer: Tracers) -> Verdict:
         """Combine all branches of the first packet. A direct connection needs every branch; one is enough to open an indirect path."""
+        if self._has_unknown_sender(pair):
+            return Verdict(pair, Obstacle(f"{pair.source} is in the target's subnet, but no port has that address",
+                                          "Use the name of the sending instance or port.", caveat=UNDECIDED))
         try:
-            verdicts = [self._verdict(pair, trace) for trace in self._first_packets(pair.as_sent, tracer)]
+            traces = list(self._first_packets(pair.as_sent, tracer))
+            verdicts = [self._with_untracked_reply(self._verdict(pair, trace), trace, tracer) for trace in traces]
         except NoWay as exc:
             return Verdict(pair, Obstacle(str(exc), NO_WAY), stops=tuple(end.port for end in (pair.source, pair.target) if end.port))
         arrived, stopped = [each for each in verdicts if each.is_reached], [each for each in verdicts if each.obstacle]
         if not arrived:
-            return min(stopped, key=lambda each: each.is_as(False))
+            verdict = min(stopped, key=lambda each: each.is_as(False))
+            return replace(verdict, obstacle=self._offline_backend(pair, traces) or verdict.obstacle) if verdict.is_as(False) else verdict
         verdict = replace(stopped[0], is_partial=True) if stopped and not pair.via else arrived[0]
         return replace(verdict, to_be_answered=all(each.to_be_answered for each in arrived))
+
+    def _has_unknown_sender(self, pair: Pair) -> bool:
+        """Return whether the source is a neighbor of the target without a port, so that a trace from the uplink would prove nothing."""
+        nic = pair.target.port
+        if not nic or pair.source.port or pair.via or pair.source.address in ANYWHERE.values() or self.wiring.localnet(nic):
+            return False
+        return any(router.is_on_link(pair.source.address) for router in self.wiring.gateways.get(nic.switch, ()))
 
     def _verdict(self, pair: Pair, trace: Trace) -> Verdict:
         path = tuple(self.wiring.names.get(each, each) for each in trace.path)
@@ -108,15 +136,50 @@ class Judge:
         if self._is_there(trace, pair.target):
             obstacle = _other_port(pair, trace) or self._past_the_gateway(pair.as_sent, trace, stops)
         else:
-            obstacle = self.reasons.of(trace, pair.target)
+            obstacle = NOT_DELIVERED if pair.is_bypass and trace.outputs[1:] else self.reasons.of(trace, pair.target)
+        obstacle = self._remote_sender(pair, trace) or obstacle
         if not (obstacle or self.ignore_down):
             obstacle = next(self.placement.obstacles(stops), None)
-        if doors and not obstacle:
+        if doors and not (obstacle or pair.is_bypass):
             obstacle = self._missing_snat(pair.source, trace, doors[0])
         # Connection tracking reverses NAT for the reply, which ovn-trace cannot simulate.
         is_translated = trace.is_changed or (pair.via and pair.via.is_translated)
-        return Verdict(pair, obstacle, path, stops, trace.flows, bool(pair.target.port) and not (obstacle or is_translated),
+        return Verdict(pair, obstacle, path, stops, trace.flows, bool(pair.target.port) and not (obstacle or is_translated or pair.is_bypass),
                        uplink_source=str(_as_seen(pair.source, trace).address) if doors and pair.source.port else "")
+
+    def _with_untracked_reply(self, verdict: Verdict, trace: Trace, tracer: Tracers) -> Verdict:
+        """Return the verdict after checking the reply at the ports that do not track the connection."""
+        if verdict.obstacle or verdict.pair.is_bypass or (verdict.to_be_answered and not self.has_stateless_acls):
+            return verdict
+        sent = verdict.pair.as_sent
+        obstacle = ReplyCheck(trace, self.wiring, self.reasons, tracer).obstacle(sent.source, sent.target, sent.service)
+        return replace(verdict, obstacle=_lost_reply(obstacle), to_be_answered=False) if obstacle else verdict
+
+    def _remote_sender(self, pair: Pair, trace: Trace) -> Obstacle | None:
+        """Detect an ACL that matches only in ovn-trace. The receiver's chassis knows only its own members of a port group."""
+        sender, receiver, acl = pair.source.port, pair.target.port, trace.acl
+        if not (sender and receiver and acl and acl.stage.startswith("ls_out") and "inport == @" in acl.match):
+            return None
+        address = pair.as_sent.source.address
+        if f'"{sender.name}"' in acl.match or (address in sender.addresses and f"|| ip{address.version}.src == $" in acl.match):
+            return None  # the ACL also matches the sender by name or by address
+        if trace.pipelines[1].port != receiver.name or self.placement.place(sender) == self.placement.place(receiver):
+            return None
+        return Obstacle(f"the deciding ACL does not recognize a sender on another chassis ({acl.match})",
+                        "Match the sender by its address, or use the direction from-lport.", caveat=UNDECIDED)
+
+    def _offline_backend(self, pair: Pair, traces: list[Trace]) -> Obstacle | None:
+        """Detect a backend that is missing from the logical flows because it fails its health check."""
+        sent, nic = pair.as_sent, pair.target.port
+        balanced = [trace for trace in traces if any(flow.stage in ("ls_in_lb", "lr_in_dnat") for flow in trace.flows)]
+        online = {address_and_port(each)[0] for trace in balanced for each in trace.targets}
+        for each in self.wiring.listeners if balanced else ():
+            if each.has_health_check and (each.address, each.protocol, each.port) == (sent.target.address, sent.service.protocol, sent.service.port):
+                for address, _port in each.backends:
+                    if address not in online and (not nic or self.wiring.serves(nic, address)):
+                        return Obstacle(f"backend {address} of {each.kind} {each.address} fails its health check",
+                                        "Start the service on the backend.", caveat=UNDECIDED)
+        return None
 
     def _missing_snat(self, source: Spot, trace: Trace, door: Door) -> Obstacle | None:
         """Detect a packet that leaves a NAT network with its internal source address."""
@@ -125,7 +188,7 @@ class Judge:
             return None
         return Obstacle(f"the packet leaves through uplink {door.port.network} with the untranslated source address {source.address}: network "
                         f"{source.port.network} has ipv{version}_nat enabled, but the SNAT rule on router {door.router.name} is missing",
-                        "Run the site playbook to recreate the SNAT rule.", is_delivered=True)
+                        "Run the site playbook to recreate the SNAT rule.", caveat=ONE_WAY)
 
     def _past_the_gateway(self, pair: Pair, trace: Trace, stops: tuple[Port | Door, ...]) -> Obstacle | None:
         """Detect DNAT that applies only on the gateway chassis. ovn-trace treats every chassis as the gateway; internal traffic bypasses it."""
@@ -136,10 +199,11 @@ class Judge:
             gateway = self.placement.host(door)
             if gateway is None or any(self.placement.place(stop) != gateway.name for stop in stops):
                 return Obstacle(f"router {door.router.name} translates this address only on its gateway chassis, which the packet does not cross",
-                                "Connect to the target NIC directly, or use a forward or load balancer that listens on an uplink address.")
+                                "Connect to the target NIC directly, or use a forward or load balancer that listens on an uplink address.",
+                                caveat="" if all(map(self.placement.place, (door, *stops))) else OUTAGE)
         return None
 
-    def _with_reply(self, verdict: Verdict, tracer: Tracer) -> Verdict:
+    def _with_reply(self, verdict: Verdict, tracer: Tracers) -> Verdict:
         """Return the verdict after tracing all branches of the reply."""
         sent = verdict.pair.as_sent
         try:
@@ -151,10 +215,9 @@ class Judge:
             return verdict
         if OTHER_SITE in obstacles:
             return replace(verdict, obstacle=OTHER_SITE)
-        obstacle = obstacles[0]._replace(reason=f"the reply does not return: {obstacles[0].reason}")
-        return replace(verdict, obstacle=obstacle, is_partial=len(obstacles) < len(traces))
+        return replace(verdict, obstacle=_lost_reply(obstacles[0]), is_partial=len(obstacles) < len(traces))
 
-    def _follow(self, tracer: Tracer, pair: Pair, *, is_answer: bool = False) -> Iterator[Trace]:
+    def _follow(self, tracer: Tracers, pair: Pair, *, is_answer: bool = False) -> Iterator[Trace]:
         """Trace a packet to its end. One that leaves through an uplink re-enters at the router that exposes its destination."""
         for trace in self._leg(tracer, pair, is_answer):
             has_left = any(kind == LOCALNET for _port, kind in trace.outputs) and not self._is_there(trace, pair.target)
@@ -163,22 +226,29 @@ class Judge:
             else:
                 yield trace
 
-    def _leg(self, tracer: Tracer, pair: Pair, is_answer: bool) -> Iterator[Trace]:
+    def _leg(self, tracer: Tracers, pair: Pair, is_answer: bool) -> Iterator[Trace]:
         """Trace a packet until it leaves OVN. Where a router sends an ARP or ND request, as with l3only, assume that the NIC replies."""
-        door = pair.via.door if pair.via else None
-        traces = tracer.follow(packet(pair.source, pair.target, pair.service, self.wiring, is_answer=is_answer, door=door))
+        state = ANSWER if is_answer else FIRST
+        sent = packet(pair.source, pair.target, pair.service, self.wiring, is_answer=is_answer, hop=pair.via.hop if pair.via else None)
+        traces = tracer.follow(sent, state)
         resolved = {trace.resolved for trace in traces if not trace.question}
         for trace in traces:
-            if not trace.question:
+            question = None if sent.is_flooded else trace.question or self._learned_shared_address(trace, pair.target)
+            if not question:
                 yield self._with_snat(trace, pair.source) if trace.ends_before_snat else trace
                 continue
-            so_far = trace.question.so_far
+            so_far = question.so_far
             # ovn-trace does not print which backend it picked, so continue with each one that no other branch accounts for.
             targets = [address_and_port(each) for each in so_far.targets or (str(pair.target.address),)]
             for address, port in [each for each in targets if str(each[0]) not in resolved] or targets:
                 service = replace(pair.service, port=port or pair.service.port)
-                rest = handed_on(trace.question, _as_seen(pair.source, so_far), address, service, self.wiring, is_answer=is_answer)
-                yield from map(replace(so_far, resolved=str(address)).then, tracer.follow(rest)) if rest else [trace]
+                packets = handed_on(question, _as_seen(pair.source, so_far), Spot(address, pair.target.port), service, self.wiring, is_answer=is_answer)
+                yield from [replace(so_far, resolved=str(address)).then(rest) for each in packets for rest in tracer.follow(each, state)] or [trace]
+
+    def _learned_shared_address(self, trace: Trace, target: Spot) -> Question | None:
+        """Ignore which NIC a router has learned for a shared address, because another NIC can take it over at any time."""
+        addresses = [address_and_port(each)[0] for each in trace.targets] or [target.address]
+        return trace.learned if any(each in self.wiring.sharers for each in addresses) else None
 
     def _with_snat(self, trace: Trace, sender: Spot) -> Trace:
         """Apply the gateway's SNAT rules to a trace that ended before them, as it does in OVN 23.03."""
@@ -186,14 +256,17 @@ class Judge:
         source = doors[-1].router.snat_address(sender.address) if doors else sender.address
         return trace if source == sender.address else replace(trace, source=str(source), is_changed=True)
 
-    def _first_packets(self, pair: Pair, tracer: Tracer) -> Iterator[Trace]:
+    def _first_packets(self, pair: Pair, tracer: Tracers) -> Iterator[Trace]:
         """Trace all branches of the first packet. ovn-trace cannot hairpin, so a sender that is its own backend sends to itself."""
         nic, service = pair.source.port, pair.service
-        backends = self.wiring.switch_backends(nic.switch, pair.target.address, service.protocol, service.port) if nic else ()
-        own = [(address, port) for address, port in backends if nic and address in nic.addresses]
+        if not nic:
+            yield from self._follow(tracer, pair)
+            return
+        backends = self.wiring.switch_backends(nic.switch, pair.target.address, service.protocol, service.port)
+        own = [(address, port) for address, port in backends if address == pair.source.address]
         for address, port in own:
-            itself = packet(pair.source, Spot(address, nic), replace(service, port=port or service.port), self.wiring)
-            yield from tracer.follow(f"{itself} && flags.loopback == 1")
+            itself = Packet(nic.name, nic.mac, nic.mac, pair.target.address, address, replace(service, port=port or service.port), is_hairpin=True)
+            yield from tracer.follow(itself, FIRST)
         if not own or len(own) < len(backends):
             yield from (trace for trace in self._follow(tracer, pair) if all(trace.resolved != str(address) for address, _port in own))
 
@@ -203,6 +276,11 @@ class Judge:
             return any(port == end.port.name for port, _kind in trace.outputs)
         wanted, ports = NORMAL if self.wiring.is_answered(end.address) else LOCALNET, self.wiring.ports
         return any(kind == wanted or (port in ports and self.wiring.is_routed_to(end.address, ports[port])) for port, kind in trace.outputs)
+
+
+def _lost_reply(obstacle: Obstacle) -> Obstacle:
+    does = "may" if obstacle.caveat == UNDECIDED else "does"
+    return obstacle._replace(reason=f"the reply {does} not return: {obstacle.reason}", caveat=obstacle.caveat or ONE_WAY)
 
 
 def _other_port(pair: Pair, trace: Trace) -> Obstacle | None:

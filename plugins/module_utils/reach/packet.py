@@ -17,6 +17,7 @@ ICMP = "icmp"
 PROTOCOLS = ("tcp", "udp", "sctp", ICMP)
 # The source port of traced connections: an ephemeral port that no service uses.
 CLIENT_PORT = 49152
+HIGHEST_PORT = 65535
 # A locally administered MAC address that represents an external host.
 STRANGER = "02:00:00:00:00:01"
 # The ICMP types of echo request and echo reply, by IP version.
@@ -33,6 +34,7 @@ class Service:
 
     protocol: str
     port: int | None = None
+    client_port: int = CLIENT_PORT
 
     def __str__(self) -> str:
         return f"{self.protocol} port {self.port}" if self.port else self.protocol
@@ -41,36 +43,60 @@ class Service:
         """Return the layer 4 part of a microflow."""
         if self.protocol == ICMP:
             return f"icmp{version}.type == {ECHO[version][is_answer]} && icmp{version}.code == 0"
-        source, target = (self.port, CLIENT_PORT) if is_answer else (CLIENT_PORT, self.port)
+        source, target = (self.port, self.client_port) if is_answer else (self.client_port, self.port)
         return f"{self.protocol} && {self.protocol}.src == {source} && {self.protocol}.dst == {target}"
 
 
-def packet(sender: Spot, receiver: Spot, service: Service, wiring: Wiring, *, is_answer: bool = False, door: Door | None = None) -> str:
-    """Return the microflow of a first packet or reply. C(door) selects the gateway for an outside sender. Raises NoWay."""
+@dataclass(frozen=True)
+class Packet:
+    """A packet as it enters a logical switch. Its string form is the microflow."""
+
+    inport: str
+    source_mac: str | None
+    target_mac: str | None
+    source: Address
+    target: Address
+    service: Service
+    is_answer: bool = False
+    # A load balancer sends the packet back to its sender, with the listen address as the source.
+    is_hairpin: bool = False
+
+    @property
+    def is_flooded(self) -> bool:
+        return bool(self.target_mac and int(self.target_mac[:2], 16) & 1)
+
+    def __str__(self) -> str:
+        version = self.target.version
+        return (
+            f'inport == "{self.inport}" && eth.src == {self.source_mac} && eth.dst == {self.target_mac} && ip{version}.src == {self.source} && '
+            f"ip{version}.dst == {self.target} && ip.ttl == 64 && {self.service.words(version, is_answer=self.is_answer)}"
+            f"{' && flags.loopback == 1' if self.is_hairpin else ''}"
+        )
+
+
+def packet(sender: Spot, receiver: Spot, service: Service, wiring: Wiring, *, is_answer: bool = False, hop: Door | str | None = None) -> Packet:
+    """Return a first packet or reply. C(hop) selects the gateway for an outside sender, or the destination MAC address for a NIC. Raises NoWay."""
+    door, mac = (hop, None) if isinstance(hop, Door) else (None, hop)
     if not (sender.port or door) and (transit := wiring.transit_between(sender.address, receiver.address)):
-        return _words(transit.port.name, transit.port.mac, transit.beside.mac, sender, receiver, service, is_answer)
-    inport, mac, hop = _from_port(sender.port, sender, receiver, wiring) if sender.port else _from_outside(receiver, wiring, door)
-    return _words(inport, mac, hop, sender, receiver, service, is_answer)
+        return Packet(transit.port.name, transit.port.mac, transit.beside.mac, sender.address, receiver.address, service, is_answer)
+    inport, source_mac, target_mac = _from_port(sender.port, sender, receiver, wiring, mac) if sender.port else _from_outside(receiver, wiring, door)
+    return Packet(inport, source_mac, target_mac, sender.address, receiver.address, service, is_answer)
 
 
-def handed_on(question: Question, sender: Spot, receiver: Address, service: Service, wiring: Wiring, *, is_answer: bool) -> str | None:
-    """Return the microflow that leaves the router after ARP or ND resolution, or None if no NIC would reply."""
-    entrance, router = wiring.entrances.get(question.port, (None, None))
-    hop = ipaddress.ip_address(question.so_far.next_hop or receiver)
-    nic = entrance and next((each for each in wiring.holders.get(receiver if hop.is_unspecified else hop, ()) if each.switch == entrance.switch), None)
-    return _words(entrance.name, router.mac, nic.mac, sender, Spot(receiver), service, is_answer) if entrance and router and nic else None
+def handed_on(question: Question, sender: Spot, receiver: Spot, service: Service, wiring: Wiring, *, is_answer: bool) -> list[Packet]:
+    """Return the packet that leaves the router after ARP or ND resolution, for each NIC that may reply."""
+    if question.port not in wiring.entrances:
+        return []
+    entrance, router = wiring.entrances[question.port]
+    hop = ipaddress.ip_address(question.so_far.next_hop or receiver.address)
+    hop = receiver.address if hop.is_unspecified else hop
+    owner = receiver.port
+    nics = [owner] if owner and hop in wiring.unlisted(owner) else [*wiring.holders.get(hop, ()), *wiring.sharers.get(hop, ())]
+    return [Packet(entrance.name, router.mac, nic.mac, sender.address, receiver.address, service, is_answer) for nic in nics if nic.switch == entrance.switch]
 
 
-def _words(inport: str, mac: str | None, hop: str | None, sender: Spot, receiver: Spot, service: Service, is_answer: bool) -> str:
-    version = receiver.address.version
-    return (
-        f'inport == "{inport}" && eth.src == {mac} && eth.dst == {hop} && ip{version}.src == {sender.address} && '
-        f"ip{version}.dst == {receiver.address} && ip.ttl == 64 && {service.words(version, is_answer=is_answer)}"
-    )
-
-
-def _from_port(port: Port, sender: Spot, receiver: Spot, wiring: Wiring) -> tuple[str, str | None, str]:
-    hop = wiring.next_hop(port, sender.address, receiver.address)
+def _from_port(port: Port, sender: Spot, receiver: Spot, wiring: Wiring, mac: str | None) -> tuple[str, str | None, str]:
+    hop = mac or wiring.next_hop(port, sender.address, receiver.address, receiver.port)
     if hop is None and not wiring.localnet(port):
         raise NoWay(f"{receiver} is not in network {port.network}, which has no router")
     return port.name, port.mac, hop or STRANGER

@@ -13,34 +13,40 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import lru_cache
 
 from ..network.base.addresses import Address, Prefix
 from .packet import Service
 from .places import ANYWHERE, Spot
-from .wiring import Door, Listener, Wiring
+from .wiring import Door, Listener, Port, Wiring
 
 ADDRESS_LIKE = re.compile(r"[\da-fA-F]*[.:][\da-fA-F.:]+")
 
 
 @dataclass(frozen=True)
 class Path:
-    """The address and service that a sender uses to reach a target. C(door) is the gateway through which it enters from an uplink."""
+    """The address and service that a sender uses to reach a target.
+
+    C(hop) is the gateway through which the packet enters from an uplink, or the MAC address to which a NIC sends it. C(source) is set only
+    for a bypass (see bypasses.py), and is the source address of the packet.
+    """
 
     label: str
     address: Address
     service: Service
     is_translated: bool = False
-    door: Door | None = None
+    hop: Door | str | None = None
+    source: Address | None = None
 
 
 def indirect_paths(target: Spot, service: Service, wiring: Wiring) -> list[Path]:
     """Return the paths that may deliver a connection to C(service) on the target, other than the direct one."""
-    prefixes = _routed_prefixes(target, wiring)
-    paths = [Path(f"routed prefix {prefix}", address, service) for prefix in prefixes for address in _samples(prefix, target, wiring)]
+    paths = [Path(label, address, service) for address, label in other_addresses(target, [target.port], wiring).items()]
     if target.port:
-        paths += _translated_paths([ipaddress.ip_network(target.address), *prefixes], service, wiring)
+        own = [ipaddress.ip_network(each) for each in (target.address, *target.port.shared) if each.version == target.address.version]
+        paths += _translated_paths([*own, *_routed_prefixes(target, wiring)], service, wiring)
     other_gateways = [
-        replace(path, label=f"{path.label} on router {door.router.name}", door=door)
+        replace(path, label=f"{path.label} on router {door.router.name}", hop=door)
         for path in (Path(str(target.address), target.address, service), *paths) for door in wiring.doors_to(path.address)[1:]
     ]
     return [*paths, *other_gateways]
@@ -52,21 +58,41 @@ def published_services(target: Spot, wiring: Wiring) -> list[Service]:
                               for address, port in each.backends if address == target.address))
 
 
+def other_addresses(end: Spot, ports: list[Port | None], wiring: Wiring) -> dict[Address, str]:
+    """Return a label for each shared or SLAAC address of a NIC and for samples of its routed prefixes, chosen with the ACLs of C(ports)."""
+    if not end.port:
+        return {}
+    labels = {address: f"routed prefix {prefix}" for prefix in _routed_prefixes(end, wiring) for address in _samples(prefix, ports, wiring)}
+    labels.update({address: f"shared address {address}" for address in end.port.shared})
+    labels.update({address: f"SLAAC address {address}" for address in wiring.slaac(end.port)})
+    return {address: label for address, label in labels.items() if address.version == end.address.version and address != end.address}
+
+
+def mentioned_addresses(ports: list[Port | None], wiring: Wiring) -> list[Address]:
+    """Return the addresses in the ACLs of the ports, and the first address of each subnet in them."""
+    return [address for port in ports if port for acl in sorted(port.acls) for address in _addresses_in(wiring.intents[f"ACL {acl}"])]
+
+
+@lru_cache
+def _addresses_in(text: str) -> list[Address]:
+    found = []
+    for word in ADDRESS_LIKE.findall(text):
+        with suppress(ValueError):
+            found.append(ipaddress.ip_address(word))
+    return found
+
+
 def _routed_prefixes(target: Spot, wiring: Wiring) -> list[Prefix]:
     own = ipaddress.ip_network(target.address)
     return [prefix for prefix in wiring.routed.get(target.address, ()) if target.port and prefix != own and prefix.version == own.version]
 
 
-def _samples(prefix: Prefix, target: Spot, wiring: Wiring) -> list[Address]:
-    """Return the addresses that represent a prefix: its first and last host, and those that the target's ACLs mention."""
+def _samples(prefix: Prefix, ports: list[Port | None], wiring: Wiring) -> list[Address]:
+    """Return the addresses that represent a prefix: its first and last host, and those that the ports' ACLs mention."""
     if not prefix.prefixlen:
         return [ANYWHERE[prefix.version]]
     found: list[Address] = [prefix[1], prefix[-2]] if prefix.num_addresses > 2 else [prefix[0], prefix[-1]]
-    for acl in sorted(target.port.acls if target.port else ()):
-        for text in ADDRESS_LIKE.findall(wiring.intents[f"ACL {acl}"]):
-            with suppress(ValueError):
-                found.append(ipaddress.ip_address(text))
-    return [address for address in dict.fromkeys(found) if address in prefix]
+    return [address for address in dict.fromkeys([*found, *mentioned_addresses(ports, wiring)]) if address in prefix]
 
 
 def _translated_paths(prefixes: list[Prefix], service: Service, wiring: Wiring) -> Iterator[Path]:

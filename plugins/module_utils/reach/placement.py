@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from .reasons import Obstacle
+from .reasons import OUTAGE, Obstacle
 from .wiring import Door, Port
 
 # The southbound columns to read, by table.
@@ -48,7 +48,8 @@ class Placement:
     def obstacles(self, stops: Sequence[Port | Door]) -> Iterator[Obstacle]:
         """Yield the host-level problems that stop a packet along these ports and gateways."""
         for stop in stops:
-            yield from self._of_gateway(stop) if isinstance(stop, Door) else self._of_port(stop)
+            for obstacle in self._of_gateway(stop) if isinstance(stop, Door) else self._of_port(stop):
+                yield obstacle._replace(caveat=OUTAGE)
         hosts = list(filter(None, map(self.host, stops)))
         for one, other in zip(hosts, hosts[1:]):
             if one.zones != other.zones and not one.zones & other.zones:

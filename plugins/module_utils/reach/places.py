@@ -8,6 +8,7 @@ from __future__ import annotations
 import difflib
 import ipaddress
 from dataclasses import dataclass
+from functools import cached_property
 
 from ..network.base.addresses import Address
 from .wiring import NORMAL, Port, Wiring
@@ -53,8 +54,11 @@ class Places:
     def _note(self, kind: str, name: str, port: Port) -> None:
         self._named[kind].setdefault(name, []).append(port)
 
-    def find(self, text: str) -> list[Spot]:
-        """Return the endpoints for a name or address. Raises ValueError if it is unknown or ambiguous."""
+    def find(self, text: str, *, is_source: bool = False) -> list[Spot]:
+        """Return the endpoints for a name or address. Raises ValueError if it is unknown or ambiguous.
+
+        A source in a routed prefix sends from the NIC that has the route. A target in one is left to the routers.
+        """
         word = text.strip()
         if word == OUTSIDE:
             return [Spot(address) for address in ANYWHERE.values()]
@@ -63,11 +67,21 @@ class Places:
         except ValueError:
             return self._addressed(word)
         ports = self.wiring.holders.get(address, [])
+        if not ports and (owners := self._unlisted.get(address) or (self.wiring.routed_ports(address) if is_source else [])):
+            return [Spot(address, port) for port in owners]
         if len(ports) > 1:
             raise ValueError(
                 f"{word} is the address of {' and '.join(map(str, ports))}, so it is ambiguous. Use the instance or port name instead."
             )
         return [Spot(address, *ports)]
+
+    @cached_property
+    def _unlisted(self) -> dict[Address, list[Port]]:
+        found: dict[Address, list[Port]] = {}
+        for port in self.ports:
+            for address in self.wiring.unlisted(port):
+                found.setdefault(address, []).append(port)
+        return found
 
     def _addressed(self, word: str) -> list[Spot]:
         ports = self._ports(word)

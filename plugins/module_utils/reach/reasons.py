@@ -31,6 +31,7 @@ STAGES = {
 }
 NO_WAY = "Peer the networks, or expose the target with a forward or a load balancer."
 UNFORESEEN = "Run the drift playbook to check for manual changes to the database."
+ONE_WAY, OUTAGE, UNDECIDED = "packets are delivered in one direction", "only an outage blocks the path", "the trace cannot decide"
 
 
 class Obstacle(NamedTuple):
@@ -40,12 +41,12 @@ class Obstacle(NamedTuple):
     remedy: str
     # An ACL or a router policy blocks the packet, which is no outage.
     is_policy: bool = False
-    # The packet itself is delivered, so the obstacle does not prove isolation.
-    is_delivered: bool = False
+    # Why the obstacle does not prove isolation: ONE_WAY, OUTAGE or UNDECIDED.
+    caveat: str = ""
 
 
 OTHER_SITE = Obstacle("this site allows the connection, but the ACLs and ports of the other site cannot be checked",
-                      "Test the connection from an instance.", is_delivered=True)
+                      "Test the connection from an instance.", caveat=UNDECIDED)
 
 
 @dataclass(frozen=True)
@@ -69,7 +70,8 @@ class Reasons:
         if trace.outputs:
             return self._astray(trace.outputs, target)
         if trace.last is None:
-            return Obstacle("no logical flow matches the packet", "Check that ovn-northd is running, for example with the status playbook.")
+            return Obstacle("no logical flow matches the packet", "Check that ovn-northd is running, for example with the status playbook.",
+                            caveat=UNDECIDED)
         if trace.question:  # the last flows belong to the router's flooded ARP or ND request, not to the traced packet
             return Obstacle(*NOBODY)
         if "_acl" in trace.last.stage and trace.acl:

@@ -24,11 +24,12 @@ LOOK = 0.02
 class Shadow:
     """A context manager that starts the copies and deletes them on exit.
 
-    The real databases are only read. No chassis connects to the copies, so changes to them affect no host.
+    The real databases are only read. No chassis connects to the copies, so changes to them affect no host. Without northbound
+    endpoints, only the southbound database is copied, and no ovn-northd runs.
     """
 
     def __init__(self, northbound: list[Endpoint], southbound: list[Endpoint], tls: Tls):
-        self._sources = dict(zip(DATABASES, (northbound, southbound)))
+        self._sources = {database: source for database, source in zip(DATABASES, (northbound, southbound)) if source}
         self._tls = tls
         self._folder = Path()
         self._sweeper: Sweeper
@@ -40,7 +41,7 @@ class Shadow:
         return f"unix:{self._folder / 'db.sock'}"
 
     def __enter__(self) -> Shadow:
-        programs = {name: program(name) for name in ("ovsdb-client", "ovsdb-server", "ovn-northd")}
+        programs = {name: program(name) for name in ("ovsdb-client", "ovsdb-server")}
         self._folder = Path(tempfile.mkdtemp(prefix="ovn-shadow."))
         self._sweeper = Sweeper("rm", "-rf", str(self._folder))
         try:
@@ -48,10 +49,11 @@ class Shadow:
                 copied = [programs["ovsdb-client"], "--no-leader-only", *credentials(source, self._tls), "backup", remote(source), database]
                 run(*copied, stdout=self._folder / database, timeout=PATIENCE, left=UNTOUCHED)
             self._start(programs["ovsdb-server"], f"--remote=p{self.endpoint}", f"--unixctl={self._folder}/db.ctl",
-                        *(str(self._folder / database) for database in DATABASES))
+                        *(str(self._folder / database) for database in self._sources))
             self._await_server()
-            self._start(programs["ovn-northd"], f"--ovnnb-db={self.endpoint}", f"--ovnsb-db={self.endpoint}",
-                        f"--unixctl={self._folder}/northd.ctl")
+            if DATABASES[0] in self._sources:
+                self._start(program("ovn-northd"), f"--ovnnb-db={self.endpoint}", f"--ovnsb-db={self.endpoint}",
+                            f"--unixctl={self._folder}/northd.ctl")
         except BaseException:
             self.__exit__()
             raise
@@ -79,6 +81,6 @@ class Shadow:
             except OSError:
                 if self._processes[0].poll() is not None or time.monotonic() > deadline:
                     raise Refused(
-                        "cannot simulate the change: ovsdb-server did not start with the temporary copies of the OVN databases."
+                        "ovsdb-server did not start with the temporary copies of the OVN databases."
                     ) from None
             time.sleep(LOOK)

@@ -22,7 +22,7 @@ from .placement import COLUMNS as SOUTHBOUND
 from .placement import Placement, placement
 from .places import Places
 from .reasons import Reasons
-from .tracer import ANSWER, FIRST, Tracer
+from .tracers import Tracers
 from .wiring import COLUMNS as NORTHBOUND
 from .wiring import Wiring, wiring
 
@@ -52,18 +52,20 @@ class Survey:
         if not given:
             return []
         expectations = read_expectations(given, Places(self.wiring), partly=partly)
-        reasons = Reasons(self.wiring, lambda: _read(self.connection.northbound, ACLS)["ACL"])
-        pairs = list(dict.fromkeys(pair for each in expectations for pair in each.pairs))
-        verdicts = self._verdicts(pairs, Judge(self.wiring, reasons, self.placement, ignore_down=ignore_down))
+        verdicts = self.verdicts(list(dict.fromkeys(pair for each in expectations for pair in each.pairs)), ignore_down=ignore_down)
         return [finding(each, verdicts) for each in expectations]
 
-    def _verdicts(self, pairs: list[Pair], judge: Judge) -> dict[Pair, Verdict]:
+    def verdicts(self, pairs: list[Pair], *, ignore_down: bool = False) -> dict[Pair, Verdict]:
         """Trace the connections, using several ovn-trace processes if there are many."""
-        tracer = partial(Tracer, current_endpoints(self.connection.southbound()), self.connection.tls)
+        with READING, self.connection.northbound() as session:
+            (stateless,) = session.read([op.select("ACL", [["action", "==", "allow-stateless"]], ["action"])])
+        reasons = Reasons(self.wiring, lambda: _read(self.connection.northbound, ACLS)["ACL"])
+        judge = Judge(self.wiring, reasons, self.placement, ignore_down, bool(stateless))
+        tracers = partial(Tracers, current_endpoints(self.connection.southbound()), self.connection.tls, self.wiring)
         parts = min(1 + len(pairs) // SHARE, os.cpu_count() or 1, MOST_TRACERS)
         PROGRESS.begin("tracing connections", len(pairs))
         with ThreadPoolExecutor(parts) as several:
-            judged = several.map(lambda part: judge.judge(pairs[part::parts], partial(tracer, FIRST), partial(tracer, ANSWER)), range(parts))
+            judged = several.map(lambda part: judge.judge(pairs[part::parts], tracers), range(parts))
             return {verdict.pair: verdict for some in judged for verdict in some}
 
 

@@ -27,6 +27,7 @@ RULES = re.compile(r"ls_(in|out)_acl(_after_lb)?(_eval)?")
 # The pipeline stages that apply user configuration.
 DECIDING = re.compile(rf"{RULES.pattern}|ls_in_lb|lr_(in|out)_(ip_routing|policy|[sd]nat)")
 ON_THE_WAY = re.compile(r'^ingress\(dp="([^"]*)"', re.MULTILINE)
+PIPELINE = re.compile(r'\n *(?:in|e)gress\(dp=.*port="(.*)"\)')
 CHANGED = re.compile(r"ct_[sd]nat\w*\(ip|ct_lb\w*\(backends=")
 HIDDEN = re.compile(r"^\s*ct_snat\w*\(ip[46]\.src=(?P<address>[^)]+)\)", re.MULTILINE)
 TRANSLATED = re.compile(r"ct_dnat\w*\(ip[46]\.dst=([^)]+)\)|ct_lb\w*\(backends=([^;)]+)")
@@ -34,6 +35,7 @@ TRANSLATED = re.compile(r"ct_dnat\w*\(ip[46]\.dst=([^)]+)\)|ct_lb\w*\(backends=(
 CHOICES = re.compile(r"(?:= select\((?:values=\()?|ct_lb\w*\(backends=)([^;)]+)")
 NEXT_HOP = re.compile(r"^ *(?:xx)?reg0 = (?:ip[46]\.dst|([\da-f]*[.:][\da-f.:]+));", re.MULTILINE)
 RESOLVED = re.compile(r"lr_in_arp_resolve .*reg0 == ([\da-f.:]+)")
+LEARNED = re.compile(r'/\* MAC binding to (?s:.*?)egress\(.*outport="(?P<port>[^"]*)"')
 ASKING = re.compile(r'lr_in_arp_request .*\n *(?:arp|nd_ns) \{(?s:.*?)egress\(.*outport="(?P<port>[^"]*)"')
 
 
@@ -47,6 +49,15 @@ class Flow:
 
     def __str__(self) -> str:
         return f"{self.stage}, priority {self.priority}: {self.match}"
+
+
+@dataclass(frozen=True)
+class Pipeline:
+    """The ingress or egress pipeline of a port, and whether it looks up or commits the connection in the port's conntrack zone."""
+
+    port: str
+    is_tracked: bool
+    is_committed: bool
 
 
 @dataclass(frozen=True)
@@ -80,11 +91,15 @@ class Trace:
     resolved: str = ""
     # Only the ARP or ND request was traced to the uplink, so the trace does not show SNAT.
     ends_before_snat: bool = False
+    pipelines: tuple[Pipeline, ...] = ()
+    # The last ARP or ND request that was not needed, because the router has learned the MAC address.
+    learned: Question | None = None
 
     def then(self, rest: Trace) -> Trace:
         """Return this trace continued by C(rest)."""
         return replace(rest, path=self.path + rest.path, flows=self.flows + rest.flows, is_changed=self.is_changed or rest.is_changed,
-                       source=self.source or rest.source, targets=rest.targets or self.targets, resolved=rest.resolved or self.resolved)
+                       source=self.source or rest.source, targets=rest.targets or self.targets, resolved=rest.resolved or self.resolved,
+                       pipelines=self.pipelines + rest.pipelines)
 
 
 def odds(text: str) -> int:
@@ -104,18 +119,23 @@ def read_trace(text: str) -> Trace:
     outputs = delivered or tuple((port, kind) for port, kind in _outputs(summary, QUESTIONS) if kind == LOCALNET)
     asking = None if outputs else ASKING.search(details)
     question = Question(asking["port"], _way(details[:asking.start()])) if asking else None
-    return replace(_way(details), outputs=outputs, question=question, ends_before_snat=bool(outputs) and not delivered)
+    learned = [Question(each["port"], _way(details[:each.start()])) for each in LEARNED.finditer(details)]
+    return replace(_way(details), outputs=outputs, question=question, learned=learned[-1] if learned else None,
+                   ends_before_snat=bool(outputs) and not delivered)
 
 
 def _way(details: str) -> Trace:
     flows = [Flow(stage, match, int(priority or 0)) for stage, match, priority in FLOW.findall(details)]
     rules = [flow for flow in flows if RULES.fullmatch(flow.stage)]
     hidden, translated = HIDDEN.search(details), TRANSLATED.findall(details)
+    parts = PIPELINE.split(f"\n{details}")
     return Trace(
         (), flows[-1] if flows else None, rules[-1] if rules else None, bool(CHANGED.search(details)),
         source=hidden["address"] if hidden else None, targets=tuple("".join(translated[-1]).split(",")) if translated else (),
         next_hop=["", *NEXT_HOP.findall(details)][-1], resolved=["", *RESOLVED.findall(details)][-1],
         path=tuple(name for name, _same in groupby(ON_THE_WAY.findall(details))),
+        pipelines=tuple(Pipeline(port, "ct_next" in text or "ct_lb" in text, "ct_commit" in text or "(backends=" in text)
+                        for port, text in zip(parts[1::2], parts[2::2])),
         flows=tuple(flow for flow in flows if flow.priority > 1 and flow.match != "1" and DECIDING.fullmatch(flow.stage)),
     )
 

@@ -13,23 +13,24 @@ from dataclasses import dataclass, field
 from functools import cached_property
 
 from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, CONFIG_MARK, FORWARD_MARK, KIND_MARK
-from ..network.base.addresses import Address, Interface, Prefix
+from ..network.base.addresses import Address, Interface, Prefix, eui64
 from ..network.base.memory import recalled
 from .trace import LOCALNET
 
 # The northbound columns to read, by table.
 COLUMNS = {
     "Logical_Switch": ["_uuid", "name", "ports", "load_balancer", "load_balancer_group", "external_ids"],
-    "Logical_Switch_Port": ["_uuid", "name", "type", "addresses", "dynamic_addresses", "options", "up", "enabled", "external_ids"],
+    "Logical_Switch_Port": ["_uuid", "name", "type", "addresses", "dynamic_addresses", "options", "up", "enabled", "port_security", "external_ids"],
     "Logical_Router": ["_uuid", "name", "ports", "nat", "static_routes", "load_balancer", "load_balancer_group"],
     "Logical_Router_Static_Route": ["_uuid", "ip_prefix", "nexthop", "policy"],
     "Logical_Router_Port": ["_uuid", "name", "mac", "networks", "peer"],
     "NAT": ["_uuid", "type", "external_ip", "logical_ip", "external_ids"],
-    "Load_Balancer": ["_uuid", "vips", "protocol", "external_ids"],
+    "Load_Balancer": ["_uuid", "vips", "protocol", "health_check", "external_ids"],
     "Load_Balancer_Group": ["_uuid", "load_balancer"],
     "Port_Group": ["name", "ports", "external_ids"],
 }
 ROUTER, REMOTE, NORMAL = "router", "remote", ""
+LINK_LOCAL = ipaddress.ip_network("fe80::/64")
 NAMED = {"name": {"type": "str", "required": True}}
 NIC = {"network": {"type": "str", "required": True}, "instance": {"type": "str", "required": True}, "name": {"type": "str"}}
 
@@ -54,6 +55,25 @@ class Port:
     acls: frozenset[str] = frozenset()
     intent: str = ""
     requested_chassis: str = ""
+    # The entries of the port_security column.
+    security: tuple[str, ...] = ()
+
+    @cached_property
+    def link_local(self) -> Address | None:
+        """The IPv6 link-local address that is derived from the MAC address. It also exists in a network without an IPv6 subnet."""
+        return next(_read(lambda mac: eui64(mac, LINK_LOCAL), [self.mac]), None) if self.mac else None
+
+    @cached_property
+    def shared(self) -> tuple[Address, ...]:
+        """The virtual IP addresses that the NIC can take over."""
+        return tuple(_read(ipaddress.ip_address, json.loads(self.intent or "{}").get("shared_addresses") or ()))
+
+    def permits(self, address: Address) -> bool:
+        """Return whether port security lets the port use a unicast address (ovn-nb(5), Logical_Switch_Port:port_security)."""
+        entries = [list(_read(ipaddress.ip_interface, entry.replace(",", " ").split())) for entry in self.security]
+        return not (entries and all(entries)) or any(
+            address in (each.ip, self.link_local) or (each.ip == each.network.network_address and address in each.network)
+            for entry in entries for each in entry if each.version == address.version)
 
     def __str__(self) -> str:
         return f"{self.instance} {self.device}" if self.instance else self.name
@@ -82,6 +102,7 @@ class Listener:
     backends: tuple[tuple[Address, int | None], ...]
     protocol: str = ""
     port: int | None = None
+    has_health_check: bool = False
 
 
 @dataclass(frozen=True)
@@ -121,7 +142,12 @@ class Door:
 
     def shows(self, address: Address) -> bool:
         """Return whether the router serves the address to the outside. A listen address inside a NAT subnet is not exposed."""
-        return address in self.router.answers and not (self.router.hides(address) and self.has_inside(address))
+        return address in self.router.answers and (self.is_routable(address) or not self.has_inside(address))
+
+    def is_routable(self, address: Address) -> bool:
+        """Return whether the outside can have a route to an internal address: it is not behind SNAT, and the uplink has its address family."""
+        families = {each.version for each in self.beside.interfaces} | {prefix.version for prefix, _hop in self.router.routes if not prefix.prefixlen}
+        return address.version in families and not self.router.hides(address)
 
     def has_inside(self, address: Address) -> bool:
         return any(port.is_on_link(address) for port in self.router.ports if port != self.beside and not port.peer)
@@ -168,6 +194,20 @@ class Wiring:
         return found
 
     @cached_property
+    def sharers(self) -> dict[Address, list[Port]]:
+        """The NICs by shared address."""
+        found: dict[Address, list[Port]] = {}
+        for _name, port in sorted(self.ports.items()):
+            for address in port.shared:
+                found.setdefault(address, []).append(port)
+        return found
+
+    @cached_property
+    def router_macs(self) -> dict[str, str]:
+        """The MAC addresses of router ports, by the name of the attached switch port."""
+        return {port.name: beside.mac for port, beside in self.entrances.values()}
+
+    @cached_property
     def doors(self) -> list[Door]:
         routers = {port.name: router for router in self.routers for port in router.ports}
         return [Door(port, beside, routers[beside.name]) for _name, port in sorted(self.ports.items()) if port.kind == LOCALNET
@@ -198,7 +238,7 @@ class Wiring:
         """Return the gateways through which the outside can send to an address. Anycast and overlapping subnets have several."""
         if answering := [door for door in self.doors if door.shows(address)]:
             return answering
-        exposed = [door for door in self.doors if not door.router.hides(address)]
+        exposed = [door for door in self.doors if door.is_routable(address)]
         return [door for door in exposed if door.has_inside(address)] or [door for door in exposed if self._routes_inward(door, address)]
 
     def _routes_inward(self, door: Door, address: Address) -> bool:
@@ -211,8 +251,11 @@ class Wiring:
 
     @cached_property
     def _private_prefixes(self) -> list[Prefix]:
-        """The subnets behind SNAT, and the internal routes of the NICs in them. The outside has no route to these."""
+        """The subnets behind SNAT or in a network without an uplink, and the internal routes of the NICs in them. The outside has no route to these."""
         hidden = [prefix for router in self.routers for prefix in router.hidden if prefix.prefixlen]
+        hidden += [each.network for switch, name in self.switches.items() if f"network {name}" in self.intents
+                   and json.loads(self.intents[f"network {name}"]).get("network") in (None, "none")
+                   for router in self.gateways.get(switch, ()) for each in router.interfaces]
         internal = [text for hop in self.routed if hop in self.holders and any(hop in prefix for prefix in hidden)
                     for port in self.holders[hop] for text in json.loads(port.intent or "{}").get(f"ipv{hop.version}_routes") or ()]
         return [*hidden, *_read(_prefix, internal)]
@@ -247,6 +290,29 @@ class Wiring:
         """Return whether a static route, other than a default route, sends the address to this port."""
         return any(prefix.prefixlen and address in prefix for hop in port.addresses for prefix in self.routed.get(hop, ()))
 
+    def routed_ports(self, address: Address) -> list[Port]:
+        """Return the instance ports to which a static route sends the address."""
+        return [port for hop in self.routed for port in self.holders.get(hop, ()) if port.kind == NORMAL and self.is_routed_to(address, port)]
+
+    def slaac(self, port: Port) -> list[Address]:
+        """Return the addresses that a NIC configures by SLAAC in addition to its assigned ones."""
+        if not (port.instance and port.mac) or port.network in self._stateful_networks:
+            return []
+        subnets = [each.network for router in self.gateways.get(port.switch, ()) for each in router.interfaces if each.network.prefixlen == 64]
+        return [address for subnet in subnets if (address := eui64(port.mac, subnet)) not in port.addresses]
+
+    @cached_property
+    def _stateful_networks(self) -> set[str]:
+        return {name for name in self.switches.values() if json.loads(self.intents.get(f"network {name}", "{}")).get("ipv6_dhcp_stateful")}
+
+    def unlisted(self, port: Port) -> list[Address]:
+        """Return the addresses for which a NIC answers ARP or ND, although its port does not list them."""
+        return [*([port.link_local] if port.link_local else []), *port.shared, *self.slaac(port)]
+
+    def serves(self, port: Port, address: Address) -> bool:
+        """Return whether the address is assigned to the port, shared with it or routed to it."""
+        return address in port.addresses or address in port.shared or self.is_routed_to(address, port)
+
     def uplink_families(self, port: Port) -> set[int]:
         """Return the address families in which a port's network has an uplink address."""
         beside = set(self.gateways.get(port.switch, ()))
@@ -265,11 +331,12 @@ class Wiring:
         found = {each.port: each.backends for each in self.balancing.get(switch, ()) if each.address == address and each.protocol in ("", protocol)}
         return found.get(port) or found.get(None, ())
 
-    def next_hop(self, port: Port, source: Address, target: Address) -> str | None:
-        """Return the destination MAC address that an instance uses: a neighbor's or the router's, or None."""
+    def next_hop(self, port: Port, source: Address, target: Address, owner: Port | None) -> str | None:
+        """Return the destination MAC address that an instance uses: a neighbor's or the router's, or None. C(owner) is the target's port."""
         routers = self.gateways.get(port.switch, [])
-        near = next((each for each in self.holders.get(target, ()) if each.switch == port.switch), None)
-        if near and (not routers or any(each.is_on_link(target) for each in routers)):
+        holders = [owner] if owner and target in self.unlisted(owner) else self.holders.get(target, [])
+        near = next((each for each in holders if each.switch == port.switch), None)
+        if near and (not routers or target in LINK_LOCAL or any(each.is_on_link(target) for each in routers)):
             return near.mac
         return next((each.mac for each in routers if each.is_on_link(source)), routers[0].mac if routers else None)
 
@@ -310,7 +377,7 @@ def _balancers(tables: Mapping[str, list[dict]]) -> dict[str, list[Listener]]:
     found = {
         row["_uuid"]: [
             Listener(_kind(row, "load balancer"), address, tuple(_read(address_and_port, map(str.strip, backends.split(",")))),
-                     (row["protocol"] or "tcp") if port else "", port)
+                     (row["protocol"] or "tcp") if port else "", port, bool(row["health_check"]))
             for vip, backends in sorted(row["vips"].items()) for address, port in _read(address_and_port, [vip])
         ]
         for row in tables["Load_Balancer"]
@@ -380,7 +447,7 @@ def _port(row: dict, switch: str, network: str, acls: frozenset[str]) -> Port:
     return Port(
         row["name"], row["type"], switch, network, mac, tuple(addresses), bool(row["up"]) and row["enabled"] is not False,
         nic["instance"] if nic else None, (nic.get("name") or "eth0") if nic else "", acls,
-        row["external_ids"][CONFIG_MARK] if nic else "", row["options"].get("requested-chassis", ""),
+        row["external_ids"][CONFIG_MARK] if nic else "", row["options"].get("requested-chassis", ""), tuple(sorted(row["port_security"])),
     )
 
 

@@ -36,7 +36,7 @@ def open_paths(site: Site, *expectations: dict) -> list[set[str]]:
     results = site.expect(*expectations)["expectations"]
     found = [{path for connection in each["connections"] for path in connection["via"]} for each in results]
     for each, paths in zip(results, found):
-        assert each["met"] == (not paths) and all(path in " ".join(each["broken"]) for path in paths), each
+        assert each["met"] == (not paths) and all(path in " ".join(each["broken"]) for path in sorted(paths)[:5]), each
     return found
 
 

@@ -1,0 +1,78 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Check a reply against the ACLs where connection tracking does not know its connection, as after an allow-stateless rule.
+
+ovn-trace(8) keeps no connections. The request's trace shows which ports committed the connection; only those treat the reply as established.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from .packet import Packet, Service, packet
+from .places import Spot
+from .reasons import UNDECIDED, Obstacle, Reasons
+from .trace import Trace
+from .tracer import ANSWER, FIRST
+from .tracers import Tracers
+from .wiring import NORMAL, Wiring, address_and_port
+
+USE_ALLOW = "Use the action allow instead of allow-stateless, or allow both directions of the connection with allow-stateless."
+
+
+@dataclass(frozen=True)
+class ReplyCheck:
+    """Checks the reply to a delivered C(request) in the networks of its receiver and its sender."""
+
+    request: Trace
+    wiring: Wiring
+    reasons: Reasons
+    tracers: Tracers
+
+    def obstacle(self, source: Spot, target: Spot, service: Service) -> Obstacle | None:
+        """Return what stops the reply. The arguments describe the request as it was sent."""
+        return next(filter(None, (self._check(reply, source) for reply in self._replies(source, target, service))), None)
+
+    def _replies(self, source: Spot, target: Spot, service: Service) -> Iterator[Packet]:
+        """Yield the reply as the receiving NIC sends it, and as the router passes it to the sending NIC."""
+        request, wiring, sender = self.request, self.wiring, source.port
+        receiver = target.port or next((wiring.ports.get(port) for port, kind in request.outputs if kind == NORMAL), None)
+        if receiver == sender:  # a hairpin connection, or a ping that a router answered
+            return
+        if receiver:
+            backends = (each for each in map(address_and_port, request.targets) if wiring.serves(receiver, each[0]))
+            address, port = next(backends, (target.address, None))
+            client = Spot(address_and_port(request.source)[0]) if request.source else source
+            reply = packet(Spot(address, receiver), client, replace(service, port=port or service.port), wiring, is_answer=True)
+            yield reply
+            if sender and reply.target_mac == sender.mac:
+                return
+        if sender and (router := request.pipelines[1].port) in wiring.router_macs:
+            yield Packet(router, wiring.router_macs[router], sender.mac, target.address, source.address, service, is_answer=True)
+
+    def _check(self, reply: Packet, source: Spot) -> Obstacle | None:
+        """Return what stops the reply in the first switch. ACLs treat an untracked packet like the first packet of a connection."""
+        # A chassis clears the conntrack state before the egress pipeline of a NIC. ovn-trace does not, and may then commit without a lookup.
+        committed = {each.port for each in self.request.pipelines if each.is_tracked and each.is_committed}
+        unknown = self.tracers.follow(reply, FIRST)[0]
+        is_blocked = bool(not unknown.outputs and unknown.last and "_acl" in unknown.last.stage)
+        blocked_at = len(unknown.pipelines) - 1 if is_blocked else None
+        pipelines = (self.tracers.follow(reply, ANSWER)[0] if blocked_at == 0 else unknown).pipelines[:2]
+        is_established = False
+        for index, pipeline in enumerate(pipelines):
+            port = self.wiring.ports.get(pipeline.port, pipeline.port)
+            if pipeline.is_tracked:
+                is_established = pipeline.port in committed
+                if not is_established and reply.service.protocol != "udp":
+                    return Obstacle(f"connection tracking at {port} drops it as invalid, because the request was not tracked", USE_ALLOW, is_policy=True)
+            elif source.port == port and any(flow.stage == "ls_in_lb" for flow in self.request.flows):
+                return Obstacle(f"it bypasses connection tracking at {port}, so the listen address is not restored", USE_ALLOW, is_policy=True)
+            elif source.port == port:
+                is_established = False
+            if not is_established and blocked_at == index:
+                return self.reasons.of(unknown, source)._replace(remedy=USE_ALLOW)
+            if not is_established and blocked_at == 0:
+                return Obstacle(f"its connection is tracked at one end but not at {port}, which ovn-trace cannot simulate", USE_ALLOW, caveat=UNDECIDED)
+        return None

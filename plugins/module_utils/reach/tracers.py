@@ -1,0 +1,70 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Trace packets on demand, and correct ovn-trace(8) where its port security check differs from that of a chassis."""
+
+from __future__ import annotations
+
+from contextlib import ExitStack
+from dataclasses import replace
+from functools import cached_property, lru_cache
+
+from ..ovsdb import operations as op
+from ..ovsdb.endpoint import Endpoint, Tls
+from ..ovsdb.session import Session
+from .packet import Packet
+from .shadow import Shadow
+from .trace import Flow, Trace
+from .tracer import Tracer
+from .wiring import NORMAL, Wiring, address_and_port
+
+# All targets in a network share the traces of one sender's broadcast and multicast packets.
+CACHED_PACKETS = 256
+INPUT_CHECK, OUTPUT_CHECK = "ls_in_apply_port_sec", "ls_out_apply_port_sec"
+
+
+class Tracers(ExitStack):
+    """A context manager for the ovn-trace daemons of one thread. Each starts when it is first needed."""
+
+    def __init__(self, endpoints: list[Endpoint], tls: Tls, wiring: Wiring) -> None:
+        super().__init__()
+        self._endpoints, self._tls, self._wiring = endpoints, tls, wiring
+        self._running: dict[tuple[str, bool], Tracer] = {}
+        self.follow = lru_cache(CACHED_PACKETS)(self._follow)
+
+    def _follow(self, packet: Packet, state: str) -> list[Trace]:
+        """Return every trace of a packet whose conntrack lookups all yield C(state).
+
+        ovn-trace ignores the prefix lengths in port_security, so it drops packets that a chassis forwards. Such packets are traced again
+        in a copy of the southbound database that has no port security.
+        """
+        traces = self._tracer(state, secured=True).follow(str(packet))
+        if not any(self._is_wrongly_dropped(packet, trace) for trace in traces):
+            return traces
+        return [trace if packet.is_flooded or self._is_accepted(packet, trace) else replace(trace, outputs=(), last=Flow(OUTPUT_CHECK, "1", 0))
+                for trace in self._tracer(state, secured=False).follow(str(packet))]
+
+    def _is_wrongly_dropped(self, packet: Packet, trace: Trace) -> bool:
+        stage = trace.last.stage if trace.last and not trace.outputs else ""
+        if stage == INPUT_CHECK:
+            return packet.is_hairpin or self._wiring.ports[packet.inport].permits(packet.source)
+        return stage == OUTPUT_CHECK and not trace.question and self._is_accepted(packet, trace)
+
+    def _is_accepted(self, packet: Packet, trace: Trace) -> bool:
+        """Return whether the port security of the last port accepts the destination address."""
+        port = self._wiring.ports.get(trace.pipelines[-1].port)
+        targets = [address_and_port(each)[0] for each in trace.targets] or [packet.target]
+        return not port or port.kind != NORMAL or any(each.is_multicast or str(each) == "255.255.255.255" or port.permits(each) for each in targets)
+
+    def _tracer(self, state: str, *, secured: bool) -> Tracer:
+        if (state, secured) not in self._running:
+            self._running[state, secured] = self.enter_context(Tracer(self._endpoints if secured else self._unsecured_copy, self._tls, state))
+        return self._running[state, secured]
+
+    @cached_property
+    def _unsecured_copy(self) -> list[Endpoint]:
+        shadow = self.enter_context(Shadow([], self._endpoints, self._tls))
+        endpoints = [Endpoint("unix", shadow.endpoint.removeprefix("unix:"))]
+        with Session("OVN_Southbound", endpoints, option="sb_connection") as session:
+            session.commit([op.update("Port_Binding", [], {"port_security": ["set", []]})])
+        return endpoints
