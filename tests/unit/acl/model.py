@@ -1,87 +1,213 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A model of the evaluation rules that the network_acl module documents. It reads module arguments and shares no code with the collection."""
+"""A model of the ACL and port security rules in the manual. It reads module arguments and shares no code with the collection."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from functools import cache
 from ipaddress import ip_address, ip_network
+from typing import Any, NamedTuple
 
+from ...support.probes import link_local
+
+Resource = dict[str, Any]
+# The destination MAC address of a packet: the receiver's, the router's, or a broadcast or multicast address.
+DIRECT, ROUTED, FLOODED = "direct", "routed", "flooded"
+ROUTABLE_GROUPS = ("239.1.1.1", "ff05::3")
+STATELESS = "allow-stateless"
 # Highest precedence first: the action, and whether the rule is reversed (flavor incus, on a NIC whose default action is allow).
 PRECEDENCE = [("drop", False), ("allow", True), ("reject", False), ("reject", True), ("drop", True), ("allow", False)]
 
 
-def are_peers(config: dict, one: str, two: str) -> bool:
-    return any({peering["network"], peering["target_network"]} == {one, two} for peering in config["network_peers"])
+@dataclass(frozen=True)
+class Probe:
+    """A packet. Each end is a NIC, or the host on the uplink, whose network is None. `port` is the port of the server."""
+
+    sender: Resource
+    receiver: Resource
+    source: str
+    destination: str
+    way: str
+    protocol: str = "tcp"
+    port: int = 80
+    forged_mac: str = ""
+    is_reply: bool = False
+    # Real packets always use an ephemeral port, which no rule lists.
+    client_port: int = 0
+
+    @property
+    def version(self) -> int:
+        return 6 if ":" in self.source else 4
+
+    def reversed(self) -> Probe:
+        return replace(self, sender=self.receiver, receiver=self.sender, source=self.destination, destination=self.source, is_reply=not self.is_reply)
+
+    def __str__(self) -> str:
+        return (f"{self.sender['instance']} ({self.source}{self.forged_mac and ', forged MAC'}) to {self.receiver['instance']} ({self.destination}), "
+                f"{self.way}, {self.protocol} {self.port}")
 
 
-@dataclass
-class Connection:
-    """A new TCP connection. Each end is a NIC, or an outside host, whose network is None."""
+class Check(NamedTuple):
+    """One pass of a packet through a network. None stands for the router."""
 
-    config: dict
-    sender: dict
-    receiver: dict
-    version: int
-    port: int
+    probe: Probe
+    network: str
+    entry: Resource | None
+    exit: Resource | None
 
-    def verdict(self) -> str:
-        """Return allow, reject or drop."""
-        sender, receiver = self.sender, self.receiver
-        egress, ingress = self._matching(sender, "egress", self._acls(sender)), self._matching(receiver, "ingress", self._acls(receiver))
-        if sender["network"] == receiver["network"]:
-            return _strongest(egress + ingress) or self._default(sender, "egress") or self._default(receiver, "ingress") or "allow"
-        leaving = _strongest(egress) or self._default(sender, "egress") or "allow"
-        if leaving != "allow":
-            return leaving
-        if are_peers(self.config, sender["network"], receiver["network"]):
-            ingress += self._matching(sender, "egress", self._acls(sender) & self._acls(receiver), in_peer=True)
-        return _strongest(ingress) or self._default(receiver, "ingress") or "allow"
+    def reversed(self) -> Check:
+        return Check(self.probe.reversed(), self.network, self.exit, self.entry)
 
-    def may_lose_reset(self) -> bool:
+
+def prefixes(nic: Resource) -> list[str]:
+    """Return the assigned addresses, shared addresses and routed prefixes of a NIC."""
+    return [nic["ipv4_address"], nic["ipv6_address"], *(each for option in ("shared_addresses", "ipv4_routes", "ipv6_routes") for each in nic.get(option, ()))]
+
+
+def owns(nic: Resource, address: str) -> bool:
+    return _within(address, [*prefixes(nic), link_local(nic)])
+
+
+@dataclass(frozen=True)
+class Model:
+    """Predicts what happens to packets in the site that `config` describes."""
+
+    config: dict[str, list[Resource]]
+
+    def verdict(self, probe: Probe) -> str:
+        """Return allow, reject or drop for the first packet of a connection."""
+        return next((each for each in self._steps(probe) if each != "allow"), "allow")
+
+    def is_answered(self, probe: Probe) -> bool:
+        """Return whether the reply to a delivered packet returns along the same path."""
+        if not (probe.sender["network"] or "network" in self.named("networks", probe.receiver["network"])):
+            return False  # the receiver has no route to the uplink
+        return all(self._is_tracked(check) or self._decide(check) == "allow" for check in self._checks(probe.reversed()))
+
+    def may_lose_reset(self, probe: Probe) -> bool:
         """Return whether an explicit rule can block the TCP reset of a rejection, so that the sender sees a drop."""
-        reset = Connection(self.config, self.receiver, self.sender, self.version, 0)
-        ends = (reset.sender, "egress"), (reset.receiver, "ingress")
-        return any(action != "allow" for nic, direction in ends for action, _reversed in reset._matching(nic, direction, self._acls(nic)))
+        return any(action in ("drop", "reject") for check in self._checks(probe.reversed()) for action, _reversed in self._rules(check))
 
-    def _named(self, kind: str, name: str) -> dict:
+    def are_peers(self, one: str, two: str) -> bool:
+        return any({peering["network"], peering["target_network"]} == {one, two} for peering in self.config["network_peers"])
+
+    def named(self, kind: str, name: str) -> Resource:
         return next((each for each in self.config[kind] if each["name"] == name), {})
 
-    def _acls(self, nic: dict) -> set[str]:
-        return {*nic.get("security_acls", ()), *self._named("networks", nic["network"]).get("security_acls", ())}
+    def nics(self, network: str) -> list[Resource]:
+        return [nic for nic in self.config["network_nics"] if nic["network"] == network]
 
-    def _default(self, nic: dict, direction: str) -> str | None:
-        option = f"security_acls_default_{direction}_action"
-        return nic.get(option, self._named("networks", nic["network"]).get(option, "reject")) if self._acls(nic) else None
+    def _steps(self, probe: Probe) -> Iterator[str]:
+        if self._option(probe.sender, "port_security") and (probe.forged_mac or not owns(probe.sender, probe.source)):
+            yield "drop"
+        if probe.destination in ROUTABLE_GROUPS and self.named("networks", probe.sender["network"]).get("flavor") == "incus":
+            yield "drop"  # this flavor enables multicast snooping, and no instance has joined the group
+        checks = self._checks(probe)
+        yield from (self._decide(check) for check in checks if check.entry)
+        if probe.way == ROUTED and not self._is_routed(probe):
+            yield "drop"
+        yield from (self._decide(check) for check in checks if not check.entry)
+        if probe.way != FLOODED and self._option(probe.receiver, "port_security") and not owns(probe.receiver, probe.destination):
+            yield "drop"
 
-    def _matching(self, nic: dict, direction: str, acls: set[str], in_peer: bool = False) -> list[tuple[str, bool]]:
+    def _checks(self, probe: Probe) -> list[Check]:
+        sender, receiver = probe.sender, probe.receiver
+        if probe.way != ROUTED:
+            return [Check(probe, sender["network"], sender, receiver)]
+        return [each for each in (Check(probe, sender["network"], sender, None), Check(probe, receiver["network"], None, receiver)) if each.network]
+
+    def _is_routed(self, probe: Probe) -> bool:
+        origin, network = probe.sender["network"], probe.receiver["network"]
+        if origin:
+            return self._is_inside(probe.source, origin) and not (self._has_acls(network) and probe.destination.startswith("fe80"))
+        gateway = next(each["name"] for each in self.config["networks"] if "network" in each)
+        protected = [*self._peers(gateway), *filter(self._has_acls, [gateway])]
+        return (network == gateway or not self._has_acls(network)) and not any(self._is_inside(probe.source, each) for each in protected)
+
+    def _has_acls(self, network: str) -> bool:
+        return bool(self.named("networks", network).get("security_acls")) or any(map(self._acls, self.nics(network)))
+
+    def _decide(self, check: Check) -> str:
+        if rules := [("allow" if action == STATELESS else action, is_reversed) for action, is_reversed in self._rules(check)]:
+            return min(rules, key=PRECEDENCE.index)[0]
+        return self._default(check.entry, "egress") or self._default(check.exit, "ingress") or "allow"
+
+    def _is_tracked(self, check: Check) -> bool:
+        return all(action != STATELESS for each in (check, check.reversed()) for action, _reversed in self._rules(each))
+
+    def _rules(self, check: Check) -> Iterator[tuple[str, bool]]:
+        """Yield the action of each matching rule, and whether its precedence is reversed."""
+        for nic, direction in ((check.entry, "egress"), (check.exit, "ingress")):
+            if nic:
+                yield from self._matching(check, nic, direction, self._acls(nic))
+        if check.entry or not check.exit:
+            return
+        for nic in (each for each in self.config["network_nics"] if _within(check.probe.source, prefixes(each))):
+            if nic["network"] == check.network:
+                yield from (each for each in self._matching(check, nic, "egress", self._acls(nic)) if each[0].startswith("allow"))
+            elif self.are_peers(nic["network"], check.network):
+                yield from self._matching(check, nic, "egress", self._acls(nic) & self._acls(check.exit))
+
+    def _matching(self, check: Check, nic: Resource, direction: str, acls: set[str]) -> list[tuple[str, bool]]:
         return [
             (rule["action"], acl["flavor"] == "incus" and self._default(nic, direction) == "allow")
             for acl in self.config["network_acls"] if acl["name"] in acls
-            for rule in acl.get(direction, ()) if self._matches(rule, nic["network"], in_peer)
+            for rule in acl.get(direction, ()) if _covers_service(rule, check.probe) and self._covers_ends(rule, check, nic["network"] != check.network)
         ]
 
-    def _matches(self, rule: dict, network: str, in_peer: bool) -> bool:
-        if rule.get("state") == "disabled" or rule.get("protocol", "tcp") != "tcp" or str(self.port) not in rule.get("destination_port", [str(self.port)]):
-            return False
-        for option, end in (("source", self.sender), ("destination", self.receiver)):
+    def _covers_ends(self, rule: Resource, check: Check, in_peer: bool) -> bool:
+        for option, nic, address in (("source", check.entry, check.probe.source), ("destination", check.exit, check.probe.destination)):
             subjects = set(rule.get(option, ()))
-            ignored = {"@external"} if in_peer and "@internal" not in subjects else set()
-            if subjects and not any(self._includes(subject, end, network) for subject in subjects - ignored):
+            ignored = {"@internal"} if in_peer and "@external" not in subjects else set()
+            if subjects and not any(self._includes(subject, nic, address, check.network) for subject in subjects - ignored):
                 return False
         return True
 
-    def _includes(self, subject: str, end: dict, network: str) -> bool:
+    def _includes(self, subject: str, nic: Resource | None, address: str, network: str) -> bool:
+        """Match one end of a packet: by its port if that is a NIC, and by its address behind the router."""
         if subject in ("@internal", "@external"):
-            return (end["network"] == network) == (subject == "@internal")
+            return bool(nic or self._is_inside(address, network)) == (subject == "@internal")
         if subject.startswith("@"):
-            return subject == f"@{network}/{end['network']}"
-        if self._named("network_acls", subject):
-            return subject in self._acls(end) and (end["network"] == network or are_peers(self.config, network, end["network"]))
-        prefixes = self._named("network_address_sets", subject[1:])["addresses"] if subject.startswith("$") else [subject]
-        return any(ip_address(end[f"ipv{self.version}_address"]) in ip_network(prefix) for prefix in prefixes)
+            return not nic and self._is_inside(address, subject.partition("/")[2])
+        if self.named("network_acls", subject):
+            nics = [nic] if nic else [each for name in (network, *self._peers(network)) for each in self.nics(name) if _within(address, prefixes(each))]
+            return any(subject in self._acls(each) for each in nics)
+        return _within(address, self.named("network_address_sets", subject[1:])["addresses"] if subject.startswith("$") else [subject])
+
+    def _is_inside(self, address: str, network: str) -> bool:
+        return any(_within(address, prefixes(each)) for each in (self.named("networks", network), *self.nics(network)))
+
+    def _peers(self, network: str) -> list[str]:
+        return [each["name"] for each in self.config["networks"] if self.are_peers(network, each["name"])]
+
+    def _acls(self, nic: Resource) -> set[str]:
+        return {*nic.get("security_acls", ()), *self.named("networks", nic["network"]).get("security_acls", ())}
+
+    def _option(self, nic: Resource, option: str) -> Any:
+        return nic.get(option, self.named("networks", nic["network"]).get(option))
+
+    def _default(self, nic: Resource | None, direction: str) -> str | None:
+        return (self._option(nic, f"security_acls_default_{direction}_action") or "reject") if nic and self._acls(nic) else None
 
 
-def _strongest(rules: list[tuple[str, bool]]) -> str | None:
-    return min(rules, key=PRECEDENCE.index)[0] if rules else None
+def _covers_service(rule: Resource, probe: Probe) -> bool:
+    server_port, client_port = [str(probe.port)], [str(probe.client_port)]
+    header = {
+        "protocol": f"icmp{probe.version}" if probe.protocol == "icmp" else probe.protocol,
+        "icmp_type": {4: (8, 0), 6: (128, 129)}[probe.version][probe.is_reply],
+        "source_port": server_port if probe.is_reply else client_port,
+        "destination_port": client_port if probe.is_reply else server_port,
+    }
+    return rule.get("state") != "disabled" and all(rule.get(option, value) == value for option, value in header.items())
+
+
+def _within(address: str, candidates: Iterable[str]) -> bool:
+    return any(_contains(prefix, address) for prefix in candidates)
+
+
+@cache
+def _contains(prefix: str, address: str) -> bool:
+    return ip_address(address) in ip_network(prefix, strict=False)

@@ -1,11 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Compare the verdicts of packets sent through two chassis with the documented ACL rules."""
+"""Compare packets sent through two chassis, and reachability verdicts, with the documented ACL rules."""
 
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from itertools import permutations, product
 from pathlib import Path
 
@@ -14,84 +15,43 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from ...support.fabric import Fabric
-from ...support.frames import ACK, RST, SYN
+from ...support.frames import SYN
 from ...support.long import rounds
 from ...support.tenants import OUTSIDE_HOST, WAN, network, nic, syn, uplinked
-from .conftest import ALLOW
-from .model import Connection, are_peers
-from .random_sites import PORTS, RandomSite
+from .comparison import PORTS, Comparison, plain, snapshot
+from .conftest import ALLOW, Site
+from .model import Model
+from .random_sites import RandomSite
 
 FLAVORS = pytest.mark.parametrize("flavor", ["lxd", "incus"])
-# Small enough for the queues of the dummy datapath and of ovn-controller, which sends the resets.
-BATCH = 40
+# The number of random packets for each state of a site.
+PROBES = 200
 # "config" was applied to an empty database with the networks module of that release; "tables" holds the resulting rows.
 RECORDING = json.loads(Path(__file__).with_name("written_by_1ff2070.json").read_text())
 
 
-def connections(config: dict) -> list[Connection]:
-    """Return a connection for every pair of ends that has a route, in both address families."""
-    uplinks = [{each["name"], None} for each in config["networks"] if "network" in each]
-    pairs = [(one, two) for one, two in permutations([*config["network_nics"], OUTSIDE_HOST], 2)
-             if one["network"] == two["network"] or are_peers(config, one["network"], two["network"]) or {one["network"], two["network"]} in uplinks]
-    return [Connection(config, *pair, version, port) for pair, version, port in product(pairs, (4, 6), PORTS)]
-
-
-def mismatches(fabric: Fabric, cases: list[tuple[Connection, str]]) -> list[str]:
-    """Send the SYN of each connection, and describe those whose verdict is not the expected one."""
-    def observed(number: int, each: Connection) -> str:
-        if any(interface == each.receiver["instance"] for interface, _segment in fabric.seen(number, SYN)):
-            return "allow"
-        return "reject" if fabric.seen(number, RST | ACK) else "drop"
-
-    def accepted(each: Connection, verdict: str) -> set[str]:
-        return {verdict, "drop"} if verdict == "reject" and each.may_lose_reset() else {verdict}
-
-    def unanswered() -> list[tuple[int, Connection]]:
-        return [(number, each) for number, each, verdict in sent[-BATCH:] if observed(number, each) == "drop" and "drop" not in accepted(each, verdict)]
-
-    sent: list[tuple[int, Connection, str]] = []
-    for start in range(0, len(cases), BATCH):
-        sent += [(fabric.connect(each.sender["instance"], syn(each.sender, each.receiver, each.version, each.port)), each, verdict)
-                 for each, verdict in cases[start:start + BATCH]]
-        if fabric.wait(lambda: not unanswered(), 5):
-            continue
-        for number, each in unanswered():  # retransmit once, as TCP would
-            fabric.send(each.sender["instance"], syn(each.sender, each.receiver, each.version, each.port)._replace(source_port=number, sequence=number))
-        if not fabric.wait(lambda: not unanswered()):
-            break
-    fabric.wait(lambda: False, 0.2)  # a packet that should have been dropped may still be under way
-    return [f"{each.sender['instance']} to {each.receiver['instance']}, IPv{each.version} port {each.port}: {observed(number, each)}, expected {verdict}"
-            for number, each, verdict in sent if observed(number, each) not in accepted(each, verdict)]
-
-
-def deviations_from_model(fabric: Fabric, config: dict) -> list[str]:
-    fabric.attach(config["network_nics"])
-    return mismatches(fabric, [(each, each.verdict()) for each in connections(config)])
-
-
-@pytest.mark.parametrize("seed", range(rounds(1, 12)))
+@pytest.mark.parametrize("seed", range(rounds(1, 6)))
 @pytest.mark.parametrize("flavors", [("lxd",), ("incus",), pytest.param(("lxd", "incus"), marks=pytest.mark.long)], ids="+".join)
 def test_random_sites_follow_the_model_after_single_resource_tasks(site, fabric, flavors, seed):
     random_site = RandomSite(seed, flavors)
     config = random_site.config
     site.document(**config)
-    assert deviations_from_model(fabric, config) == [], config
-    for _round in range(rounds(1, 2)):
-        for _step in range(6):
+    for changes in (0, *[6] * rounds(1, 2)):
+        for _step in range(changes):
             task = random_site.change()
             site.document(uplinks=[], **task)
             assert not site.document(check=True, **config)["changed"], task
-        assert deviations_from_model(fabric, config) == [], config
+        found = Comparison(fabric, Model(config)).disagreements([random_site.probe() for dummy in range(PROBES)])
+        assert not found, "\n".join([*found, json.dumps(config)])
 
 
 @FLAVORS
 def test_acls_of_other_nics_do_not_change_a_verdict(site, fabric, flavor):
     client, lenient = nic("a1", 10, "out"), nic("a1", 11, "in", security_acls_default_egress_action="allow")
-    plain, database, neighbor = nic("a1", 12), nic("a1", 13, "from-out"), nic("a1", 15, "closed")
+    bare, database, neighbor = nic("a1", 12), nic("a1", 13, "from-out"), nic("a1", 15, "closed")
     closed, shared, unprotected = nic("a2", 11, "closed"), nic("a2", 13, "out", "in"), nic("a2", 15)
     peer_database, peer_only = nic("a2", 17, "from-out"), nic("a2", 19, "from-a1")
-    twin_of_plain = nic("b1", 12, "out")
-    impostor = {**OUTSIDE_HOST, "ipv4_address": client["ipv4_address"], "ipv6_address": client["ipv6_address"]}
+    twin_of_bare = nic("b1", 12, "out")
     rules = {"out": {"egress": [ALLOW]}, "in": {}, "closed": {}, "from-out": {"ingress": [{**ALLOW, "source": ["out"]}]},
              "from-a1": {"ingress": [{**ALLOW, "source": ["@a2/a1"]}]}}
     config = {
@@ -99,16 +59,36 @@ def test_acls_of_other_nics_do_not_change_a_verdict(site, fabric, flavor):
         "networks": [network("a1", **uplinked(nat=False)), network("a2"), network("b1")],
         "network_peers": [{"network": "a1", "target_network": "a2"}],
         "network_acls": [{"name": name, "flavor": flavor, **each} for name, each in rules.items()],
-        "network_nics": [client, lenient, plain, database, neighbor, closed, shared, unprotected, peer_database, peer_only, twin_of_plain],
+        "network_nics": [client, lenient, bare, database, neighbor, closed, shared, unprotected, peer_database, peer_only, twin_of_bare],
     }
     expected = [
         (client, neighbor, "allow"), (client, shared, "allow"), (client, closed, "reject"), (lenient, unprotected, "allow"),
-        (client, peer_database, "allow"), (plain, peer_database, "reject"), (plain, database, "reject"), (plain, neighbor, "reject"),
-        (plain, peer_only, "allow"), (unprotected, peer_only, "reject"), (impostor, neighbor, "drop"), (impostor, database, "drop"),
+        (client, peer_database, "allow"), (bare, peer_database, "reject"), (bare, database, "reject"), (bare, neighbor, "reject"),
+        (bare, peer_only, "allow"), (unprotected, peer_only, "reject"),
     ]
     site.document(**config)
-    fabric.attach(config["network_nics"])
-    assert mismatches(fabric, [(Connection(config, one, two, version, 22), verdict) for one, two, verdict in expected for version in (4, 6)]) == []
+    model = Model(config)
+    probes = [(plain(model, one, two, version), verdict) for one, two, verdict in expected for version in (4, 6)]
+    probes += [(replace(plain(model, OUTSIDE_HOST, target, version), source=client[f"ipv{version}_address"]), "drop")
+               for target in (neighbor, database) for version in (4, 6)]
+    assert [str(probe) for probe, verdict in probes if model.verdict(probe) != verdict] == []
+    assert Comparison(fabric, model).disagreements([probe for probe, _verdict in probes]) == []
+
+
+def test_reachability_agrees_with_hairpin_packets(site: Site, fabric: Fabric) -> None:
+    """Each NIC connects to its own forward, so the packet returns with the listen address as its source."""
+    dropped = {10: "@internal", 11: "@external", 12: "10.0.1.0/24", 13: "198.18.1.0/24", 14: "acl14"}
+    nics = {host: nic("a1", host, f"acl{host}", port_security=host > 11) for host in dropped}
+    site.document(
+        uplinks=[WAN], networks=[network("a1", **uplinked(nat=True))], network_nics=list(nics.values()),
+        network_acls=[{"name": f"acl{host}", "ingress": [ALLOW, {"action": "drop", "source": [source]}]} for host, source in dropped.items()],
+        network_forwards=[{"network": "a1", "listen_address": f"198.18.1.2{host}",
+                           "ports": [{"protocol": "tcp", "listen_port": "80", "target_address": f"10.0.1.{host}"}]} for host in nics])
+    fabric.attach(list(nics.values()))
+    numbers = [fabric.connect(each["instance"], syn(each, each, 4, 80, f"198.18.1.2{host}")) for host, each in nics.items()]
+    traced = [each.is_met for each in snapshot(fabric).judge([{"from": [f"a1h{host}"], "to": [f"198.18.1.2{host}"], "port": 80} for host in nics])]
+    assert traced[2:4] == [True, False]
+    assert fabric.wait(lambda: [bool(fabric.seen(number, SYN)) for number in numbers] == traced), traced
 
 
 def load_recording(site) -> dict:
@@ -120,9 +100,14 @@ def load_recording(site) -> dict:
 
 def test_next_run_corrects_rows_of_the_previous_release(site, fabric):
     config = load_recording(site)
-    assert "a1h10 to a2h11, IPv4 port 80: allow, expected reject" in deviations_from_model(fabric, config)
+    model, (server, client) = Model(config), config["network_nics"][:2]
+    fabric.attach(config["network_nics"])
+    number = fabric.connect(client["instance"], syn(client, server, 4, 80))
+    assert fabric.wait(lambda: fabric.seen(number, SYN)) and model.verdict(plain(model, client, server, 4)) == "reject"
     assert site.document(**config)["changed"]
-    assert deviations_from_model(fabric, config) == []
+    probes = [replace(plain(model, *ends, version), port=port)
+              for ends, version, port in product(permutations([*model.nics("a1"), *model.nics("a2")], 2), (4, 6), PORTS)]
+    assert Comparison(fabric, model).disagreements(probes) == []
     assert not site.document(**config)["changed"]
 
 
