@@ -50,7 +50,7 @@ options:
       reachable:
         description:
           - Whether the sources must be able to reach the targets. With V(false), no source in O(expectations[].from) may reach any target
-            in O(expectations[].to).
+            in O(expectations[].to), not even in one direction. An outage does not count as a block.
         type: bool
         default: true
       only:
@@ -60,9 +60,9 @@ options:
         default: false
       direct:
         description:
-          - Whether to test only the target's own IP addresses when verifying that a connection is blocked.
-          - By default, O(expectations[].reachable=false) and O(expectations[].only) also test indirect paths to the target, which are port
-            forwards, load balancers, NAT rules and routed prefixes.
+          - Whether to test only the usual path between the assigned IP addresses when verifying that a connection is blocked.
+          - By default, O(expectations[].reachable=false) and O(expectations[].only) also test indirect paths to the target, such as port
+            forwards, load balancers, NAT rules, routed prefixes, link-local addresses, broadcast and multicast.
         type: bool
         default: false
 """

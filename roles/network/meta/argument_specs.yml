@@ -193,7 +193,7 @@ argument_specs:
           reachable:
             description:
               - Whether the sources must be able to reach the targets. With V(false), no source in C(ovn_expectations[].from) may reach any
-                target in C(ovn_expectations[].to).
+                target in C(ovn_expectations[].to), not even in one direction. An outage does not count as a block.
             type: bool
             default: true
           only:
@@ -203,9 +203,9 @@ argument_specs:
             default: false
           direct:
             description:
-              - Whether to test only the target's own IP addresses when verifying that a connection is blocked.
+              - Whether to test only the usual path between the assigned IP addresses when verifying that a connection is blocked.
               - By default, C(ovn_expectations[].reachable=false) and C(ovn_expectations[].only) also test indirect paths to the target,
-                which are port forwards, load balancers, NAT rules and routed prefixes.
+                such as port forwards, load balancers, NAT rules, routed prefixes, link-local addresses, broadcast and multicast.
             type: bool
             default: false
       ovn_plan_graph:
