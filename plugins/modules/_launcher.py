@@ -53,7 +53,7 @@ def launch(name: str, module: str, module_utils: str) -> None:
 
 
 def main() -> None:
-    if sources := basic._load_params().get("_ovn_sources"):
+    if sources := (basic._load_params() or {}).get("_ovn_sources"):
         launch(**sources)
     basic.AnsibleModule({}).fail_json(msg="overlay.ovn._launcher is internal to the collection and cannot be used in a task.")
 
