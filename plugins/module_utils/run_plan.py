@@ -29,6 +29,7 @@ OTHERS = {
     "__backup_schedule_applied": "Backups: timer configured on", "__backup_schedule_removed": "Backups: timer removed from",
     "__pki_looked": "Certificates: host certificates or trusted CAs updated on", "__central_options": "Databases: service options changed on",
     "__central_joined": "Databases: new cluster members on", "__central_rules": "Databases: firewall rules changed on",
+    "__central_exempted": "needrestart: central services exempted on", "__chassis_exempted": "needrestart: chassis services exempted on",
 }
 # How many hosts are told one by one.
 MOST_HOSTS = 20

@@ -78,7 +78,8 @@ class OptionalRole:
 
 def _uses_ipsec(host: Host) -> bool:
     """Return whether IPsec is requested or in use. The role itself decides about disabling it, because that affects all chassis."""
-    stored = any(host.get("__common_membership", {}).get("ipsec", {}).values()) or "ipsec" in host.central_result("__diagnostics_sync")
+    # __common_membership has the same value, but lists all chassis, so reading it for every host would take quadratic time.
+    stored = any(host.get("__common_stored_ipsec", {}).values()) or "ipsec" in host.central_result("__diagnostics_sync")
     return host.is_in("ovn_chassis") and (host.is_on("ovn_ipsec") or stored or "ovn_ipsec" in host.get("ansible_local", {}))
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from ipaddress import ip_address
-from itertools import permutations, product
+from itertools import islice, permutations, product
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import ADMIN_PORT, CLUSTER_PORTS, PORTS
@@ -16,9 +16,15 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import
 
 from .survey import HostVars
 
+# Every host checks its tunnel ports for this many chassis, because all pairs would not scale.
+MAX_SOURCES = 10
+
 
 def required_ports(hostvars: HostVars, chassis: Collection[str], central: Mapping[str, str], tls: bool) -> dict[str, dict[str, list[str]]]:
-    """Return the ports by destination host and source address. `central` maps the central hosts to their addresses."""
+    """Return the ports by destination host and source address.
+
+    `chassis` begins with the hosts that this run changes. `central` maps the central hosts to their addresses.
+    """
     variables = {host: hostvars[host] for host in chassis}
     addresses = {host: tunnel_addresses(host, its) for host, its in variables.items()}
     types = {host: str(told(its, "ovn_encap_type") or "geneve") for host, its in variables.items()}
@@ -33,8 +39,9 @@ def required_ports(hostvars: HostVars, chassis: Collection[str], central: Mappin
         require(host, [central[peer]], cluster)
     for host, peer in product(central, [each for each in chassis if each not in central]):
         require(host, _database_source(variables[peer], central[host]) or addresses[peer][:1], [f"{PORTS['OVN_Southbound']}/tcp"])
-    for host, peer in permutations(chassis, 2):
-        require(host, addresses[peer], [port for name, port in TUNNEL_PORTS.items() if name in types[host] and name in types[peer]][:1])
+    for host, peer in product(chassis, islice(chassis, MAX_SOURCES)):
+        if host != peer:
+            require(host, addresses[peer], [port for name, port in TUNNEL_PORTS.items() if name in types[host] and name in types[peer]][:1])
     return required
 
 

@@ -29,6 +29,7 @@
 - name: Exempt the central services from needrestart
   overlay.ovn.host_integration:
     component: central
+  register: __central_exempted
 
 - name: Install the OVN central packages
   ansible.builtin.include_role:

@@ -12,6 +12,7 @@
 - name: Exempt the chassis services from needrestart
   overlay.ovn.host_integration:
     component: chassis
+  register: __chassis_exempted
   when: __common_manages_services
 
 - name: Install Open vSwitch and OVN

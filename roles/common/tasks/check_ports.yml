@@ -5,7 +5,8 @@
 - name: List the ports that the hosts must open for each other
   ansible.builtin.set_fact:
     __common_required_ports: >-
-      {{ hostvars | overlay.ovn._required_ports(__common_chassis_hosts, __common_central_addresses, __common_tls) }}
+      {{ hostvars | overlay.ovn._required_ports(
+           (hostvars.localhost.__survey_plan.hosts.chassis + __common_chassis_hosts) | unique(true), __common_central_addresses, __common_tls) }}
   run_once: true
 
 - name: Warn about OVN ports that ufw blocks

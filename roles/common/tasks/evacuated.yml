@@ -14,6 +14,7 @@
   ansible.builtin.set_fact:
     __common_evacuated: >-
       {{ inventory_hostname in __common_evacuated_now if __common_evacuated_as_flag | default(false) else __common_evacuated_now }}
+    __common_stored_ipsec: "{{ __common_membership.ipsec | default({}) }}"
     __common_evacuated_hosts: "{{ __common_evacuated_now }}"
     __common_gateway_members: "{{ __common_membership | default({}) | overlay.ovn.gateway_members }}"
   vars:

@@ -10,6 +10,7 @@
 - name: Record the evacuated hosts and the gateway chassis
   ansible.builtin.set_fact:
     __common_membership: "{{ __common_gateways }}"
+    __common_stored_ipsec: "{{ __common_gateways.ipsec | default({}) }}"
     __common_evacuated: "{{ __common_evacuated_now }}"
     __common_evacuated_hosts: "{{ __common_evacuated_now }}"
     __common_gateway_members: "{{ __common_gateways | overlay.ovn.gateway_members }}"

@@ -7,4 +7,5 @@
   when: __lxd_error | length > 0
   vars:
     __lxd_error: >-
-      {{ hostvars | overlay.ovn._lxd_cluster_error(inventory_hostname, ansible_play_hosts, ovn_lxd_force | overlay.ovn._bool('ovn_lxd_force')) }}
+      {{ hostvars | overlay.ovn._lxd_cluster_error(
+           inventory_hostname, ansible_play_hosts, ovn_lxd_force | overlay.ovn._bool('ovn_lxd_force')) }}

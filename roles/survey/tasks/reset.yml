@@ -7,6 +7,12 @@
     __central_options: {}
     __central_joined: {}
     __central_rules: {}
+    __bgp_applied: {}
+    __external_ports_applied: {}
+    __ipsec_host: {}
+    __ipsec_database: {}
+    __central_exempted: {}
+    __chassis_exempted: {}
     __chassis_ssl: {}
     __chassis_bridges: {}
     __chassis_bonds: {}

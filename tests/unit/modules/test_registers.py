@@ -61,6 +61,7 @@ OVERWRITTEN = {"__diagnostics_health", "__survey_central", "__survey_host", "__c
 # The interconnect role tests these results for having been skipped.
 OVERWRITTEN |= {"__interconnect_applied", "__interconnect_info"}
 OVERWRITTEN |= {"__bgp_database", "__bgp_refreshed"}
+OVERWRITTEN |= {"__chassis_exempted", "__dns_zone_found", "__lxd_prepared"}
 REGISTERED = [each for path in FILES for each in tasks(path, TRUNKS[path])]
 
 

@@ -51,6 +51,12 @@ def test_the_roles_register_what_is_put_together(name):
     assert any(f"register: {name}\n" in path.read_text() for path in (ROOT / "roles").glob("*/tasks/*.yml"))
 
 
+def test_a_second_import_of_site_starts_without_earlier_results():
+    files = ("survey/tasks/main.yml", "survey/tasks/reset.yml", "network/tasks/judge.yml")
+    assigned = {name for file in files for task in yaml.safe_load((ROOT / "roles" / file).read_text()) for name in task.get("ansible.builtin.set_fact", ())}
+    assert not {*SHARED, *OF_HOST, *OTHERS} - assigned
+
+
 def test_the_end_of_site_yml_tells_it(northbound, tmp_path):
     site = Site(northbound, tmp_path)
     last = yaml.safe_load((ROOT / "playbooks" / "site.yml").read_text())[-2]["tasks"]
