@@ -16,6 +16,7 @@ from pathlib import Path
 from ..errors import Fault, InvalidInput, Refused, Unreachable, first_few, having_done
 from ..ovsdb.endpoint import parse_endpoints
 from ..system.commands import CommandError
+from ..system.files import create_directory, write_file
 from ..system.units import Systemd
 from .client import Client, Json, existing_sockets, feature_project, find_socket, identity
 
@@ -241,10 +242,8 @@ def _result(current: Settings, wanted: Settings, stale: bool, restart: bool) -> 
 
 
 def _save(record: Json) -> None:
-    RECORD.parent.mkdir(parents=True, exist_ok=True)
-    temporary = RECORD.with_suffix(".new")
-    temporary.write_text(json.dumps(record), encoding="utf-8")
-    temporary.replace(RECORD)
+    create_directory(RECORD.parent)
+    write_file(RECORD, json.dumps(record))
 
 
 def _write_links(current: Settings, wanted: Settings) -> None:

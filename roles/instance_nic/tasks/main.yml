@@ -29,6 +29,23 @@
   when: __common_rehearsal_owed and not __instance_nic_by_network and not __common_northbound_missing
   run_once: true
 
+- name: Validate the NIC changes before detaching a NIC
+  overlay.ovn.networks:
+    network_nics: "{{ __common_nic_entries }}"
+    state: "{{ ovn_state | default(omit) }}"
+    adopt: "{{ __common_base_names | length > 0 }}"
+    nb_connection: "{{ __common_northbound }}"
+    sb_connection: "{{ __common_southbound }}"
+    wait: none
+    wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
+  check_mode: true
+  changed_when: false
+  when:
+    - not (ansible_check_mode or __instance_nic_by_network or __common_northbound_missing)
+    - __instance_nic_absent | length > 0
+  delegate_to: "{{ __common_northbound_host }}"
+  environment: "{{ __common_credentials }}"
+
 - name: Detach the NICs whose state is set to absent
   ansible.builtin.include_tasks: absent.yml
   when:

@@ -12,7 +12,6 @@ import pytest
 
 pytestmark = pytest.mark.once
 UTILS = Path(__file__).parents[3] / "plugins" / "module_utils"
-PENDING = ("lxd/",)
 
 
 @pytest.mark.parametrize(("pattern", "allowed"), [
@@ -27,5 +26,4 @@ PENDING = ("lxd/",)
 ])
 def test_only_the_system_package_operates_on_the_host(pattern: str, allowed: set[str]) -> None:
     found = {path.relative_to(UTILS).as_posix() for path in UTILS.rglob("*.py") if re.search(pattern, path.read_text())}
-    found = {path for path in found if not path.startswith(PENDING)}
     assert found == allowed, "Use the functions in module_utils/system."

@@ -70,3 +70,17 @@ def test_site_fails_before_it_changes_a_host(cloud: Cloud) -> None:
     commit(cloud.northbound, pinning.INCREMENT)
     run = cloud.play("site.yml", "-e", "ovn_wait_timeout=1")
     assert run.status == 2 and "overlay.ovn.upgrade" in run.text and not run.on("chassis"), run.text
+
+
+@pytest.mark.long
+def test_instances_detaches_a_nic_only_after_the_chassis_has_caught_up(cloud: Cloud) -> None:
+    assert cloud.play("site.yml", "--tags", "networks").status == 0
+    pin(cloud, "h0")
+    commit(cloud.northbound, pinning.INCREMENT)
+    cloud.variables |= {"ovn_only": "c0", "ovn_wait_timeout": 1}
+    cloud.variables["ovn_instances"][0]["state"] = "absent"
+    run = cloud.play("instances.yml")
+    assert run.status == 2 and "overlay.ovn.upgrade" in run.text and not run.on("nics"), run.text
+    commit(cloud.northd.southbound, op.mutate("Chassis_Private", [], [["nb_cfg", "+=", 99]]))
+    run = cloud.play("instances.yml")
+    assert run.status == 0 and "h0" in run.on("nics"), run.text

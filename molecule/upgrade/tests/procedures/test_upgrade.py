@@ -29,6 +29,10 @@ def backups(name: str, prefix: str) -> list[str]:
 
 def assert_changes_are_rejected(site: Site) -> None:
     """Check that site and instances write nothing that the pinned host3 would ignore."""
+    def policies() -> set[str]:
+        return {row["_uuid"] for table in ("ACL", "QoS") for row in rows("ovn-nbctl", table, "_uuid")}
+
+    before = policies()
     nic = {"name": "eth0", "network": "net1", "netns": "c3"}
     acls = [{"name": "quarantine", "ingress": [{"action": "drop"}]}]
     for name, change, variables in (("site.yml", {"security_acls": ["quarantine"]}, {"ovn_network_acls": acls}),
@@ -37,7 +41,7 @@ def assert_changes_are_rejected(site: Site) -> None:
         run = site.play(name, "-e", json.dumps({"ovn_instances": instances, **variables}), status=2)
         assert re.search(r"fatal:.*host3.*overlay\.ovn\.upgrade", run.text)
         assert not any(run.changed.values())
-    assert not rows("ovn-nbctl", "QoS", "_uuid") + rows("ovn-nbctl", "ACL", "_uuid", where="action=drop")
+    assert policies() == before
 
 
 def test_check_mode_prints_the_plan(site: Site) -> None:
