@@ -52,7 +52,11 @@ def _review_variables(hostvars: Any, hosts: Iterable[str], other_names: Iterable
     for host in hosts:
         variables = hostvars.raw_get(host)
         warnings.update(variable_warnings(variables, other_names))
-        corrections += [{"host": host, "name": name, "value": value} for name, value in corrected_settings(variables).items()]
+        corrected = corrected_settings(variables)
+        # A list without a value becomes [] to pass argument validation, but is no request to delete.
+        if empty := [name for name in corrected if variables[name] is None]:
+            corrected["__common_empty_variables"] = empty
+        corrections += [{"host": host, "name": name, "value": value} for name, value in corrected.items()]
     for warning in sorted(warnings):
         Display().warning(warning)
     return corrections

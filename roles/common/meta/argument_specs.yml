@@ -43,6 +43,58 @@ argument_specs:
         description:
           - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.
         type: str
+  settings:
+    short_description: Validate the variables that several roles share
+    description:
+      - Checks the types of these variables without contacting a host. The roles that use a variable describe its effects.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_clients_group:
+        description:
+          - Name of the inventory group whose hosts receive a client certificate for the northbound database.
+        type: str
+        default: ovn_clients
+      ovn_dns_group:
+        description:
+          - Name of the inventory group of the DNS servers, which need a client certificate to read the northbound database.
+        type: str
+        default: ovn_dns
+      ovn_manage_packages:
+        description:
+          - Whether the roles install packages on the host.
+        type: bool
+        default: true
+      ovn_manage_services:
+        description:
+          - Whether the roles start and stop the Open vSwitch and OVN services on the host.
+        type: bool
+        default: true
+      ovn_bridge_datapath_type:
+        description:
+          - Datapath type of the Open vSwitch bridges, V(system) for the kernel or V(netdev) for userspace.
+        type: str
+        default: ''
+      ovn_central_backup_dir:
+        description:
+          - Directory on each central host that holds the database backups.
+        type: str
+        default: /var/backups/ovn
+      ovn_central_force:
+        description:
+          - Whether to change the address or protocol of the databases even if this disconnects chassis that are not part of the run.
+        type: bool
+        default: false
+      ovn_pki_folder:
+        description:
+          - Directory on the CA host that stores the certificate authorities.
+        type: path
+        default: /etc/overlay-ovn/authorities
+      ovn_wait:
+        description:
+          - What the roles wait for after they change the northbound database.
+        type: str
+        default: sb
   select_hosts:
     short_description: Select the hosts listed in ovn_hosts
     description:

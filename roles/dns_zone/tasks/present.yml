@@ -35,7 +35,7 @@
     patterns: "*.zone"
   register: __dns_zone_found
   when:
-    - ovn_dns_zones | default(none) is none
+    - ovn_dns_zones | default(none) is none or 'ovn_dns_zones' in __common_empty_variables | default([])
     - not ovn_prune_allow_empty | default(false) | overlay.ovn._bool('ovn_prune_allow_empty')
 
 - name: Warn that the existing DNS zones are kept

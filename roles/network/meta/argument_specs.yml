@@ -1052,3 +1052,15 @@ argument_specs:
       ovn_southbound_connection: *southbound_connection
       ovn_hosts: *hosts
       ovn_decommission_confirm: *decommission_confirm
+  undo:
+    short_description: Roll back a change to the networks
+    description:
+      - Lists the undo history or rolls back the change that C(ovn_undo) names, as the main step of the C(undo) playbook.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_undo_confirm:
+        description:
+          - Whether to apply the rollback. By default, only the diff is shown.
+        type: bool
+        default: false

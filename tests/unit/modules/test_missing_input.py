@@ -93,9 +93,10 @@ def test_networks_that_are_kept_keep_bgp_and_their_external_ports(cloud: Cloud) 
     assert (run.status, stored(cloud), run.on("external_ports"), run.on("bgp_speaker")) == (0, {"c0"}, [], []), run.text
 
 
-@pytest.mark.parametrize("variables", [{}, pytest.param({"ovn_dns_zones": []}, marks=pytest.mark.long)])
+@pytest.mark.parametrize("variables", [{}, *(pytest.param({"ovn_dns_zones": zones}, marks=pytest.mark.long) for zones in ([], None))])
 def test_dns_zones_are_deleted_only_by_an_empty_list(cloud: Cloud, variables: dict[str, Any]) -> None:
     found = {"central": {"files": [{"path": "/etc/nsd/overlay-ovn/lab.example.zone"}]}}
     cloud.variables.update(variables, scale_answers={"ansible.builtin.find": found})
     run = cloud.play("dns.yml", "-e", "ovn_dns_group=ovn_central")
-    assert (run.status, bool(run.on("file")), "WARNING: ovn_dns_zones" in run.text) == (0, bool(variables), not variables), run.text
+    deletes = variables.get("ovn_dns_zones") == []
+    assert (run.status, bool(run.on("file")), "WARNING: ovn_dns_zones" in run.text) == (0, deletes, not deletes), run.text

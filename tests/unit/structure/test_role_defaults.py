@@ -52,6 +52,11 @@ def templates(value: Any, condition: bool = False) -> Iterator[str]:
         yield "{{ " + value + " }}" if condition else value
 
 
+def commented_default(name):
+    (shown,) = [value for file in ROLES.glob("*/defaults/main.yml") for value in re.findall(rf"^# {name}: (.*)", file.read_text(), re.MULTILINE)]
+    return shown
+
+
 def required_variables(template: str) -> set[str]:
     """Return the ovn_* variables that a template reads without a fallback and without testing whether they are defined."""
     tree, nodes = jinja2.Environment().parse(template), jinja2.nodes
@@ -77,7 +82,8 @@ def test_each_default_is_defined_once() -> None:
 
 
 def test_defaults_match_the_argument_specs() -> None:
-    defaults = {name: value for name, value in DEFAULTS if "{{" not in str(value)}
+    shown = [(name, yaml.safe_load(commented_default(name))) for name in SET_BY_WRAPPERS]
+    defaults = {name: value for name, value in DEFAULTS + shown if "{{" not in str(value)}
     for file in ROLES.glob("*/meta/argument_specs.yml"):
         for entry_point in yaml.load(file.read_text(), LOADER)["argument_specs"].values():
             documented = {name: option.get("default") for name, option in entry_point.get("options", {}).items() if name in defaults}
@@ -96,7 +102,7 @@ def test_only_playbooks_and_hostvars_repeat_a_default_and_with_the_same_value() 
 @pytest.mark.parametrize("name", SET_BY_WRAPPERS)
 def test_the_default_of_a_variable_that_wrappers_set_is_a_comment_and_equals_its_fallback(name):
     assert name not in dict(DEFAULTS)
-    (shown,) = [value for file in ROLES.glob("*/defaults/main.yml") for value in re.findall(rf"^# {name}: (.*)", file.read_text(), re.MULTILINE)]
+    shown = commented_default(name)
     sources = [*ROLES.glob("*/tasks/*.yml"), *ROLES.glob("*/vars/**/*.yml"), *ROLES.parent.glob("playbooks/*.yml")]
     for fallback in {value for file in sources for value in re.findall(rf"\b{name} \| default\(([^(),]*)", file.read_text())} - {"none"}:
         assert fallback in shown or yaml.safe_load(shown) in (yaml.safe_load(fallback), [yaml.safe_load(fallback)])
