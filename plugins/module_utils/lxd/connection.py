@@ -62,7 +62,10 @@ class Settings:
 
 def run_lxd_connection(params: Json, check_mode: bool) -> Json:
     """Run the module and return its result."""
-    record = json.loads(RECORD.read_text(encoding="utf-8")) if RECORD.exists() else {}
+    try:
+        record = json.loads(RECORD.read_text(encoding="utf-8")) if RECORD.exists() else {}
+    except ValueError:
+        raise Refused(f"{RECORD} is corrupt. Restore it, or delete it and connect the daemon again.") from None
     return (_disconnect if params["state"] == "absent" else _connect)(params, record, check_mode)
 
 

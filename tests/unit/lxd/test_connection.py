@@ -228,6 +228,12 @@ def test_a_member_without_its_address_is_not_restarted(daemon: Daemon, state: st
     assert not daemon.restarts
 
 
+def test_a_corrupt_record_is_named(daemon: Daemon) -> None:
+    connection.RECORD.write_text("broken")
+    with pytest.raises(Refused, match=connection.RECORD.name):
+        daemon.run()
+
+
 def test_invalid_input(daemon: Daemon) -> None:
     assert daemon.rejected(socket=str(daemon.directory / "missing")) == ["socket"]
     assert daemon.rejected(endpoints=["ftp:198.18.0.11"])[0].startswith("endpoints")
