@@ -65,7 +65,8 @@ class Placement:
         host, uplink = self.host(door), door.port.network
         if host is None and door.name in self.bindings:
             yield Obstacle(f"no chassis is the gateway of router {door.router.name}",
-                           "Run the site playbook to assign gateway chassis and start ovn-controller on them.")
+                           "Run the site playbook to assign gateway chassis and start ovn-controller on them. "
+                           "With several gateways, also check that firewalls allow the tunnels (UDP port 6081).")
         elif host and uplink not in host.uplinks:
             yield Obstacle(f"the gateway {host.name} has no bridge mapping for uplink {uplink}", "Run the site playbook for the gateway host.")
 

@@ -101,7 +101,9 @@ def test_forwarding_is_enabled_after_docker_at_boot(server: Host, monkeypatch: p
     sh(f"echo {docker_came_first:d} > /proc/sys/net/ipv4/ip_forward")
     server.run("uplink", **uplink())
     monkeypatch.setattr(forwarding_module, "unit_state", lambda unit: UnitState("active", "enabled"))
-    assert [server.run("uplink", **uplink())["changed"] for _run in range(2)] == [docker_came_first, False]
+    for expected in (docker_came_first, False):
+        result = server.run("uplink", **uplink())
+        assert result["changed"] == ("DOCKER-USER" in str(result["warnings"])) == expected
     files = [path.read_text() for pattern in ("etc/sysctl.d/*", "units/*.service") for path in server.folder.glob(pattern)]
     assert {"docker.service" in text for text in files if "all/forwarding" in text} == {docker_came_first}
     server.run("uplink", name="UP0", state="absent")
