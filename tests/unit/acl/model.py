@@ -145,6 +145,8 @@ class Model:
                 yield from self._matching(check, nic, direction, self._acls(nic))
         if check.entry or not check.exit:
             return
+        if self._is_inside(check.probe.source, check.network):
+            yield from (each for each in self._matching(check, check.exit, "egress", self._uniform_acls(check.network)) if each[0].startswith("allow"))
         for nic in (each for each in self.config["network_nics"] if _within(check.probe.source, prefixes(each))):
             if nic["network"] == check.network:
                 yield from (each for each in self._matching(check, nic, "egress", self._acls(nic)) if each[0].startswith("allow"))
@@ -185,6 +187,12 @@ class Model:
 
     def _acls(self, nic: Resource) -> set[str]:
         return {*nic.get("security_acls", ()), *self.named("networks", nic["network"]).get("security_acls", ())}
+
+    def _uniform_acls(self, network: str) -> set[str]:
+        """Return the network's own ACLs whose egress rules have the same precedence for all of its NICs."""
+        is_mixed = len({self._default(nic, "egress") == "allow" for nic in self.nics(network)}) > 1
+        return {name for name in self.named("networks", network).get("security_acls", ())
+                if not (is_mixed and self.named("network_acls", name)["flavor"] == "incus")}
 
     def _option(self, nic: Resource, option: str) -> Any:
         return nic.get(option, self.named("networks", nic["network"]).get(option))

@@ -114,5 +114,7 @@ class RandomSite:
             subjects = sorted(self.random.sample([*selectors, choice(ADDRESSES)], choice((0, 1, 1, 2))))
             rule = {"action": choice((*ACTIONS, STATELESS, STATELESS)), remote: subjects}
             rule |= choice([{}, {}, {own: ["$some"]}, choice(SERVICES), choice(SERVICES)])
+            if separator := {"icmp4": ":", "icmp6": "."}.get(str(rule.get("protocol"))):  # addresses of the other family are invalid
+                rule[remote] = [each for each in subjects if separator not in each]
             rules[str(rule).replace(STATELESS, "allow")] = rule  # rules with the same match and precedence are duplicates
         return [{**rule, "state": choice(8 * ["enabled"] + ["logged", "disabled"])} for rule in rules.values()]
