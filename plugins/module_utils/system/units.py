@@ -66,9 +66,10 @@ class Systemd:
         return sorted(unit["Id"] for unit in units if unit["ActiveState"] != "inactive" and not Path(unit["FragmentPath"]).is_file())
 
     def discard(self, *units: str) -> None:
-        """Stop units, and make systemd forget their failures."""
+        """Stop units whose files were deleted, and make systemd forget them."""
         self._run("stop", *units, check=False)
         self._run("reset-failed", *units, check=False)
+        self.daemon_reload()
 
     def daemon_reload(self) -> None:
         """Make systemd read the unit files again."""
