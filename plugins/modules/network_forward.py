@@ -135,8 +135,8 @@ EXAMPLES = r"""
     network: web
     listen_address: 198.18.2.10
     ports:
-      - {protocol: tcp, listen_port: "80,443", target_address: 10.1.1.10}
-      - {protocol: tcp, listen_port: "2222", target_instance: bastion, target_port: "22"}
+      - {protocol: tcp, listen_port: "80,443", target_instance: www}
+      - {protocol: tcp, listen_port: "2222", target_address: 10.1.1.11, target_port: "22"}
       - {protocol: udp, listen_port: "6000-6009", target_address: 10.1.1.12, target_port: "7000-7009"}
 
 - name: Allocate a floating IP and forward all its traffic to one instance

@@ -17,21 +17,12 @@ __network_judging: false
 
 # Only the collection's playbooks set __common_origin. Resources of other playbooks that use this role are never pruned.
 __network_finds_orphans: "{{ __common_origin is defined and ovn_state | default('present') == 'present' }}"
-__network_lists_unset:
-  ovn_uplinks: "{{ ovn_uplinks | default(none) is none }}"
-  ovn_networks: "{{ ovn_networks | default(none) is none }}"
-  ovn_network_address_sets: "{{ ovn_network_address_sets | default(none) is none }}"
-  ovn_network_acls: "{{ ovn_network_acls | default(none) is none }}"
-  ovn_network_forwards: "{{ ovn_network_forwards | default(none) is none }}"
-  ovn_network_load_balancers: "{{ ovn_network_load_balancers | default(none) is none }}"
-  ovn_network_peers: "{{ ovn_network_peers | default(none) is none }}"
-  ovn_instances: "{{ ovn_instances | default(none) is none }}"
 # The input of the filter _prune_scope.
 __network_run:
   requested: "{{ ovn_prune | overlay.ovn._bool('ovn_prune') }}"
   ignore: "{{ ovn_prune_ignore | default([], true) | overlay.ovn.names }}"
   allow_empty: "{{ ovn_prune_allow_empty | default(false) | overlay.ovn._bool('ovn_prune_allow_empty') }}"
-  undefined: "{{ __network_lists_unset | dict2items | selectattr('value') | map(attribute='key') + __common_extra_only | default([]) }}"
+  undefined: "{{ __common_lists_unset | dict2items | selectattr('value') | map(attribute='key') + __common_extra_only | default([]) }}"
   only: "{{ __common_only }}"
   tags: "{{ __common_run_tags }}"
   host: "{{ inventory_hostname }}"

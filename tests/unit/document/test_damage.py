@@ -115,7 +115,7 @@ def test_a_value_that_no_task_would_take_stops_only_who_needs_it(site):
     assert site.apply({"networks": [network("net2", 2)]})["changed"] and site.info()["findings"] == []
 
 
-@pytest.mark.parametrize("second", [{"source": "@net2/net3", "state": "logged"}, {"source": "@net2/net3", "action": "allow-stateless"}])
+@pytest.mark.parametrize("second", [{}, {"source": "@net2/net3", "action": "allow-stateless"}])
 def test_rules_that_would_be_one_row_are_refused(site, second):
     first = {"action": "allow", "state": "logged", "source": "@net1/net3"}
     acl = {"name": "web", "ingress": [first, {**first, **second}]}

@@ -46,7 +46,7 @@ def test_chassis_are_hosts(schema_root, short_path, tmp_path):
     assert said.returncode == 0, said.stderr
     # What nobody vouches for is marked.
     found = json.loads(said.stdout, object_hook=lambda each: each.get("__ansible_unsafe", each))
-    assert found["ovn_chassis"]["hosts"] == ["host1", "{{ evil }}"] and found["wired_to_UPLINK_br_ex"]["hosts"]
+    assert found["ovn_chassis"]["hosts"] == ["host1"] and "{{ evil }}" in said.stderr and found["wired_to_UPLINK_br_ex"]["hosts"]
     found["_meta"]["hostvars"]["host1"].pop("ansible_local", None)  # Ansible's own, where it injects no facts
     assert found["_meta"]["hostvars"]["host1"] == {
         "ansible_host": "198.18.0.11", "ovn_system_id": "host1", "ovn_hostname": "host1.example", "ovn_encap_ip": ["198.18.0.11"],
