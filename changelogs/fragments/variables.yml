@@ -11,4 +11,5 @@ bugfixes:
   - Boolean variables accept the same values as module options, including ``y`` and ``t``. Any other value is an error instead of false.
   - The value ``false`` for ``ovn_interconnect_site`` disables interconnection, also when it is passed as a string.
 minor_changes:
-  - Playbooks are faster, because Ansible packs one launcher instead of each module. Set ``ovn_module_launcher`` to ``false`` to turn this off.
+  - Playbooks are faster, because Ansible packs one launcher instead of each module. Set ``ovn_module_launcher`` to ``false`` to
+    turn this off.
