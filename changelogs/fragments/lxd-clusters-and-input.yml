@@ -13,9 +13,7 @@ bugfixes:
 minor_changes:
   - lxd_connection - add ``state=prepared`` and the return value ``required_members``.
   - Accept more values of LXD and Incus, including lease times such as ``1d`` and ``infinite``, ranges such as ``::100-::200``,
-    stateful DHCPv6
-    without ranges, NAT with ``network=none``, and NIC addresses with a prefix length.
+    stateful DHCPv6 without ranges, NAT with ``network=none``, and NIC addresses with a prefix length.
   - Warn instead of failing for bridge keys without effect, ACL rules that differ only in description or logging, host bits in ACL
-    and address
-    set subnets, and bandwidth limits that ``limits_max`` overrides.
+    and address set subnets, and bandwidth limits that ``limits_max`` overrides.
   - Ignore the read-only fields of pasted ``lxc network show`` output, and explain unsupported keys.

@@ -90,6 +90,7 @@ def test_nftables_rules() -> None:
 def test_nsd_configuration() -> None:
     peers = [{"name": "it's#1", "key": "c2VjcmV0\n", "address": "fd42::1@5353"}, {"name": 'not "written"', "address": "198.18.0.1\n"}]
     variables = {"ovn_dns_addresses": ["198.18.0.13@53"], "ovn_dns_zones": [{"name": "lab.example", "peers": peers}], "__dns_zone_folder": "/tmp"}
+    variables |= {"__dns_zone_addresses": variables["ovn_dns_addresses"], "__dns_zone_zones": variables["ovn_dns_zones"]}
     allowed = run("nsd-checkconf", "-z", "lab.example", "-o", "provide-xfr", render("dns_zone", "nsd.conf", variables))
     assert allowed.splitlines() == ["fd42::1@5353 lab.example_it's#1", "198.18.0.1 NOKEY"]
 

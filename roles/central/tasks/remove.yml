@@ -36,7 +36,7 @@
     msg: >-
       Delete {{ __central_removal.hosts | join(', ') }} from the group {{ __common_central_group }}; otherwise the site playbook adds
       the host to the cluster again. If the host is also a chassis that will not return, run the decommission playbook for it.
-      Then run the site
-      playbook without --tags and --limit to update the database endpoints on all hosts. Do this before you remove another central host.
+      Then run the site playbook without --tags and --limit to update the database endpoints on all hosts.
+      Do this before you remove another central host.
   when: __central_removal.hosts | length > 0
   run_once: true
