@@ -119,7 +119,7 @@ ALLOWED = {
     "pki": "errors ovsdb",
     # The interconnection databases, ovn-ic, and peerings between sites
     "interconnect": "errors firewall ovsdb model reconcile arguments table_arguments connect cluster pki network/base "
-        "network/state network/gateway host_changes host_integration",
+                    "network/state network/gateway host_changes host_integration",
     # The client for the API of LXD and Incus, and the modules that use it
     "lxd": "errors ovsdb arguments connect host/ovs",
     # The BGP daemon of a gateway host
@@ -154,10 +154,10 @@ ALLOWED = {
     "tasks/gateway": "errors ovsdb model reconcile arguments connect progress apply network tasks/options",
     # Modules that configure a host
     "tasks/host": "firewall normalize errors ovsdb model reconcile arguments connect run host network/base network/state "
-        "tasks/options",
+                  "tasks/options",
     # The remaining modules that manage more than one table
     "tasks": "normalize errors ovsdb model reconcile arguments table_arguments connect run progress report apply drift "
-        "network host/links reach picture tasks/options tasks/document tasks/gateway",
+             "network host/links reach picture tasks/options tasks/document tasks/gateway",
 }
 WITHOUT_IO = ("errors", "model", "network")
 RULES = {place: allowed.split() + ([] if place.startswith(WITHOUT_IO) else ["system"]) for place, allowed in ALLOWED.items()}
