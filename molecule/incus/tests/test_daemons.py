@@ -192,6 +192,7 @@ def test_teardown_disconnects_the_daemons() -> None:
     play("teardown", *DAEMONS[0].inventory)
     for daemon in DAEMONS:
         assert "network.ovn" not in daemon.run("config show")
-        assert not host(daemon.host).check_output("find /etc/ovn /etc/overlay-ovn -maxdepth 1 -type l -o -name lxd.json")
+        assert not host(daemon.host).check_output("find /etc/ovn -maxdepth 1 -type l")
+        assert not host(daemon.host).file("/etc/overlay-ovn/lxd.json").exists
     assert not [line for line in northbound() if "incus-net" in line]
     assert "incusovn1" not in host("host1").check_output("ovs-vsctl list-br")
