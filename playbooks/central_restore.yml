@@ -58,7 +58,7 @@
         tasks_from: database
       vars:
         ipsec_enabled: >-
-          {{ __common_chassis_hosts | map('extract', hostvars, ['ansible_local', 'ovn_ipsec', 'verified']) | map('default', false) is any }}
+          {{ __common_hosts.chassis | map('extract', hostvars, ['ansible_local', 'ovn_ipsec', 'verified']) | map('default', false) is any }}
       when: >-
         not ansible_check_mode
         and (ipsec_enabled or ovn_ipsec | default(none) is not none and not ovn_ipsec | overlay.ovn._bool('ovn_ipsec'))

@@ -295,7 +295,7 @@
   tasks:
     - name: Skip the gateway cleanup if the host is evacuated or a required tag is not selected
       ansible.builtin.meta: end_host
-      when: inventory_hostname in __common_evacuated or __common_run_tags | intersect(['uplinks', 'networks']) | length == 1
+      when: inventory_hostname in __common_evacuated or __common_run.tags | intersect(['uplinks', 'networks']) | length == 1
 
     - name: Remove former gateways from HA chassis groups and delete obsolete uplinks
       block:
@@ -326,7 +326,7 @@
     # In a run without tags the play before has named them.
     - name: Skip hosts that have no NIC failures left to report
       ansible.builtin.meta: end_host
-      when: inventory_hostname in __common_evacuated or __common_run_tags == ['all']
+      when: inventory_hostname in __common_evacuated or __common_run.tags == ['all']
 
     - name: Report NICs that could not be attached
       ansible.builtin.import_role:

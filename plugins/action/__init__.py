@@ -14,6 +14,9 @@ import os
 import pkgutil
 from contextlib import suppress
 from importlib import import_module
+from pathlib import Path
+
+from ansible.plugins.loader import lookup_loader
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.launcher import packed_module_utils
 
@@ -21,11 +24,14 @@ PLUGINS = "ansible_collections.overlay.ovn.plugins"
 
 
 def _preload() -> None:
-    """Import the filters, and the networks module, which imports nearly everything that the other northbound modules need."""
+    """Import the filters, the planning code and the networks module, which imports nearly everything that the other northbound modules need."""
     import_module(f"{PLUGINS}.modules.networks")
     for plugin in pkgutil.iter_modules(import_module(f"{PLUGINS}.filter").__path__):
         import_module(f"{PLUGINS}.filter.{plugin.name}")
+    for file in (Path(__file__).parents[1] / "plugin_utils").rglob("[!_.]*.py"):
+        import_module(".".join((PLUGINS, *file.relative_to(Path(__file__).parents[1]).with_suffix("").parts)))
     import_module(f"{PLUGINS}.action.northbound")
+    lookup_loader.get("overlay.ovn._settings", class_only=True)
     import_module(f"{PLUGINS}.plugin_utils.role_input").declared_variables()
     packed_module_utils()
     # Otherwise the garbage collector of every worker scans all of this code, and so copies its memory pages.

@@ -90,7 +90,7 @@ class ActionModule(LauncherAction):
         collection, _dot, name = (self._task.resolved_action or "").rpartition(".")
         if collection != COLLECTION:
             return None
-        if name == "northbound":  # this plugin: before ansible-core 2.19, the module is what the task says
+        if name in ("northbound", "_plan"):  # a planning step runs the module, or ansible-core before 2.19 resolved it to this plugin
             name = self._task.action.rpartition(".")[2]
         try:
             return import_module(f"{MODULES}.{name}").TASK

@@ -6,21 +6,12 @@
 
 from __future__ import annotations
 
-from ansible.utils.display import Display
-
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster import listeners, plan, rebuild, removal
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.site import looks_of, sites
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import trust
 from ansible_collections.overlay.ovn.plugins.plugin_utils.site_detection import detect_site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
-
-
-def _detect_site(results: list[dict], new_site_tls: bool, warn: bool = False) -> dict:
-    site = detect_site(results, new_site_tls)
-    if (warning := site.pop("warning")) and warn:
-        Display().warning(warning)
-    return site
 
 
 def cluster_plan(
@@ -73,5 +64,5 @@ class FilterModule:
 
     def filters(self) -> dict:
         return text_filters({
-            each.__name__: each for each in (_detect_site, cluster_plan, cluster_rebuild, cluster_removal, pki_plan, trust.pki_requests)
+            each.__name__: each for each in (cluster_plan, cluster_rebuild, cluster_removal, pki_plan, trust.pki_requests)
         })

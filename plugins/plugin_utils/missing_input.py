@@ -28,7 +28,7 @@ TIMERS = {"backup_schedule": "ovn_central_backup_schedule", "metrics": "ovn_metr
 def inventory_problem(hostvars: HostVars) -> str:
     """Describe the inventory sources that Ansible skipped with a mere warning, or return an empty string."""
     # Ansible has no public interface for this.
-    inventory = getattr(hostvars, "_inventory", None)
+    inventory = getattr(getattr(hostvars, "source", hostvars), "_inventory", None)
     parsed = getattr(getattr(inventory, "_inventory", None), "processed_sources", None)
     if not parsed:
         return ""

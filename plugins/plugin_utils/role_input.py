@@ -55,7 +55,7 @@ def declared_variables() -> dict[str, Spec]:
 def known_names() -> frozenset[str]:
     """Return every ovn_* name that the roles, playbooks and inventory plugin use. Playbooks have no argument specification."""
     patterns = ("roles/*/tasks/*.yml", "roles/*/vars/**/*.yml", "playbooks/**/*.yml", "extensions/eda/rulebooks/*.yml",
-                "plugins/module_utils/inventory/*.py")
+                "plugins/module_utils/inventory/*.py", *(f"plugins/plugin_utils/{name}/**/*.py" for name in ("settings", "plan", "features")))
     sources = (path.read_text(encoding="utf-8") for pattern in patterns for path in ROOT.glob(pattern))
     return frozenset(declared_variables()).union(*(re.findall(r"\bovn_[a-z0-9_]*[a-z0-9]\b", source) for source in sources))
 

@@ -42,15 +42,13 @@ def bracketed(place: str) -> str:
     return f"[{place}]" if ":" in place else place
 
 
-def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost: Collection[str] = ()) -> dict:
+def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost: Collection[str] = (), configured: str | None = None) -> dict:
     """Return the central hosts in order of preference for database tasks (C(hosts)).
 
     C(missing) means that no reachable host has a database yet, and C(found) that one is known to have OVN. C(lost) lists the hosts that
-    failed or became unreachable in this run.
+    failed or became unreachable in this run, and C(configured) is a host that is known to have the databases.
     """
     known = {host: hostvars[host] for host in hosts}
-    # roles/common/tasks/detect_site.yml stores its result on the first central host.
-    configured = (next(iter(known.values()), {}).get("__common_detected") or {}).get("host")
     answering = [host for host in sorted(known, key=lambda host: host != configured)
                  if host not in lost and (host == configured or {"default_ipv4", PACKAGES} & facts_of(known[host]).keys())]
     ready = [host for host in answering if not _is_empty(known[host])]

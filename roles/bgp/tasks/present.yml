@@ -22,8 +22,8 @@
     name: frr.service
     enabled: false
   when:
-    - __common_manages_packages and not ansible_check_mode
-    - "'frr' in ovn_bgp_packages | difference(__common_installed)"
+    - __common_host.manages_packages and not ansible_check_mode
+    - "'frr' in ovn_bgp_packages | difference(__common_host.installed)"
 
 - name: Configure the BGP peers and announce the prefixes
   overlay.ovn.bgp_speaker:
@@ -32,5 +32,5 @@
     source_addresses: "{{ __bgp_settings.source_addresses }}"
     peers: "{{ __bgp_settings.peers }}"
     bridges: "{{ __bgp_settings.bridges }}"
-    routes: "{{ {} if __common_system_id in __bgp_evacuated else __bgp_routes }}"
+    routes: "{{ {} if __common_host.system_id in __bgp_evacuated else __bgp_routes }}"
   register: __bgp_applied

@@ -11,7 +11,7 @@ __bgp_host:
     {{ (hostvars | overlay.ovn.chassis_identities([inventory_hostname]))[0].encap_ips
        + [ansible_facts.default_ipv4.address | default(''), ansible_facts.default_ipv6.address | default('')] }}
   parents: "{{ __common_uplink_parents }}"
-  gateway_parents: "{{ __common_gateway_hosts | map('extract', hostvars) | map(attribute='ovn_uplink_parents', default={}) | list }}"
+  gateway_parents: "{{ __common_hosts.gateways | map('extract', hostvars) | map(attribute='ovn_uplink_parents', default={}) | list }}"
 
 # In check mode, the network and instance_nic roles predict the routes, because their changes are not in the database.
 __bgp_routes: "{{ __network_made.bgp_routes | default(__instance_nic_made.bgp_routes) | default(__bgp_database.routes) | default({}) }}"

@@ -24,7 +24,7 @@
   loop: "{{ __central_services }}"
   loop_control:
     label: "{{ item.name }}"
-  when: not __common_central_lacks and (__central_unit.stat.exists or not __central_adds_units)
+  when: not __common_host.lacks_central and (__central_unit.stat.exists or not __central_adds_units)
 
 - name: Delete the OVN databases, service options and certificate from the central host
   ansible.builtin.file:
@@ -42,12 +42,12 @@
 
 - name: Find the CAs stored on this host
   overlay.ovn.pki_info:
-    authorities_folder: "{{ __common_authorities }}"
+    authorities_folder: "{{ __common_run.ca_dir }}"
   register: __central_kept
 
 - name: Delete the generated CAs unless the host is configured to store them
   ansible.builtin.file:
-    path: "{{ __common_authorities }}/{{ item }}"
+    path: "{{ __common_run.ca_dir }}/{{ item }}"
     state: absent
   loop: "{{ __central_kept.authorities | dict2items | rejectattr('value.given') | map(attribute='key') }}"
   when: ovn_pki_host | default('') != inventory_hostname

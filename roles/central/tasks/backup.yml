@@ -9,7 +9,7 @@
 # One host at a time: a server does nothing else meanwhile.
 - name: Back up the databases and verify the backup
   overlay.ovn.database_backup:
-    folder: "{{ __common_backup_dir }}"
+    folder: "{{ __common_run.backup_dir }}"
     name: "{{ __central_backup }}"
     keep: "{{ ovn_central_backup_keep | default(omit) }}"
     compact: "{{ ovn_central_compact | default(omit) }}"

@@ -28,7 +28,7 @@
       ovn_tls: cannot determine whether to use TLS, because no central host is configured yet and the backup was created without TLS
       listeners. Set ovn_tls: false if the chassis still use plain TCP, or ovn_tls: true to use TLS. Nothing was changed.
   when:
-    - ovn_tls | default(none) is none and __common_tls and not __common_site.host | default('')
+    - ovn_tls | default(none) is none and __common_db.tls and not __common_db.detected.host | default('')
     - __central_previewed.results | default([]) | rejectattr('tls') | length > 0
   run_once: true
 

@@ -22,7 +22,7 @@
     content: "{{ __central_northd_arguments }}"
     dest: "{{ __central_northd_file }}"
     mode: "0644"
-  when: __common_central.admin.northbound | length > 0
+  when: __common_db.central.admin.northbound | length > 0
 
 # After the options: with those of a member, ovn-ctl would put such a database aside.
 - name: Convert the databases to standalone mode when only one cluster member remains

@@ -7,7 +7,7 @@
     msg: >-
       The databases on {{ inventory_hostname }} are managed externally (ovn_manage_services is false). Use the tool that manages them.
       Nothing was changed.
-  when: not __common_manages_services
+  when: not __common_host.manages_services
 
 - name: Read the database state of all central hosts
   overlay.ovn.cluster_info:
@@ -17,7 +17,7 @@
     peers: "{{ __central_info_arguments.peers }}"
     wait_for: "{{ central_wait_for | default('leader') if item in ansible_play_hosts else 'leader' }}"
     wait_timeout: "{{ 60 if central_wait_for is defined and item in ansible_play_hosts else 10 }}"
-  loop: "{{ __common_central_hosts }}"
+  loop: "{{ __common_hosts.central }}"
   delegate_to: "{{ item }}"
   run_once: true
   ignore_unreachable: true

@@ -8,7 +8,7 @@
 
 - name: Fail if changing the southbound listener would disconnect chassis
   ansible.builtin.assert:
-    that: __central_left | length == 0 or __common_central_force
+    that: __central_left | length == 0 or __common_run.central_force
     fail_msg: >-
       The southbound database would stop listening on {{ __central_lost | join(', ') }}, but this run would not reconfigure these chassis:
       {{ __central_left | join(', ') }}. They would no longer receive network changes. Run the site playbook without --tags and --limit when
@@ -16,7 +16,7 @@
       (for evacuated chassis, the return_to_service playbook). Nothing was changed.
     quiet: true
   vars:
-    __central_tells: "{{ 'chassis' in __common_run_tags or 'central' not in __common_run_tags }}"
+    __central_tells: "{{ 'chassis' in __common_run.tags or 'central' not in __common_run.tags }}"
     __central_left: >-
       {{ __central_chassis.chassis
          | overlay.ovn.chassis_left(__common_identities, ansible_play_hosts_all if __central_tells else []) }}

@@ -37,9 +37,7 @@
       delegate_to: "{{ item.host }}"
 
 - name: Record the current database protocol (TCP or TLS) for later plays
-  ansible.builtin.set_fact:
-    __common_detected: "{{ __common_site | combine({'tls': __common_tls}) }}"  # noqa: var-naming[no-role-prefix]
-  delegate_to: "{{ __common_central_hosts[0] }}"
-  delegate_facts: true
-  when: __common_site.tls != __common_tls
+  overlay.ovn._plan:
+    step: plan.detection.record_transport
+  when: __common_db.detected.tls != __common_db.tls
   run_once: true

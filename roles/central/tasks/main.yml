@@ -3,4 +3,4 @@
 ---
 - name: Install or remove the central services
   ansible.builtin.include_tasks: "{{ ovn_state | default('present') }}.yml"
-  when: __common_manages_services
+  when: __common_host.manages_services

@@ -13,7 +13,7 @@
     __central_southbound: "{{ __central_seen.databases | selectattr('name', 'equalto', 'OVN_Southbound') | first }}"
     # By ovn_central_options it may open no port of its own.
     __central_then: >-
-      {{ [('pssl' if __common_tls else 'ptcp') ~ ':6642:' ~ __central_listen] if 'sb' in __central_listeners | map(attribute='key')
+      {{ [('pssl' if __common_db.tls else 'ptcp') ~ ':6642:' ~ __central_listen] if 'sb' in __central_listeners | map(attribute='key')
          else [] }}
     __central_lost: >-
       {{ __central_southbound | overlay.ovn.listeners_lost(

@@ -16,15 +16,15 @@
 - name: Warn about an even number of central hosts
   ansible.builtin.debug:
     msg: >-
-      A cluster of {{ __common_central_hosts | length }} central hosts needs {{ __common_central_hosts | length // 2 + 1 }} running hosts
+      A cluster of {{ __common_hosts.central | length }} central hosts needs {{ __common_hosts.central | length // 2 + 1 }} running hosts
       for a quorum. A cluster with one host fewer tolerates the same number of failures, so an odd number of hosts is recommended.
-  when: __common_central_hosts | length is even
+  when: __common_hosts.central | length is even
   run_once: true
 
 - name: Issue host certificates unless the pki role already ran
   ansible.builtin.include_role:
     name: overlay.ovn.pki
-  when: __common_tls and __pki_looked is not defined
+  when: __common_db.tls and __pki_looked is not defined
 
 - name: Exempt the central services from needrestart
   overlay.ovn.host_integration:

@@ -46,7 +46,7 @@
   ansible.builtin.copy:
     content: |
       # The role overlay.ovn.central is rebuilding the databases, and reads the next line if it is interrupted.
-      # transport: {{ 'tls' if __common_tls else 'tcp' }}
+      # transport: {{ 'tls' if __common_db.tls else 'tcp' }}
     dest: "{{ __central_options_file }}"
     mode: "0644"
   when: inventory_hostname in __central_rebuild.sources | map(attribute='host')

@@ -7,7 +7,7 @@
 
 - name: Plan the removal of RAFT members
   ansible.builtin.set_fact:
-    __central_removal: "{{ __central_looked.results | overlay.ovn.cluster_removal(__common_central.places, __common_asked) }}"
+    __central_removal: "{{ __central_looked.results | overlay.ovn.cluster_removal(__common_db.central.places, __common_hosts.named) }}"
   run_once: true
 
 - name: Fail if removing the cluster members would cause data loss or loss of quorum
@@ -34,7 +34,7 @@
 - name: Show the manual steps that complete the removal of the central hosts
   ansible.builtin.debug:
     msg: >-
-      Delete {{ __central_removal.hosts | join(', ') }} from the group {{ __common_central_group }}; otherwise the site playbook adds
+      Delete {{ __central_removal.hosts | join(', ') }} from the group {{ __common_hosts.central_group }}; otherwise the site playbook adds
       the host to the cluster again. If the host is also a chassis that will not return, run the decommission playbook for it.
       Then run the site playbook without --tags and --limit to update the database endpoints on all hosts.
       Do this before you remove another central host.

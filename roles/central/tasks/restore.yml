@@ -7,7 +7,7 @@
 
 - name: Find the database backups
   ansible.builtin.find:
-    paths: "{{ __common_backup_dir }}"
+    paths: "{{ __common_run.backup_dir }}"
     patterns: ovn?b_db.db
     recurse: true
     depth: 2

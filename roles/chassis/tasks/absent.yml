@@ -9,10 +9,10 @@
 - name: Report that ovn-controller is left running because service management is disabled
   ansible.builtin.debug:
     msg: ovn_manage_services is false, so ovn-controller on {{ inventory_hostname }} keeps running with its settings until you stop it.
-  when: not __common_manages_services
+  when: not __common_host.manages_services
 
 - name: Remove the chassis from the OVN deployment
-  when: __common_manages_services and not __common_chassis_lacks
+  when: __common_host.manages_services and not __common_host.lacks_chassis
   block:
     # Ended in order, ovn-controller removes its chassis from the southbound database and its flows from the host.
     - name: Stop ovn-controller
@@ -74,12 +74,12 @@
 
 - name: Delete the chassis private key and certificate
   ansible.builtin.file:
-    path: "{{ __common_pki }}/chassis"
+    path: "{{ __common_run.pki_dir }}/chassis"
     state: absent
-  when: __common_rbac and __common_manages_services
+  when: __common_db.rbac and __common_host.manages_services
 
 - name: Delete the needrestart exemption and other leftovers of the chassis
   overlay.ovn.host_integration:
     component: chassis
     state: absent
-  when: __common_manages_services
+  when: __common_host.manages_services

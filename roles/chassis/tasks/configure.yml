@@ -7,16 +7,16 @@
     tasks_from: services
   vars:
     common_services: "{{ __chassis_services }}"
-  when: __common_manages_services
+  when: __common_host.manages_services
 
 # Certificates come before the packages that make this user. Later keys get the owner of the one before.
 - name: Make the chassis private key readable by ovn-controller
   ansible.builtin.file:
     path: "{{ __chassis_certificates.private_key }}"
-    owner: "{{ __common_service_user }}"
+    owner: "{{ __common_host.service_user }}"
   when:
-    - __common_rbac
-    - __common_service_user != 'root'
+    - __common_db.rbac
+    - __common_host.service_user != 'root'
     - not __chassis_unsigned
 
 - name: Configure the Open vSwitch TLS key and certificates

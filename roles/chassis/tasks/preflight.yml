@@ -8,4 +8,4 @@
   when: __chassis_faults | length > 0
   run_once: true
   vars:
-    __chassis_faults: "{{ __common_identities | overlay.ovn.chassis_faults(__common_southbound | length > 0) }}"
+    __chassis_faults: "{{ __common_identities | overlay.ovn.chassis_faults(__common_db.southbound | length > 0) }}"

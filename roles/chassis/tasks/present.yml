@@ -13,14 +13,14 @@
   overlay.ovn.host_integration:
     component: chassis
   register: __chassis_exempted
-  when: __common_manages_services
+  when: __common_host.manages_services
 
 - name: Install Open vSwitch and OVN
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: packages
   vars:
-    common_packages: "{{ __common_chassis_packages }}"
+    common_packages: "{{ __common_host.chassis_packages }}"
 
 - name: Configure the chassis
   ansible.builtin.include_tasks: configure.yml

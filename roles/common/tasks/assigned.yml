@@ -7,6 +7,6 @@
   ansible.builtin.set_fact:
     __common_assigned: >-
       {{ __common_input_instances
-      | overlay.ovn.host_nics(__common_input_networks, __common_system_ids, ovn_state | default(none), __common_only,
+      | overlay.ovn.host_nics(__common_input_networks, __common_system_ids, ovn_state | default(none), __common_run.only,
                               __common_remembered | default({}), __common_nics_come) }}
   run_once: true

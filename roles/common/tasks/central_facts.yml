@@ -6,5 +6,5 @@
   ansible.builtin.setup:
     gather_subset: ["!all", min, network]
   when: >-
-    not __common_site.host | default('') or not __common_central_addresses[inventory_hostname]
-    or inventory_hostname in __common_chassis_hosts and not (hostvars | overlay.ovn.chassis_identities([inventory_hostname]))[0].encap_ips
+    not __common_db.detected.host | default('') or not __common_db.central.addresses[inventory_hostname]
+    or inventory_hostname in __common_hosts.chassis and not (hostvars | overlay.ovn.chassis_identities([inventory_hostname]))[0].encap_ips

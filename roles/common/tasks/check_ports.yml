@@ -6,8 +6,8 @@
   ansible.builtin.set_fact:
     __common_required_ports: >-
       {{ hostvars | overlay.ovn._required_ports(
-           (hostvars.localhost.__survey_plan.hosts.chassis + __common_chassis_hosts) | unique(true),
-           __common_central_addresses, __common_tls) }}
+           (hostvars.localhost.__survey_plan.hosts.chassis + __common_hosts.chassis) | unique(true),
+           __common_db.central.addresses, __common_db.tls) }}
   run_once: true
 
 - name: Warn about OVN ports that ufw blocks

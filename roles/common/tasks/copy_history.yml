@@ -8,19 +8,19 @@
   ignore_errors: true  # noqa: ignore-errors
   diff: false
   vars:
-    __common_replicas: "{{ __common_central_hosts | reject('in', __common_lost + [__common_northbound_host]) | list }}"
+    __common_replicas: "{{ __common_hosts.central | reject('in', __common_hosts.lost + [__common_db.host]) | list }}"
   block:
     - name: Export the latest history of network changes
       overlay.ovn.undo_history:
-        path: "{{ __common_undo_dir }}"
+        path: "{{ __common_run.undo_dir }}"
         export: true
-      delegate_to: "{{ __common_northbound_host }}"
+      delegate_to: "{{ __common_db.host }}"
       register: __common_history
 
     - name: Copy the history of network changes to the other central hosts
       overlay.ovn.undo_history:
-        path: "{{ __common_undo_dir }}"
-        keep: "{{ __common_undo_keep }}"
+        path: "{{ __common_run.undo_dir }}"
+        keep: "{{ __common_run.undo_keep }}"
         records: "{{ __common_history.records | default({}) }}"
         export: true
       loop: "{{ __common_replicas }}"
@@ -29,10 +29,10 @@
 
     - name: Synchronize the history of network changes between the central hosts
       overlay.ovn.undo_history:
-        path: "{{ __common_undo_dir }}"
-        keep: "{{ __common_undo_keep }}"
+        path: "{{ __common_run.undo_dir }}"
+        keep: "{{ __common_run.undo_keep }}"
         records: "{{ __common_missed }}"
-      loop: "{{ [__common_northbound_host] + __common_replicas if __common_missed else [] }}"
+      loop: "{{ [__common_db.host] + __common_replicas if __common_missed else [] }}"
       delegate_to: "{{ item }}"
       vars:
         __common_missed: "{{ __common_history_copies.results | default([]) | map(attribute='records', default={}) | combine }}"

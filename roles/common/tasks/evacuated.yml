@@ -8,7 +8,7 @@
 
 - name: Read which chassis are gateways and which are evacuated
   ansible.builtin.include_tasks: membership.yml
-  when: not __common_northbound_missing
+  when: not __common_db.missing
 
 - name: Record the evacuated hosts and the gateway chassis
   ansible.builtin.set_fact:

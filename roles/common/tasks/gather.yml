@@ -8,4 +8,4 @@
   ansible.builtin.stat:
     path: /var/lib/ovn/ovnnb_db.db
   register: __common_database
-  when: __common_manages_services
+  when: __common_host.manages_services

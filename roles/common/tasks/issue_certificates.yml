@@ -4,4 +4,4 @@
 - name: Issue and install host certificates
   ansible.builtin.include_role:
     name: overlay.ovn.pki
-  when: __common_tls
+  when: __common_db.tls

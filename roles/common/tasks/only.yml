@@ -6,16 +6,16 @@
 - name: Check that every instance named in the variable ovn_only is defined
   ansible.builtin.assert:
     that:
-      - __common_only | length > 0
+      - __common_run.only | length > 0
       - __common_unknown | length == 0
     fail_msg: >-
-      {{ 'ovn_only: not found in ovn_instances: ' ~ __common_unknown | join(', ') if __common_only else 'ovn_only is required' }}.
+      {{ 'ovn_only: not found in ovn_instances: ' ~ __common_unknown | join(', ') if __common_run.only else 'ovn_only is required' }}.
       Select instances with -e ovn_only=INSTANCE[,INSTANCE]. To delete an instance's NICs, keep it in ovn_instances with state: absent.
       Nothing was changed.
     quiet: true
   run_once: true
   vars:
-    __common_unknown: "{{ __common_only | difference(__common_input_instances | map(attribute='name')) }}"
+    __common_unknown: "{{ __common_run.only | difference(__common_input_instances | map(attribute='name')) }}"
 
 - name: Look up the current host of each selected instance
   ansible.builtin.import_tasks: read_site.yml

@@ -10,7 +10,7 @@
 - name: Check which required packages are installed
   overlay.ovn.package_facts:
     names: >-
-      {{ ['*ovn*-central', 'ovn25.03-host', 'openssl', 'nftables'] + __common_central_packages + __common_chassis_packages
+      {{ ['*ovn*-central', 'ovn25.03-host', 'openssl', 'nftables'] + __common_host.central_packages + __common_host.chassis_packages
          + common_packages | default([]) }}
   register: __common_packages_seen
-  when: __common_manages_packages
+  when: __common_host.manages_packages

@@ -9,4 +9,4 @@
 
 - name: Install missing packages
   ansible.builtin.include_tasks: install.yml
-  when: __common_manages_packages and common_packages | difference(__common_installed) | length > 0
+  when: __common_host.manages_packages and common_packages | difference(__common_host.installed) | length > 0

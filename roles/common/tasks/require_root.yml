@@ -6,7 +6,7 @@
   ansible.builtin.command:
     argv: [id, -u]
   loop: >-
-    {{ hostvars | overlay.ovn.host_values(ansible_play_hosts | intersect(__common_chassis_hosts), 'ansible_facts', 'effective_user_id')
+    {{ hostvars | overlay.ovn.host_values(ansible_play_hosts | intersect(__common_hosts.chassis), 'ansible_facts', 'effective_user_id')
        | sort }}
   register: __common_users
   delegate_to: "{{ item }}"

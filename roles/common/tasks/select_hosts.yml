@@ -6,12 +6,12 @@
 - name: Check that every host named in the variable ovn_hosts is a known chassis
   ansible.builtin.assert:
     that:
-      - __common_asked | length > 0
-      - __common_asked | difference(__common_chassis_hosts) | length == 0 or common_strangers_too | default(false)
+      - __common_hosts.named | length > 0
+      - __common_hosts.named | difference(__common_hosts.chassis) | length == 0 or common_strangers_too | default(false)
     fail_msg: >-
-      {{ 'ovn_hosts: unknown chassis host ' ~ __common_asked | difference(__common_chassis_hosts) | join(', ') if __common_asked
+      {{ 'ovn_hosts: unknown chassis host ' ~ __common_hosts.named | difference(__common_hosts.chassis) | join(', ') if __common_hosts.named
       else 'ovn_hosts is required' }}.
-      Select hosts with -e ovn_hosts=HOST[,HOST]. The chassis hosts are {{ __common_chassis_hosts | join(', ') }}. Nothing was changed.
+      Select hosts with -e ovn_hosts=HOST[,HOST]. The chassis hosts are {{ __common_hosts.chassis | join(', ') }}. Nothing was changed.
     quiet: true
   run_once: true
 
@@ -19,6 +19,6 @@
   ansible.builtin.add_host:
     name: "{{ item }}"
     groups: ovn_chosen
-  loop: "{{ __common_asked | intersect(__common_chassis_hosts) }}"
+  loop: "{{ __common_hosts.named | intersect(__common_hosts.chassis) }}"
   changed_when: false
   run_once: true

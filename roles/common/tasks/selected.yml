@@ -9,7 +9,7 @@
   ansible.builtin.meta: end_play
   when:
     - playbook_dir | overlay.ovn.is_imported
-    - ansible_play_hosts_all | intersect(__common_central_hosts + __common_chassis_hosts) | length == 0
+    - ansible_play_hosts_all | intersect(__common_hosts.central + __common_hosts.chassis) | length == 0
 
 - name: Validate --tags, --limit and the inventory groups
   ansible.builtin.fail:
@@ -22,7 +22,7 @@
         'supported_tags': common_tags | default([]), 'supports_limit': common_limit | default(false),
         'imported': playbook_dir | overlay.ovn.is_imported, 'tags': ansible_run_tags, 'skip_tags': ansible_skip_tags,
         'limit': ansible_limit | default(''), 'hosts': ansible_play_hosts_all, 'groups': groups,
-        'central_group': __common_central_group, 'chassis_group': __common_chassis_group,
+        'central_group': __common_hosts.central_group, 'chassis_group': __common_hosts.chassis_group,
         'strings': hostvars | overlay.ovn.texts_for_lists(inventory_hostname),
       } | overlay.ovn._invocation_error(hostvars) }}
 
@@ -48,9 +48,9 @@
 - name: Detect whether OVN is already deployed and whether it uses TLS
   ansible.builtin.include_tasks: detect_site.yml
   when:
-    - not common_offline | default(false) and (common_root or not __common_external)
+    - not common_offline | default(false) and (common_root or not __common_db.external)
     # Other tags belong to an importing playbook and may select none of our plays. If they select one, its roles detect the site.
-    - __common_run_tags | intersect(['all'] + common_tags | default([])) | length > 0
+    - __common_run.tags | intersect(['all'] + common_tags | default([])) | length > 0
   run_once: true
   vars:
     common_root: "{{ common_needs_root | default(true) }}"

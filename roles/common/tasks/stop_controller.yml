@@ -10,5 +10,5 @@
   ansible.builtin.systemd_service:
     name: "{{ item }}.service"
     state: stopped
-    enabled: "{{ false if item == __common_controller_services[0] else omit }}"
-  loop: "{{ __common_controller_services }}"
+    enabled: "{{ false if item == __common_host.controller_services[0] else omit }}"
+  loop: "{{ __common_host.controller_services }}"

@@ -3,18 +3,18 @@
 ---
 - name: Find the reachable central hosts and their addresses
   ansible.builtin.include_tasks: acl_log_central.yml
-  when: inventory_hostname in __common_central_hosts
+  when: inventory_hostname in __common_hosts.central
 
 # Without the database, the entries are shown without names.
 - name: Read the ACLs and NICs from the northbound database
   overlay.ovn.networks_info:
-    nb_connection: "{{ __common_northbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
   register: __diagnostics_acl_names
   failed_when: false
   ignore_unreachable: true
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
   vars:
     __common_lost: "{{ __diagnostics_lost }}"
 
@@ -34,7 +34,7 @@
 
 - name: Collect the ACL log entries of each chassis
   ansible.builtin.include_tasks: acl_log_chassis.yml
-  when: inventory_hostname in __common_chassis_hosts
+  when: inventory_hostname in __common_hosts.chassis
 
 - name: Report the ACL log entries
   run_once: true
@@ -46,7 +46,7 @@
                dict(__diagnostics_chassis | zip(__diagnostics_chassis | map('extract', hostvars, '__diagnostics_acl_log'))),
                ovn_acl_log_limit | int) }}
       vars:
-        __diagnostics_chassis: "{{ ansible_play_hosts | select('in', __common_chassis_hosts) | list }}"
+        __diagnostics_chassis: "{{ ansible_play_hosts | select('in', __common_hosts.chassis) | list }}"
 
     - name: Show the ACL log entries
       ansible.builtin.debug:

@@ -24,28 +24,28 @@
         protocol: "{{ ovn_protocol | default('tcp' if ovn_port | default('') else 'icmp', true) }}"
         reachable: false
     details: true
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   register: __diagnostics_followed
   # An unreachable target is a result, not an error.
   failed_when: __diagnostics_followed.expectations is not defined
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Collect diagnostics from the hosts at both ends of the traced connection
   ansible.builtin.include_tasks: explain_host.yml
   when:
-    - inventory_hostname in __common_chassis_hosts
-    - __common_system_id in ports | map(attribute='chassis') | union(ports | map(attribute='requested_chassis'))
+    - inventory_hostname in __common_hosts.chassis
+    - __common_host.system_id in ports | map(attribute='chassis') | union(ports | map(attribute='requested_chassis'))
   vars:
     ports: "{{ __diagnostics_followed.expectations[0].connections[0].ports | default([]) }}"
 
 - name: Read the most recent entries in the history of network changes
   ansible.builtin.include_tasks: last_changes.yml
-  when: inventory_hostname in __common_central_hosts
+  when: inventory_hostname in __common_hosts.central
 
 - name: Show the result of the connection trace and the suggested fix
   ansible.builtin.debug:
-    msg: "{{ __diagnostics_followed | overlay.ovn.explain(hostvars, __common_system_ids, __common_central_hosts) }}"
+    msg: "{{ __diagnostics_followed | overlay.ovn.explain(hostvars, __common_system_ids, __common_hosts.central) }}"
   run_once: true

@@ -6,9 +6,9 @@
     format: "{{ __diagnostics_graph_format }}"
     view: "{{ __diagnostics_graph_view }}"
     expectations: "{{ ovn_expectations | default(omit, true) }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   register: __diagnostics_drawn
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"

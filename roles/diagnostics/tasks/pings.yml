@@ -7,7 +7,7 @@
     # Skip instances that have no named network namespace.
     removes: "/run/netns/{{ item.netns }}"
   loop: >-
-    {{ hostvars[__common_working_central].__diagnostics_planned_pings[inventory_hostname] | default([]) | overlay.ovn._text
+    {{ hostvars[__common_db.central_host].__diagnostics_planned_pings[inventory_hostname] | default([]) | overlay.ovn._text
        if __diagnostics_reachable else [] }}
   loop_control:
     label: "{{ item.from }} to {{ item.to }}, {{ item.address }}"

@@ -12,7 +12,7 @@
       ansible.builtin.set_fact:
         __diagnostics_report: >-
           {{ __diagnostics_status | overlay.ovn.status(
-               hostvars, __common_central_hosts, __common_chassis_hosts, __common_client_hosts + __common_dns_hosts,
+               hostvars, __common_hosts.central, __common_hosts.chassis, __common_hosts.clients + __common_hosts.dns,
                ignore=ovn_status_ignore | overlay.ovn.names, backup_max_age=ovn_status_backup_max_age | float) }}
 
     - name: Show the status of chassis, networks and NICs, and the ping results

@@ -11,25 +11,25 @@
 
 - name: Check the database servers
   ansible.builtin.include_tasks: members.yml
-  when: __common_manages_services and not __diagnostics_contact.unreachable | default(false)
+  when: __common_host.manages_services and not __diagnostics_contact.unreachable | default(false)
 
 - name: Read chassis, networks and NICs from the databases
   overlay.ovn.networks_info:
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   register: __diagnostics_status
   failed_when: false
   ignore_unreachable: true
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
   vars:
     __common_lost: "{{ __diagnostics_lost }}"
 
 - name: Check whether ovn-northd and the chassis have applied the configuration
   overlay.ovn.sync_info:
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
     chassis: "{{ __common_system_ids.values() | reject('in', __diagnostics_status.evacuated) | list }}"
     wait_timeout: "{{ ovn_status_wait }}"
   when: "'networks' in __diagnostics_status"
@@ -37,8 +37,8 @@
   failed_when: false
   ignore_unreachable: true
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
   vars:
     __common_lost: "{{ __diagnostics_lost }}"
 

@@ -12,10 +12,10 @@
 
 - name: Collect diagnostics from each host
   ansible.builtin.script:
-    cmd: support.sh {{ 'central' if inventory_hostname in __common_central_hosts else '' }}
+    cmd: support.sh {{ 'central' if inventory_hostname in __common_hosts.central else '' }}
     executable: /bin/sh
   register: __diagnostics_gathered
-  environment: "{{ __common_credentials | combine(__diagnostics_databases) }}"
+  environment: "{{ __common_db.credentials | combine(__diagnostics_databases) }}"
   vars:
     __diagnostics_databases:
       OVN_NB_DB: "{{ [ovn_northbound_connection | default([])] | flatten | join(',') }}"
@@ -41,18 +41,18 @@
 - name: Gather network facts from the central hosts
   ansible.builtin.setup:
     gather_subset: ["!all", min, network]
-  when: inventory_hostname in __common_central_hosts and inventory_hostname not in __diagnostics_silent
+  when: inventory_hostname in __common_hosts.central and inventory_hostname not in __diagnostics_silent
   failed_when: false
   ignore_unreachable: true
 
 - name: Read chassis, networks and NICs from the databases
   overlay.ovn.networks_info:
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   register: __diagnostics_seen
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
   ignore_unreachable: true
   # The bundle is needed most when the databases are down.
   ignore_errors: true  # noqa: ignore-errors

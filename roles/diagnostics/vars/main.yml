@@ -10,7 +10,7 @@ __diagnostics_graph_view: "{{ ovn_graph_view | default('logical') }}"
 __diagnostics_graph_format: "{{ __common_graph_formats[__diagnostics_graph | splitext | last] | default('html') }}"
 __diagnostics_inventory_graph: >-
   {{ hostvars[inventory_hostname]
-     | overlay.ovn.inventory_graph(__common_chassis_hosts, __common_gateway_hosts, __diagnostics_graph_format, __diagnostics_graph_view) }}
+     | overlay.ovn.inventory_graph(__common_hosts.chassis, __common_hosts.gateways, __diagnostics_graph_format, __diagnostics_graph_view) }}
 
 # The hosts that contributed nothing to the support bundle.
 __diagnostics_silent: >-
@@ -21,9 +21,9 @@ __diagnostics_silent: >-
 __diagnostics_reachable: >-
   {{ not (__diagnostics_contact.unreachable | default(false) or __diagnostics_health.unreachable | default(false)) }}
 __diagnostics_in_service: >-
-  {{ inventory_hostname in __common_chassis_hosts
-     and __common_system_id not in hostvars[__common_central_hosts[0]].__diagnostics_evacuated | default([]) }}
+  {{ inventory_hostname in __common_hosts.chassis
+     and __common_host.system_id not in hostvars[__common_hosts.central[0]].__diagnostics_evacuated | default([]) }}
 __diagnostics_lost: >-
   {{ ansible_play_hosts_all | difference(ansible_play_hosts)
-     + hostvars | overlay.ovn.host_values(__common_central_hosts, '__diagnostics_contact', 'unreachable') | list }}
-__diagnostics_failed_pings: "{{ hostvars | overlay.ovn._failed_ping_expectations(__common_chassis_hosts) }}"
+     + hostvars | overlay.ovn.host_values(__common_hosts.central, '__diagnostics_contact', 'unreachable') | list }}
+__diagnostics_failed_pings: "{{ hostvars | overlay.ovn._failed_ping_expectations(__common_hosts.chassis) }}"

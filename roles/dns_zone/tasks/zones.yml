@@ -15,11 +15,11 @@
     dns_contact: "{{ item.dns_contact | default(omit) }}"
     network_nat: "{{ item.network_nat | default(omit) }}"
     records: "{{ item.records | default(omit) }}"
-    nb_connection: "{{ __common_northbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
   loop: "{{ __dns_zone_files }}"
   loop_control:
     label: "{{ item.name }}"
-  environment: "{{ __common_credentials }}"
+  environment: "{{ __common_db.credentials }}"
   notify: Reload NSD
 
 - name: Configure NSD

@@ -3,4 +3,4 @@
 ---
 - name: Remove the external interfaces and tunnels if OVN is installed
   ansible.builtin.include_tasks: detach.yml
-  when: not __common_chassis_lacks
+  when: not __common_host.lacks_chassis

@@ -5,7 +5,7 @@
   ansible.builtin.include_role:
     name: overlay.ovn.common
     tasks_from: read_document
-  when: __common_optional_role is not defined and __common_base_names | length > 0 and not __common_northbound_missing
+  when: __common_optional_role is not defined and __common_base_names | length > 0 and not __common_db.missing
 
 - name: Validate the external interfaces and tunnels
   ansible.builtin.include_tasks: validate.yml

@@ -15,4 +15,4 @@
   register: __instance_nic_gone
   when:
     - __instance_nic_absent | length > 0
-    - not __common_host_missing
+    - not __common_host.missing

@@ -11,7 +11,7 @@
   ansible.builtin.include_tasks: host.yml
   when:
     - inventory_hostname in __instance_nic_hosts | default([inventory_hostname])
-    - not __common_host_missing
+    - not __common_host.missing
     - not __instance_nic_bridge_coming
 
 - name: Find NICs that moved between hosts
@@ -22,15 +22,15 @@
 - name: Bind the logical ports of moved NICs to their new chassis
   overlay.ovn.networks:
     network_nics: "{{ __instance_nic_settled.moving }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
-    wait: "{{ __common_wait }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
+    wait: "{{ __common_run.wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
   when: __instance_nic_settled.moving | length > 0
   register: __instance_nic_rebound
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Complete the NIC migrations and verify that the NICs are attached
   block:
@@ -39,23 +39,23 @@
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         nics: "{{ __instance_nic_served + __instance_nic_moved }}"
         integration_bridge: "{{ ovn_integration_bridge | default(omit) }}"
-        wait: "{{ __common_wait != 'none' }}"
+        wait: "{{ __common_run.wait != 'none' }}"
         wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
       register: __instance_nic_let_go
       when:
         - __instance_nic_moved | length > 0 or __instance_nic_may_be_down
         - __instance_nic_moved | length > 0 or __instance_nic_awaited
-        - not __common_host_missing
+        - not __common_host.missing
 
     - name: Delete the old logical ports of NICs that moved to another network
       overlay.ovn.networks:
         network_nics: "{{ __instance_nic_settled.left }}"
-        nb_connection: "{{ __common_northbound }}"
+        nb_connection: "{{ __common_db.northbound }}"
       when: __instance_nic_settled.left | length > 0
       register: __instance_nic_forgotten
       run_once: true
-      delegate_to: "{{ __common_northbound_host }}"
-      environment: "{{ __common_credentials }}"
+      delegate_to: "{{ __common_db.host }}"
+      environment: "{{ __common_db.credentials }}"
   always:
     # site.yml has more to do first.
     - name: Report NICs that could not be attached

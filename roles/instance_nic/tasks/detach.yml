@@ -12,5 +12,5 @@
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     nics: "{{ __instance_nic_half.own }}"
   when:
-    - not __common_host_missing
+    - not __common_host.missing
     - __instance_nic_half.own | length > 0

@@ -5,8 +5,8 @@
   ansible.builtin.debug:
     msg: "{{ __instance_nic_missing }}, so this run skips the affected NICs."
   when:
-    - __common_bare
-    - __common_northbound_missing or __common_host_missing or __instance_nic_bridge_coming
+    - __common_run.installs_nothing
+    - __common_db.missing or __common_host.missing or __instance_nic_bridge_coming
 
 # Where the role "network" was run before, it looked, and made the ports together with the networks.
 - name: Read the network configuration and NIC locations from the database
@@ -16,7 +16,7 @@
   when:
     - not __common_document_is_current | default(false)
     - not __instance_nic_by_network
-    - not __common_northbound_missing
+    - not __common_db.missing
   run_once: true
 
 - name: Group instance NICs by host
@@ -26,7 +26,7 @@
 
 - name: Simulate the NIC changes on temporary copies of the OVN databases
   ansible.builtin.include_tasks: rehearse.yml
-  when: __common_rehearsal_owed and not __instance_nic_by_network and not __common_northbound_missing
+  when: __common_rehearsal_owed and not __instance_nic_by_network and not __common_db.missing
   run_once: true
 
 - name: Validate the NIC changes before detaching a NIC
@@ -34,17 +34,17 @@
     network_nics: "{{ __common_nic_entries }}"
     state: "{{ ovn_state | default(omit) }}"
     adopt: "{{ __common_base_names | length > 0 }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
     wait: none
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
   check_mode: true
   changed_when: false
   when:
-    - not (ansible_check_mode or __instance_nic_by_network or __common_northbound_missing)
+    - not (ansible_check_mode or __instance_nic_by_network or __common_db.missing)
     - __instance_nic_absent | length > 0
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Detach the NICs whose state is set to absent
   ansible.builtin.include_tasks: absent.yml
@@ -56,7 +56,7 @@
   ansible.builtin.include_tasks: ports.yml
   when:
     - not __instance_nic_by_network
-    - not __common_northbound_missing
+    - not __common_db.missing
     - __common_nic_entries | length > 0
   run_once: true
 

@@ -8,18 +8,18 @@
     origin: "{{ __common_origin | default(omit) }}"
     state: "{{ ovn_state | default(omit) }}"
     adopt: "{{ __common_base_names | length > 0 }}"
-    backup: "{{ __common_backup }}"
-    backup_dir: "{{ __common_undo_dir }}"
-    backup_keep: "{{ __common_undo_keep }}"
-    backup_comment: "{{ __common_who }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
-    wait: "{{ __common_wait }}"
+    backup: "{{ __common_run.undo_history }}"
+    backup_dir: "{{ __common_run.undo_dir }}"
+    backup_keep: "{{ __common_run.undo_keep }}"
+    backup_comment: "{{ __common_run.author }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
+    wait: "{{ __common_run.wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
   register: __instance_nic_made
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Copy the history of network changes to all central hosts
   ansible.builtin.include_role:

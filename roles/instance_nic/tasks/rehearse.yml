@@ -6,11 +6,11 @@
     network_nics: "{{ __common_nic_entries }}"
     adopt: "{{ __common_base_names | length > 0 }}"
     expectations: "{{ ovn_expectations }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   check_mode: true
   changed_when: false
   diff: false
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"

@@ -7,7 +7,7 @@ __instance_nic_half: "{{ __common_assigned.hosts[inventory_hostname] | default({
 # The NICs that are pruned from this host, as input of the nics module.
 __instance_nic_pruned: >-
   {%- set nics = [] -%}
-  {%- for nic in __network_pruned_nics | default([]) if nic.chassis == __common_system_id -%}
+  {%- for nic in __network_pruned_nics | default([]) if nic.chassis == __common_host.system_id -%}
   {%- set _ = nics.append({'iface_id': nic.lsp, 'state': 'absent'}) -%}
   {%- endfor -%}
   {{ nics }}
@@ -38,7 +38,7 @@ __instance_nic_served: >-
 # What was up and was not touched is up, and need not be waited for.
 __instance_nic_may_be_down: >-
   {{ __instance_nic_attached | default({}) is changed or (__instance_nic_attached | default({})).down | default([]) | length > 0 }}
-__instance_nic_awaited: "{{ __common_wait != 'none' and __instance_nic_served | length > 0 }}"
+__instance_nic_awaited: "{{ __common_run.wait != 'none' and __instance_nic_served | length > 0 }}"
 
 # Whether a check run has only foreseen the bridge that NICs are attached to.
 __instance_nic_bridge_coming: >-
@@ -46,7 +46,7 @@ __instance_nic_bridge_coming: >-
      | selectattr('after_header', 'equalto', 'Bridge ' ~ ovn_integration_bridge | default('br-int'))
      | selectattr('before', 'equalto', {}) | length > 0 }}
 __instance_nic_missing: >-
-  {{ 'The northbound database is not set up yet' if __common_northbound_missing
+  {{ 'The northbound database is not set up yet' if __common_db.missing
   else inventory_hostname ~ ' has no integration bridge yet' if __instance_nic_bridge_coming
   else 'Open vSwitch is not installed on ' ~ inventory_hostname ~ ' yet' }}
 

@@ -3,14 +3,14 @@
 ---
 - name: Disconnect this OVN site from all other sites
   ansible.builtin.include_tasks: leave.yml
-  when: inventory_hostname in __common_central_hosts
+  when: inventory_hostname in __common_hosts.central
   vars:
     __interconnect_leaving: true
 
 - name: Stop ovn-ic on a host that is no longer a central host
   overlay.ovn.interconnect_daemon:
     state: absent
-  when: inventory_hostname not in __common_central_hosts
+  when: inventory_hostname not in __common_hosts.central
 
 - name: Delete the CA certificates that ovn-ic trusted
   ansible.builtin.file:

@@ -4,7 +4,7 @@
 - name: Back up the interconnection databases and verify the backup
   overlay.ovn.database_backup:
     interconnect: true
-    folder: "{{ __common_backup_dir | regex_replace('/+$', '') }}-interconnect"
+    folder: "{{ __common_run.backup_dir | regex_replace('/+$', '') }}-interconnect"
     name: "{{ __central_backup | default(omit) }}"
     keep: "{{ ovn_central_backup_keep | default(omit) }}"
     compact: "{{ ovn_central_compact | default(omit) }}"

@@ -17,7 +17,7 @@
     {{ __interconnect_enabled if __interconnect_leaving
        else __interconnect_enabled | difference(__common_interconnect_gateways)
        if __interconnect_enabled | intersect(__common_interconnect_gateways) else [] }}
-  when: item not in __common_lost and not __interconnect_is_manual
+  when: item not in __common_hosts.lost and not __interconnect_is_manual
   changed_when: true
   run_once: true
   delegate_to: "{{ item }}"

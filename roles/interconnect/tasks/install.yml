@@ -3,7 +3,7 @@
 ---
 - name: Install the interconnection database packages
   run_once: true
-  when: __common_manages_packages and not ansible_check_mode
+  when: __common_host.manages_packages and not ansible_check_mode
   block:
     - name: Install the interconnection database packages with apt
       ansible.builtin.apt:
@@ -18,7 +18,7 @@
 
     - name: Install the interconnection database RPM packages
       ansible.builtin.package:
-        name: ["{{ hostvars[item].ovn_central_packages | default(__common_central_packages) | first }}", openssl]
+        name: ["{{ hostvars[item].ovn_central_packages | default(__common_host.central_packages) | first }}", openssl]
       loop: "{{ __interconnect_reachable | rejectattr('installed') | rejectattr('apt') | map(attribute='item') }}"
       delegate_to: "{{ item }}"
 

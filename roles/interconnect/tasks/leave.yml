@@ -10,7 +10,7 @@
 - name: Stop ovn-ic on all central hosts
   overlay.ovn.interconnect_daemon:
     state: absent
-  loop: "{{ __common_central_hosts | reject('in', __common_lost) }}"
+  loop: "{{ __common_hosts.central | reject('in', __common_hosts.lost) }}"
   delegate_to: "{{ item }}"
   run_once: true
 
@@ -18,11 +18,11 @@
   overlay.ovn.interconnect:
     state: absent
     force: "{{ ovn_interconnect_force }}"
-    nb_connection: "{{ __common_central.admin.northbound }}"
-    sb_connection: "{{ __common_central.admin.southbound }}"
+    nb_connection: "{{ __common_db.central.admin.northbound }}"
+    sb_connection: "{{ __common_db.central.admin.southbound }}"
   register: __interconnect_applied
   run_once: true
-  delegate_to: "{{ __common_working_central }}"
+  delegate_to: "{{ __common_db.central_host }}"
   environment: "{{ __interconnect_credentials }}"
 
 - name: Disable interconnection on the gateways

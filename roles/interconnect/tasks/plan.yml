@@ -3,10 +3,10 @@
 ---
 - name: Read the CA certificates of this site
   overlay.ovn.pki_info:
-    authorities_folder: "{{ __common_authorities }}"
+    authorities_folder: "{{ __common_run.ca_dir }}"
   register: __interconnect_pki
   run_once: true
-  delegate_to: "{{ __common_working_central }}"
+  delegate_to: "{{ __common_db.central_host }}"
 
 - name: Determine which changes the interconnection database hosts need
   ansible.builtin.set_fact:

@@ -13,7 +13,7 @@
     common_packages: [ovn-ic]
     common_start: false
   # RPM distributions ship ovn-ic in the central package.
-  when: __common_known.package_manager == 'apt'
+  when: __common_host.distribution.package_manager == 'apt'
 
 - name: Configure the interconnection databases and ovn-ic
   ansible.builtin.import_tasks: services.yml
@@ -33,8 +33,8 @@
          and (ovn_interconnect_peers | default(none) is not none
               or ovn_prune_allow_empty | default(false) | overlay.ovn._bool('ovn_prune_allow_empty')) }}
     force: "{{ ovn_interconnect_force }}"
-    nb_connection: "{{ __common_central.admin.northbound }}"
-    sb_connection: "{{ __common_central.admin.southbound }}"
+    nb_connection: "{{ __common_db.central.admin.northbound }}"
+    sb_connection: "{{ __common_db.central.admin.southbound }}"
     ic_nb_connection: "{{ __interconnect_endpoints[0] }}"
     ic_sb_connection: "{{ __interconnect_endpoints[1] }}"
     ic_ca_cert: "{{ __interconnect_folder }}/ca.pem"
@@ -42,7 +42,7 @@
   when: not __interconnect_pending
   register: __interconnect_applied
   run_once: true
-  delegate_to: "{{ __common_working_central }}"
+  delegate_to: "{{ __common_db.central_host }}"
   environment: "{{ __interconnect_credentials }}"
 
 - name: Report that check mode cannot preview the peerings with other sites

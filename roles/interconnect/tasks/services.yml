@@ -14,8 +14,8 @@
 
 - name: Configure and start ovn-ic
   overlay.ovn.interconnect_daemon:
-    northbound: "{{ __common_central.admin.northbound }}"
-    southbound: "{{ __common_central.admin.southbound }}"
+    northbound: "{{ __common_db.central.admin.northbound }}"
+    southbound: "{{ __common_db.central.admin.southbound }}"
     ic_northbound: "{{ __interconnect_endpoints[0] }}"
     ic_southbound: "{{ __interconnect_endpoints[1] }}"
     ca_certs: "{{ __interconnect_plan.ca_certs + [ovn_interconnect_ca_cert] }}"

@@ -14,10 +14,10 @@
 
 - name: Read the state of the peerings with other sites
   overlay.ovn.interconnect_info:
-    nb_connection: "{{ __common_central.admin.northbound }}"
-    sb_connection: "{{ __common_central.admin.southbound }}"
+    nb_connection: "{{ __common_db.central.admin.northbound }}"
+    sb_connection: "{{ __common_db.central.admin.southbound }}"
     timeout: 10
-  when: inventory_hostname == __common_working_central
+  when: inventory_hostname == __common_db.central_host
   register: __interconnect_info
   environment: "{{ __interconnect_credentials }}"
 
@@ -26,4 +26,4 @@
     __interconnect_status: >-
       {{ __interconnect_databases.results | overlay.ovn._interconnect_status(
            __interconnect_running, __interconnect_info,
-           hostvars | overlay.ovn.host_values(__common_central_hosts, '__interconnect_running', 'stdout')) }}
+           hostvars | overlay.ovn.host_values(__common_hosts.central, '__interconnect_running', 'stdout')) }}

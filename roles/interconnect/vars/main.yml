@@ -8,13 +8,13 @@ __interconnect_reachable: "{{ __interconnect_databases.results | selectattr('dat
 __interconnect_missed: "{{ __interconnect_databases.results | rejectattr('databases', 'defined') | map(attribute='item') | list }}"
 __interconnect_folder: /etc/overlay-ovn/interconnect
 __interconnect_leaving: false
-__interconnect_credentials: "{{ __common_admin_credentials if __common_tls else {} }}"
+__interconnect_credentials: "{{ __common_db.admin_credentials if __common_db.tls else {} }}"
 __interconnect_external: ["{{ ovn_interconnect_northbound_connection }}", "{{ ovn_interconnect_southbound_connection }}"]
 __interconnect_endpoints: "{{ __interconnect_plan.endpoints | default([]) if __interconnect_hosts else __interconnect_external }}"
 # Check mode has not created the databases or installed the CA certificates, so clients may be unable to connect.
 __interconnect_pending: >-
-  {{ ansible_check_mode and (__common_northbound_missing or __interconnect_servers | default({}) is changed
-                             or hostvars[__common_working_central].__interconnect_daemon | default({}) is changed) }}
+  {{ ansible_check_mode and (__common_db.missing or __interconnect_servers | default({}) is changed
+                             or hostvars[__common_db.central_host].__interconnect_daemon | default({}) is changed) }}
 
 # The arguments of the filters _interconnect_errors and _interconnect_plan.
 __interconnect_settings:
@@ -23,10 +23,10 @@ __interconnect_settings:
   connections: "{{ __interconnect_external }}"
   ca_cert: "{{ ovn_interconnect_ca_cert }}"
   other_sites: "{{ ovn_interconnect_trusted_sites }}"
-  tls: "{{ __common_tls }}"
+  tls: "{{ __common_db.tls }}"
   ipsec: "{{ ovn_ipsec | default(false, true) | overlay.ovn._bool('ovn_ipsec') }}"
-  manages_services: "{{ __common_manages_services }}"
-  central: "{{ __common_central_hosts }}"
+  manages_services: "{{ __common_host.manages_services }}"
+  central: "{{ __common_hosts.central }}"
   chassis: "{{ __common_system_ids }}"
   gateways: "{{ __common_interconnect_gateways }}"
   networks: "{{ __common_input_networks }}"

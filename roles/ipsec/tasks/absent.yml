@@ -6,7 +6,7 @@
   ansible.builtin.assert:
     that: >-
       __uplink_decommissioned is defined
-      or (__common_chassis_hosts is subset(ansible_play_hosts_all) if ovn_state | default('present') == 'absent'
+      or (__common_hosts.chassis is subset(ansible_play_hosts_all) if ovn_state | default('present') == 'absent'
           else ansible_local.ovn_ipsec is not defined or not __common_membership.ipsec.enabled | default(false))
     fail_msg: >-
       IPsec cannot be removed from {{ inventory_hostname }} while other chassis encrypt their tunnels. To remove this chassis, list it in
@@ -17,7 +17,7 @@
   ansible.builtin.include_tasks: database.yml
   vars:
     ipsec_enabled: false
-  when: ovn_state | default('present') == 'absent' and __uplink_decommissioned is not defined and not __common_northbound_missing
+  when: ovn_state | default('present') == 'absent' and __uplink_decommissioned is not defined and not __common_db.missing
 
 - name: Remove IPsec from the host
   ansible.builtin.import_tasks: remove.yml

@@ -7,7 +7,7 @@
     tasks_from: membership
   when:
     - __common_optional_role is not defined or __common_membership.chassis is not defined
-    - not __common_northbound_missing
+    - not __common_db.missing
 
 # The site playbook has validated the hosts already, but the databases may have been started since.
 - name: Validate the IPsec settings

@@ -16,7 +16,7 @@
   ansible.builtin.include_tasks: database.yml
   vars:
     ipsec_enabled: true
-  when: not __common_northbound_missing
+  when: not __common_db.missing
 
 - name: Test the encrypted tunnels
   ansible.builtin.include_tasks: verify.yml

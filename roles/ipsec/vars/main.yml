@@ -2,14 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 __ipsec_run:
-  chassis: "{{ __common_chassis_hosts }}"
+  chassis: "{{ __common_hosts.chassis }}"
   running: "{{ ansible_play_hosts }}"
   membership: "{{ __common_membership | default({}) }}"
   setting: "{{ ovn_ipsec | default(none) }}"
-  tls: "{{ __common_tls }}"
+  tls: "{{ __common_db.tls }}"
   returning: "{{ ipsec_returning | default(false) }}"
   validate_only: "{{ __common_optional_role.validate_only | default(false) }}"
-  tags: "{{ __common_run_tags }}"
+  tags: "{{ __common_run.tags }}"
   networks: "{{ __common_input_networks }}"
 
 # The tunnel addresses of the other chassis in service. An evacuated host has no tunnels to test.

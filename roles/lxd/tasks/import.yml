@@ -16,7 +16,7 @@
   ansible.builtin.set_fact:
     __lxd_imported: >-
       {{ hostvars | overlay.ovn._lxd_import(
-           ansible_play_hosts, __common_chassis_hosts,
+           ansible_play_hosts, __common_hosts.chassis,
            ovn_lxd_import_managed_bridges | overlay.ovn._bool('ovn_lxd_import_managed_bridges'), __lxd_import_dir) }}
   run_once: true
   no_log: true

@@ -15,8 +15,8 @@
   ansible.builtin.fail:
     msg: >-
       {{ ovn_lxd_group }}: LXD and Incus need a local ovn-controller and a client certificate. Put {{ inventory_hostname }} in both of the
-      groups {{ __common_chassis_group }} and {{ ovn_lxd_group }}. Nothing was changed.
-  when: inventory_hostname not in __common_chassis_hosts | intersect(groups[ovn_lxd_group] | default([]))
+      groups {{ __common_hosts.chassis_group }} and {{ ovn_lxd_group }}. Nothing was changed.
+  when: inventory_hostname not in __common_hosts.chassis | intersect(groups[ovn_lxd_group] | default([]))
 
 - name: Validate the cluster membership
   ansible.builtin.import_tasks: require_cluster.yml

@@ -5,9 +5,9 @@
 __lxd_arguments: >-
   {{ {
     'socket': ovn_lxd_socket or none,
-    'endpoints': __common_northbound,
+    'endpoints': __common_db.northbound,
     'integration_bridge': ovn_integration_bridge | default(none),
-    'certificate_dir': __common_central_files if __common_tls else none,
+    'certificate_dir': __common_db.central_files if __common_db.tls else none,
     'restart': ovn_lxd_restart,
     'force': ovn_lxd_force,
     'skip_if_stopped': inventory_hostname in __common_evacuated_hosts | default([]),

@@ -12,5 +12,5 @@
     folder: "{{ ovn_metrics_dir }}"
     interval: "{{ ovn_metrics_interval }}"
     chassis: true
-    backup_folder: "{{ __common_backup_dir }}"
+    backup_folder: "{{ __common_run.backup_dir }}"
   when: __metrics_recorded.optional_roles | select('match', 'metrics(@|$)') | length > 0

@@ -5,9 +5,9 @@
   overlay.ovn.metrics_timer:
     folder: "{{ ovn_metrics_dir }}"
     interval: "{{ ovn_metrics_interval }}"
-    central: "{{ inventory_hostname in __common_central_hosts }}"
-    chassis: "{{ inventory_hostname in __common_chassis_hosts }}"
-    backup_folder: "{{ __common_backup_dir }}"
+    central: "{{ inventory_hostname in __common_hosts.central }}"
+    chassis: "{{ inventory_hostname in __common_hosts.chassis }}"
+    backup_folder: "{{ __common_run.backup_dir }}"
     backup_schedule: "{{ __common_backup_schedule | default(omit, true) }}"
   check_mode: true
   diff: false

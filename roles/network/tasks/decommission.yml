@@ -10,14 +10,14 @@
     force: "{{ __network_dry }}"
     # Its own ovn-controller may have done it just now.
     missing_ok: "{{ item in __network_known.chassis | map(attribute='name') }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_central.admin.southbound if __common_rbac else __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.central.admin.southbound if __common_db.rbac else __common_db.southbound }}"
   loop: "{{ __network_chosen }}"
   check_mode: "{{ __network_dry }}"
   diff: true
   register: __network_removed
-  delegate_to: "{{ __common_working_central if __common_rbac else __common_northbound_host }}"
-  environment: "{{ __common_admin_credentials if __common_rbac else __common_credentials }}"
+  delegate_to: "{{ __common_db.central_host if __common_db.rbac else __common_db.host }}"
+  environment: "{{ __common_db.admin_credentials if __common_db.rbac else __common_db.credentials }}"
 
 - name: Show the remaining decommissioning steps
   ansible.builtin.debug:

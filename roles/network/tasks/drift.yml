@@ -25,19 +25,19 @@
     force: true
     adopt: "{{ __common_base_names | length > 0 }}"
     report_rows: 1000
-    nb_connection: "{{ __common_northbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
     wait: none
   check_mode: true
   changed_when: false
   register: __network_compared
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
   vars:
     __common_remembered: "{{ __common_status }}"
     # A port that asks for another chassis than the inventory says is a difference, too.
     __common_nic_places: {}
-    __common_nic_hosts: "{{ __common_chassis_hosts }}"
+    __common_nic_hosts: "{{ __common_hosts.chassis }}"
     # One without networks is remembered where it had some, and made where it gets one.
     __network_known_uplinks: >-
       {{ __common_uplinks | rejectattr('name', 'in', __common_uplinks_gone)

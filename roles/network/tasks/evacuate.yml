@@ -4,19 +4,19 @@
 # The host itself is not needed for this.
 - name: Remove the chassis from all HA chassis groups and wait for gateway failover
   overlay.ovn.chassis_membership:
-    name: "{{ __common_system_id }}"
+    name: "{{ __common_host.system_id }}"
     state: evacuated
     ha_chassis_groups: "{{ ovn_evacuate_ha_chassis_groups | default(omit) }}"
     router_ports: "{{ ovn_evacuate_router_ports | default(omit) }}"
     force: "{{ __network_force }}"
     wait: true
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   register: __network_left
   throttle: 1
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Show the active gateway chassis
   ansible.builtin.debug:

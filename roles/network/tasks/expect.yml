@@ -5,12 +5,12 @@
 - name: Run the reachability tests defined in the variable ovn_expectations
   overlay.ovn.reachability:
     expectations: "{{ ovn_expectations }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   when:
     - ovn_expectations | default([], true) | length > 0
     - ovn_state | default('present') == 'present'
     - not ansible_check_mode
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"

@@ -4,20 +4,20 @@
 # The hosts are not needed, and need not be in the inventory.
 - name: List the chassis in the OVN databases
   overlay.ovn.chassis_membership_info:
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   register: __network_known
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Verify that each host in ovn_hosts is a known chassis
   ansible.builtin.assert:
-    that: item in __common_chassis_hosts or item in __network_known.chassis | map(attribute='name')
+    that: item in __common_hosts.chassis or item in __network_known.chassis | map(attribute='name')
     fail_msg: >-
       Chassis {{ item }} was not found in the inventory or in the OVN databases. Check the name; it may have been removed already.
       Nothing was changed.
     quiet: true
-  loop: "{{ __common_asked }}"
+  loop: "{{ __common_hosts.named }}"
 
 - name: Verify that ovn_system_id matches the registered chassis name
   ansible.builtin.assert:
@@ -26,7 +26,7 @@
       ovn_system_id of {{ item }} is {{ __network_called }}, but the chassis is registered as {{ item }}. Unset ovn_system_id, or set it
       to the registered name, until the host is decommissioned. Nothing was changed.
     quiet: true
-  loop: "{{ __common_asked }}"
+  loop: "{{ __common_hosts.named }}"
   vars:
     __network_names: "{{ __network_known.chassis | map(attribute='name') }}"
     __network_called: "{{ (hostvars[item] | default({})).ovn_system_id | default(item) | string }}"
@@ -41,21 +41,21 @@
     force: "{{ __network_force }}"
     wait: true
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   loop: "{{ __network_chosen }}"
   check_mode: "{{ __network_dry }}"
   diff: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Read which HA chassis groups still contain the chassis
   overlay.ovn.chassis_membership_info:
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   register: __network_rest
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Fail if the chassis is still a gateway for externally managed routers
   ansible.builtin.assert:

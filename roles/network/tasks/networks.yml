@@ -37,15 +37,15 @@
     graph: "{{ __common_graph_formats[ovn_plan_graph | splitext | last] | default('html') if __network_drawn else omit }}"
     return_bgp_routes: >-
       {{ ansible_check_mode and not __network_judging and lookup('ansible.builtin.vars', '__common_bgp_hosts') | length > 0 }}
-    backup: "{{ __common_backup and not __network_judging }}"
-    backup_dir: "{{ __common_undo_dir }}"
-    backup_keep: "{{ __common_undo_keep }}"
-    backup_comment: "{{ __common_who }}"
+    backup: "{{ __common_run.undo_history and not __network_judging }}"
+    backup_dir: "{{ __common_run.undo_dir }}"
+    backup_keep: "{{ __common_run.undo_keep }}"
+    backup_comment: "{{ __common_run.author }}"
     unmet: "{{ 'fail' if __common_rehearsal_required else 'warn' }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
     # Judging waits for nothing, and the library that waiting needs may only come with the real run.
-    wait: "{{ 'none' if __network_judging or ansible_check_mode and __network_library_comes else __common_wait }}"
+    wait: "{{ 'none' if __network_judging or ansible_check_mode and __network_library_comes else __common_run.wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     timeout: "{{ 1 if __network_judging and __common_remembered.document is not defined else omit }}"
   check_mode: "{{ ansible_check_mode or __network_judging }}"
@@ -57,11 +57,11 @@
          or __network_rehearsed and __common_rehearsal_required)
   register: __network_made
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
   vars:
     # Networks are everybody's, so a run for some hosts makes the ports of all.
-    __common_nic_hosts: "{{ __common_chassis_hosts }}"
+    __common_nic_hosts: "{{ __common_hosts.chassis }}"
 
 - name: Report the results of simulating the network change
   ansible.builtin.include_tasks: rehearsal.yml

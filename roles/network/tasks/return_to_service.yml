@@ -4,11 +4,11 @@
 # To be run after the role "uplink": a host whose uplinks failed takes no gateways.
 - name: Read the gateway chassis of each network
   overlay.ovn.chassis_membership_info:
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   register: __network_gateways
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Configure tunnel encryption before the host becomes a gateway again
   ansible.builtin.include_role:
@@ -23,7 +23,7 @@
 
 - name: Add the evacuated chassis back to its HA chassis groups
   vars:
-    __network_system_id: "{{ __common_system_id }}"
+    __network_system_id: "{{ __common_host.system_id }}"
     # Those of the uplinks that it was just wired to: with the ones that came while it was away.
     __network_uplinks: "{{ __network_wired | dict2items | selectattr('value', 'contains', __network_system_id) | map(attribute='key') }}"
     __network_here: >-
@@ -39,12 +39,12 @@
         name: "{{ __network_system_id }}"
         state: absent
         networks: "{{ __network_elsewhere }}"
-        nb_connection: "{{ __common_northbound }}"
-        sb_connection: "{{ __common_southbound }}"
+        nb_connection: "{{ __common_db.northbound }}"
+        sb_connection: "{{ __common_db.southbound }}"
       when: __network_system_id in __network_gateways.evacuated
       throttle: 1
-      delegate_to: "{{ __common_northbound_host }}"
-      environment: "{{ __common_credentials }}"
+      delegate_to: "{{ __common_db.host }}"
+      environment: "{{ __common_db.credentials }}"
 
     - name: Add the chassis back to its HA chassis groups and wait for gateway failback
       overlay.ovn.chassis_membership:
@@ -52,12 +52,12 @@
         networks: "{{ __network_here }}"
         wait: true
         wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
-        nb_connection: "{{ __common_northbound }}"
-        sb_connection: "{{ __common_southbound }}"
+        nb_connection: "{{ __common_db.northbound }}"
+        sb_connection: "{{ __common_db.southbound }}"
       register: __network_joined
       throttle: 1
-      delegate_to: "{{ __common_northbound_host }}"
-      environment: "{{ __common_credentials }}"
+      delegate_to: "{{ __common_db.host }}"
+      environment: "{{ __common_db.credentials }}"
 
 - name: Show the active gateway chassis
   ansible.builtin.debug:

@@ -48,8 +48,8 @@
 
 - name: Require working tunnels on a new gateway
   ansible.builtin.fail:
-    msg: "{{ __network_tunnel_test.rejected[__common_system_id] }}"
-  when: __common_system_id in __network_tunnel_test.rejected
+    msg: "{{ __network_tunnel_test.rejected[__common_host.system_id] }}"
+  when: __common_host.system_id in __network_tunnel_test.rejected
   # A real run may repair the tunnels before it tests them.
   ignore_errors: "{{ ansible_check_mode }}"
 

@@ -4,7 +4,7 @@
 # Every central host has a copy of the history, but one that was down lacks the changes made since.
 - name: List the network changes recorded on each central host
   overlay.ovn.undo_history:
-    path: "{{ __common_undo_dir }}"
+    path: "{{ __common_run.undo_dir }}"
   register: __network_kept
 
 - name: Check that all central hosts are reachable before rolling back the latest change
@@ -17,7 +17,7 @@
     quiet: true
   run_once: true
   vars:
-    __network_silent: "{{ __common_central_hosts | difference(ansible_play_hosts) }}"
+    __network_silent: "{{ __common_hosts.central | difference(ansible_play_hosts) }}"
 
 - name: Show the network history entries that are missing on some central hosts
   ansible.builtin.debug:
@@ -45,18 +45,18 @@
     rollback: "{{ ovn_undo | default('?', true) }}"
     rollback_since: "{{ ovn_undo_since | default(omit) }}"
     backup: true
-    backup_keep: "{{ __common_undo_keep }}"
-    backup_dir: "{{ __common_undo_dir }}"
-    backup_comment: "{{ __common_who }}, rollback of {{ ovn_undo | default('?') }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
-    wait: "{{ 'none' if __network_undo_shown else __common_wait }}"
+    backup_keep: "{{ __common_run.undo_keep }}"
+    backup_dir: "{{ __common_run.undo_dir }}"
+    backup_comment: "{{ __common_run.author }}, rollback of {{ ovn_undo | default('?') }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
+    wait: "{{ 'none' if __network_undo_shown else __common_run.wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
   check_mode: "{{ __network_undo_shown }}"
   diff: true
   run_once: true
   delegate_to: "{{ __network_keeper }}"
-  environment: "{{ __common_credentials }}"
+  environment: "{{ __common_db.credentials }}"
   register: __network_undone
 
 - name: Copy the history of network changes to all central hosts

@@ -3,12 +3,12 @@
 ---
 # What hosts were called before this run.
 __network_replaced: >-
-  {{ (hostvars | overlay.ovn.host_values(__common_chassis_hosts, '__chassis_registered', 'replaced')).values() | flatten }}
+  {{ (hostvars | overlay.ovn.host_values(__common_hosts.chassis, '__chassis_registered', 'replaced')).values() | flatten }}
 
 # The gateways that lose an uplink and stay gateways of others, with the networks that are on it.
 __network_unwired: >-
   {{ hostvars | overlay.ovn.unwired_gateways(
-       __common_gateway_hosts | select('in', ansible_play_hosts_all), __common_input_uplinks,
+       __common_hosts.gateways | select('in', ansible_play_hosts_all), __common_input_uplinks,
        __network_document.networks | default([]) + __common_input_networks,
        (__common_membership | default({})).gateways | default([])) }}
 
@@ -23,12 +23,12 @@ __network_run:
   ignore: "{{ ovn_prune_ignore | default([], true) | overlay.ovn.names }}"
   allow_empty: "{{ ovn_prune_allow_empty | default(false) | overlay.ovn._bool('ovn_prune_allow_empty') }}"
   undefined: "{{ __common_lists_unset | dict2items | selectattr('value') | map(attribute='key') + __common_extra_only | default([]) }}"
-  only: "{{ __common_only }}"
-  tags: "{{ __common_run_tags }}"
+  only: "{{ __common_run.only }}"
+  tags: "{{ __common_run.tags }}"
   host: "{{ inventory_hostname }}"
   chassis: "{{ __common_system_ids }}"
   known: "{{ __common_membership.chassis | default([]) | rejectattr('remote') | map(attribute='name') }}"
-  gateways: "{{ __common_gateway_hosts }}"
+  gateways: "{{ __common_hosts.gateways }}"
   selected: "{{ ansible_play_hosts_all }}"
   active: "{{ ansible_play_hosts }}"
   uplinks: "{{ __common_uplinks | map(attribute='name') }}"
@@ -36,8 +36,8 @@ __network_run:
 
 # Whether the host of northbound tasks gets its packages from the roles.
 __network_library_comes: >-
-  {{ __common_northbound_host in __common_central_hosts + __common_chassis_hosts
-     and hostvars[__common_northbound_host].ovn_manage_packages | default(true) | overlay.ovn._bool('ovn_manage_packages') }}
+  {{ __common_db.host in __common_hosts.central + __common_hosts.chassis
+     and hostvars[__common_db.host].ovn_manage_packages | default(true) | overlay.ovn._bool('ovn_manage_packages') }}
 
 # Whether expectations are judged with this task: in a real run before any host is touched, in a check run when the gateways are known.
 __network_rehearsed: >-
@@ -48,14 +48,14 @@ __network_drawn: "{{ ovn_plan_graph is defined and ansible_check_mode and not __
 # For each uplink the system-ids of the gateways that wired all of theirs in this run.
 __network_wired: >-
   {{ __network_assumed_gateways if __network_assumed_gateways is defined
-     else hostvars | overlay.ovn.wired_gateways(__common_gateway_hosts) }}
+     else hostvars | overlay.ovn.wired_gateways(__common_hosts.gateways) }}
 
 # The system-ids of the hosts that a playbook for some of them is run for.
-__network_chosen: "{{ (hostvars | overlay.ovn.system_ids(__common_asked)).values() | list }}"
+__network_chosen: "{{ (hostvars | overlay.ovn.system_ids(__common_hosts.named)).values() | list }}"
 # The central host that keeps the change which is to be taken back: the one that is named, else the last of all.
 __network_keeper: >-
   {{ ovn_northbound_host | default(hostvars | overlay.ovn.change_keeper(ansible_play_hosts, ovn_undo | default('last')), true)
-     | default(__common_northbound_host, true) }}
+     | default(__common_db.host, true) }}
 # The names of the undo records on that host, oldest first, and of the records that this host has in addition.
 __network_history: >-
   {{ hostvars[__network_keeper]['__network_kept'].files | default([]) | map(attribute='path') | map('basename') | map('splitext')
@@ -75,9 +75,9 @@ __network_underlay: >-
   {%- set stored = __common_membership.ipsec | default({}) -%}
   {%- set ipsec = ovn_ipsec | overlay.ovn._bool('ovn_ipsec') if ovn_ipsec | default(none) is not none
                   else stored.requested | default(none) -%}
-  {%- set stays = stored.enabled | default(false) and __common_run_tags is subset([
+  {%- set stays = stored.enabled | default(false) and __common_run.tags is subset([
         'central', 'uplinks', 'networks', 'nics', 'ovn_backup_schedule', 'ovn_bgp', 'ovn_interconnect', 'ovn_lxd', 'ovn_metrics']) -%}
-  {{ hostvars | overlay.ovn.tunnel_underlay(__common_chassis_hosts) | combine({} if ipsec is none else {'encap_ipsec': ipsec or stays}) }}
+  {{ hostvars | overlay.ovn.tunnel_underlay(__common_hosts.chassis) | combine({} if ipsec is none else {'encap_ipsec': ipsec or stays}) }}
 
 # The uplinks that the inventory's networks are on; others are the business of hosts alone.
 __network_uplinks: >-

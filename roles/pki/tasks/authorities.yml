@@ -12,7 +12,7 @@
 - name: Create the certificate authorities (CAs)
   overlay.ovn.pki_authority:
     name: "{{ item }}"
-    folder: "{{ __common_authorities }}"
+    folder: "{{ __common_run.ca_dir }}"
     renew: "{{ pki_renew | default(false) }}"
   loop: "{{ __pki_authorities }}"
   run_once: true

@@ -16,13 +16,13 @@
     that: former | length == 0 or ovn_chassis_force | default(false) | overlay.ovn._bool('ovn_chassis_force')
     fail_msg: >-
       ovn_system_id: this host already has a certificate for the chassis {{ former | join }}. Revert to that system ID, or remove the
-      chassis with the decommission playbook. To replace that chassis with {{ __common_system_id }}, add -e ovn_chassis_force=true. Nothing
+      chassis with the decommission playbook. To replace that chassis with {{ __common_host.system_id }}, add -e ovn_chassis_force=true. Nothing
       was changed.
     quiet: true
   vars:
     former: >-
       {{ __pki_looked.results | selectattr('item.name', 'equalto', 'chassis') | map(attribute='common_name')
-         | difference(['', __common_system_id]) }}
+         | difference(['', __common_host.system_id]) }}
 
 - name: Install openssl
   ansible.builtin.include_role:
@@ -42,7 +42,7 @@
 - name: Sign the certificate requests
   overlay.ovn.pki_authority:
     name: "{{ 'chassis' if item == 'ipsec' else item }}"
-    folder: "{{ __common_authorities }}"
+    folder: "{{ __common_run.ca_dir }}"
     requests: "{{ __pki_requests[item] }}"
   loop: "{{ __pki_requests | list }}"
   register: __pki_signed

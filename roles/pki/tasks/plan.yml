@@ -3,7 +3,7 @@
 ---
 - name: Read which CA certificates each host stores and trusts
   overlay.ovn.pki_info:
-    authorities_folder: "{{ __common_authorities }}"
+    authorities_folder: "{{ __common_run.ca_dir }}"
   loop: "{{ __pki_keepers }}"
   delegate_to: "{{ item }}"
   run_once: true

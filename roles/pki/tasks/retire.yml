@@ -18,7 +18,7 @@
 
 - name: Delete the CA files from hosts that no longer act as the CA
   ansible.builtin.file:
-    path: "{{ __common_authorities }}/{{ item.1 }}"
+    path: "{{ __common_run.ca_dir }}/{{ item.1 }}"
     state: absent
   loop: "{{ __pki_plan.former_keepers | product(__pki_authorities) }}"
   run_once: true

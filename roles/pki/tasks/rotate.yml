@@ -4,7 +4,7 @@
 # To be run on all hosts with certificates. Each step is done on all before the next begins on any, so the run may end anywhere.
 - name: Require all hosts to be reachable for a CA rotation
   ansible.builtin.assert:
-    that: __pki_missed | length == 0 or __common_central_force or ovn_rotate | default('') != 'authorities'
+    that: __pki_missed | length == 0 or __common_run.central_force or ovn_rotate | default('') != 'authorities'
     fail_msg: >-
       Cannot reach {{ __pki_missed | join(', ') }}. The rotation would invalidate the certificates of these hosts without replacing them.
       Run the playbook when all hosts are reachable. To rotate anyway, add -e ovn_central_force=true. These hosts then cannot connect to OVN
@@ -29,7 +29,7 @@
     that: ovn_rotate | default('') != 'authorities' or not __pki_plan.given or __pki_plan.trusted != __pki_plan.signing
     fail_msg: >-
       The {{ __pki_plan.given | join(' and ') }} CA is user-provided and cannot be replaced automatically, so the certificates that it
-      issued would remain valid after the rotation. Put a new CA into {{ __common_authorities }} on {{ __pki_plan.keeper }} first. Nothing
+      issued would remain valid after the rotation. Put a new CA into {{ __common_run.ca_dir }} on {{ __pki_plan.keeper }} first. Nothing
       was changed.
     quiet: true
   run_once: true
@@ -54,9 +54,9 @@
 - name: Wait until the database servers use the new TLS certificates
   overlay.ovn.pki_info:
     endpoints: ["ssl:{{ place }}:6641", "ssl:{{ place }}:6642"]
-  when: inventory_hostname in __common_central_hosts
+  when: inventory_hostname in __common_hosts.central
   vars:
-    place: "{{ __common_central.places[inventory_hostname] }}"
+    place: "{{ __common_db.central.places[inventory_hostname] }}"
 
 - name: Stop trusting the old CAs after the rotation
   ansible.builtin.include_tasks: retire.yml

@@ -5,7 +5,7 @@
 - name: Check that the central host is reachable and has OVN installed
   overlay.ovn.package_facts:
     names: "{{ ['*ovn*-central'] + hostvars[preflight_central].ovn_central_packages | default([]) }}"
-  when: not (hostvars | overlay.ovn.northbound_hosts(__common_central_hosts, __common_lost)).found
+  when: not lookup('overlay.ovn._settings', 'db.candidates').found
   run_once: true
   delegate_to: "{{ preflight_central }}"
   delegate_facts: true

@@ -25,10 +25,10 @@
 
 - name: Find a working central host among the hosts excluded from this play
   ansible.builtin.include_tasks: central.yml
-  loop: "{{ __common_central_hosts | reject('in', ansible_play_hosts_all) }}"
+  loop: "{{ __common_hosts.central | reject('in', ansible_play_hosts_all) }}"
   loop_control:
     loop_var: preflight_central
-  when: __common_central_hosts | length > 1
+  when: __common_hosts.central | length > 1
 
 - name: Validate references between hosts, uplinks, networks and instances
   ansible.builtin.fail:
@@ -37,20 +37,20 @@
   vars:
     __common_faults: >-
       {{ __common_lists | overlay.ovn.inventory_faults(
-           __common_chassis_hosts, __common_gateway_hosts, __common_identities, __common_southbound | length > 0) }}
+           __common_hosts.chassis, __common_hosts.gateways, __common_identities, __common_db.southbound | length > 0) }}
     __common_lists:
       ovn_uplinks: "{{ __common_input_uplinks }}"
       ovn_networks: "{{ __common_input_networks }}"
       ovn_instances: "{{ __common_input_instances }}"
       ovn_state: "{{ ovn_state | default(none) }}"
-      tls: "{{ __preflight_tls if __common_tls else {} }}"
+      tls: "{{ __preflight_tls if __common_db.tls else {} }}"
     __preflight_tls:
       ovn_northbound_connection: "{{ ovn_northbound_connection | default([]) }}"
       ovn_southbound_connection: "{{ ovn_southbound_connection | default([]) }}"
-      ovn_ovs_ssl: "{{ hostvars | overlay.ovn.host_values(__common_chassis_hosts, 'ovn_ovs_ssl', 'certificate') if __common_rbac else {} }}"
+      ovn_ovs_ssl: "{{ hostvars | overlay.ovn.host_values(__common_hosts.chassis, 'ovn_ovs_ssl', 'certificate') if __common_db.rbac else {} }}"
       uncertified: >-
-        {{ '' if ovn_ca_cert is defined or not __common_client_files or __common_northbound_host in __common_certified
-           else __common_northbound_host }}
+        {{ '' if ovn_ca_cert is defined or not __common_db.client_files or __common_db.host in __common_hosts.certified
+           else __common_db.host }}
 
 - name: Check that each host runs a supported distribution
   ansible.builtin.fail:
@@ -58,4 +58,4 @@
   when: __common_faults | length > 0
   vars:
     __common_faults: >-
-      {{ hostvars | overlay.ovn.distribution_faults(ansible_play_hosts, __common_central_hosts, __common_distributions | list) }}
+      {{ hostvars | overlay.ovn.distribution_faults(ansible_play_hosts, __common_hosts.central, __common_host.supported_families | list) }}

@@ -6,13 +6,13 @@
 - name: Read the state of the database cluster and the CAs from the central hosts
   overlay.ovn.survey:
     checks: >-
-      {{ ([{'authorities_folder': __common_authorities}] if __common_tls else []) | overlay.ovn._checks('pki_info')
-         + ([__central_info_arguments] if inventory_hostname in __common_central_hosts and __common_manages_services else [])
+      {{ ([{'authorities_folder': __common_run.ca_dir}] if __common_db.tls else []) | overlay.ovn._checks('pki_info')
+         + ([__central_info_arguments] if inventory_hostname in __common_hosts.central and __common_host.manages_services else [])
            | overlay.ovn._checks('cluster_info') }}
   register: __survey_central
   when:
     - inventory_hostname in __pki_keepers
-    - __common_run_tags | difference(['uplinks', 'networks', 'nics']) | length > 0
+    - __common_run.tags | difference(['uplinks', 'networks', 'nics']) | length > 0
 
 - name: Validate the network and NIC configuration
   ansible.builtin.import_role:
@@ -30,7 +30,7 @@
       cluster_plan: "{{ __survey_members | overlay.ovn.cluster_plan(**__central_plan_arguments) if __survey_members else {} }}"
       pki_plan: "{{ __survey_ca_hosts | overlay.ovn.pki_plan(*__pki_plan_arguments) if __survey_ca_hosts else {} }}"
       firewall: "{{ __central_guarded }}"
-      tls: "{{ __common_tls }}"
+      tls: "{{ __common_db.tls }}"
   when: inventory_hostname == __survey_planning_host
 
 # The variables belong to the surveyed roles, whose desired state is derived from them.

@@ -17,11 +17,11 @@
     router_ports: "{{ ovn_evacuate_router_ports | default(omit) }}"
     wait: true
     wait_timeout: "{{ ovn_upgrade_timeout }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   when: __upgrade_result.maintenance and inventory_hostname in __upgrade_plan.evacuate
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Run the custom task file set in ovn_upgrade_tasks
   ansible.builtin.include_tasks: "{{ __upgrade_tasks_file }}"
@@ -43,11 +43,11 @@
     name: "{{ __upgrade_host.state.settings['system-id'] }}"
     wait: true
     wait_timeout: "{{ ovn_upgrade_timeout }}"
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   when: __upgrade_result.maintenance and inventory_hostname in __upgrade_plan.evacuate
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: End the maintenance of the host
   ansible.builtin.import_tasks: step.yml

@@ -5,9 +5,9 @@
   ansible.builtin.fail:
     msg: >-
       {{ 'ovn_upgrade_tasks: the file ' ~ __upgrade_tasks_file ~ ' does not exist on the controller. Correct the path.'
-         if __common_manages_services else 'ovn_manage_services is false on this host. Upgrade OVN with the tool that manages it.' }}
+         if __common_host.manages_services else 'ovn_manage_services is false on this host. Upgrade OVN with the tool that manages it.' }}
       Nothing was changed.
-  when: not __common_manages_services or __upgrade_has_tasks and __upgrade_tasks_file is not file
+  when: not __common_host.manages_services or __upgrade_has_tasks and __upgrade_tasks_file is not file
 
 - name: Resume an interrupted upgrade
   ansible.builtin.import_tasks: step.yml
@@ -20,21 +20,21 @@
     central: "{{ __upgrade_central }}"
     chassis: "{{ __upgrade_chassis }}"
     rollback: "{{ ovn_upgrade_rollback }}"
-    manage_packages: "{{ __common_manages_packages }}"
-    backup_folder: "{{ __common_backup_dir }}"
+    manage_packages: "{{ __common_host.manages_packages }}"
+    backup_folder: "{{ __common_run.backup_dir }}"
     timeout: "{{ ovn_upgrade_timeout }}"
   register: __upgrade_host
 
 - name: Read which chassis are gateways and which are evacuated
   overlay.ovn.chassis_membership_info:
-    nb_connection: "{{ __common_northbound }}"
-    sb_connection: "{{ __common_southbound }}"
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
   register: __upgrade_membership
   # The plan reports a failure, after the health problems that may have caused it.
   failed_when: false
   run_once: true
-  delegate_to: "{{ __common_northbound_host }}"
-  environment: "{{ __common_credentials }}"
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
 
 - name: Plan the remaining upgrade steps
   ansible.builtin.set_fact:
@@ -47,7 +47,7 @@
            tasks_content=lookup('ansible.builtin.file', __upgrade_tasks_file) if __upgrade_has_tasks else '[]',
            ha_chassis_groups=ovn_evacuate_ha_chassis_groups | default([]) | overlay.ovn.names,
            router_ports=ovn_evacuate_router_ports | default([]) | overlay.ovn.names,
-           tls=ovn_tls | default(none) is none or __common_tls) }}
+           tls=ovn_tls | default(none) is none or __common_db.tls) }}
   run_once: true
   # The inventory may call the controller 127.0.0.1.
   delegate_to: "{{ hostvars.localhost.inventory_hostname }}"

@@ -4,14 +4,14 @@
 - name: Detach former gateway hosts from their uplinks
   ansible.builtin.include_tasks: wire.yml
   when:
-    - inventory_hostname not in __common_gateway_hosts
+    - inventory_hostname not in __common_hosts.gateways
     # What a run left behind that was broken off is known to the host alone.
-    - __common_system_id in __common_gateway_members
+    - __common_host.system_id in __common_gateway_members
       or (__chassis_registered | default({})).uplinks | default([]) | length > 0
   vars:
     ovn_state: absent
     # The networks stay, on others. What such a host is wired to without being in their groups may have another use.
-    __uplink_decommissioned: "{{ __common_system_id in __common_gateway_members }}"
+    __uplink_decommissioned: "{{ __common_host.system_id in __common_gateway_members }}"
     __uplink_may_stay: "{{ not __uplink_decommissioned }}"
 
 - name: Detach the gateway from deleted or disabled uplinks
@@ -26,4 +26,4 @@
   register: __uplink_left
   when:
     - __uplink_is_gateway or item in __uplink_pruned
-    - not __common_host_missing
+    - not __common_host.missing

@@ -4,7 +4,7 @@
 - name: Report that tasks are skipped because OVN is not set up yet
   ansible.builtin.debug:
     msg: Open vSwitch is not installed on {{ inventory_hostname }} yet, so this run skips its uplinks.
-  when: __common_host_missing
+  when: __common_host.missing
 
 - name: Prepare the gateway host for managed bridges
   ansible.builtin.include_tasks: prepare_bridges.yml
@@ -17,4 +17,4 @@
   when:
     # Who was one when this was done last may have its card in a bridge of OVN still.
     - __uplink_is_gateway or ovn_state | default('present') == 'absent'
-    - not __common_host_missing
+    - not __common_host.missing

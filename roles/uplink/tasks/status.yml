@@ -5,7 +5,7 @@
   overlay.ovn.survey:
     checks: >-
       {{ [{'uplinks': __uplink_managed}] | overlay.ovn._checks('managed_bridges')
-         + __uplink_managed | overlay.ovn._checks('uplink', datapath_type=__common_datapath_type or none,
+         + __uplink_managed | overlay.ovn._checks('uplink', datapath_type=__common_host.datapath_type or none,
                                                   ovs_connection=ovn_ovs_connection | default(none)) }}
   register: __uplink_inspected
 

@@ -19,6 +19,6 @@
   # 2: there is no way from here. The managed bridge of a standby gateway has no router that could answer.
   until: >-
     __uplink_taught.rc | default(2) in [0, 2]
-    or __common_gateway_hosts | length > 1 and item.through | intersect(__uplink_managed | map(attribute='parent')) | length > 0
+    or __common_hosts.gateways | length > 1 and item.through | intersect(__uplink_managed | map(attribute='parent')) | length > 0
   retries: 4
   delay: 1

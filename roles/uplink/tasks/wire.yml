@@ -14,7 +14,7 @@
     mtu: "{{ item.mtu | default(omit, true) }}"
     bridge: "{{ item.bridge | default(omit) }}"
     managed_bridge: "{{ item.managed_bridge | default(omit) }}"
-    datapath_type: "{{ __common_datapath_type or omit }}"
+    datapath_type: "{{ __common_host.datapath_type or omit }}"
     state: "{{ ovn_state | default('present') }}"
     # Networks that a check run only foresees gone are still there; those of a host that is decommissioned stay, on others.
     force: >-

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-__uplink_is_gateway: "{{ inventory_hostname in __common_gateway_hosts }}"
+__uplink_is_gateway: "{{ inventory_hostname in __common_hosts.gateways }}"
 
 # The uplinks as this host has them.
 __uplink_wishes: >-
@@ -10,8 +10,8 @@ __uplink_wishes: >-
 __uplink_managed: "{{ __uplink_wishes | selectattr('managed_bridge', 'defined') if __uplink_is_gateway else [] }}"
 # Debian's package dnsmasq would also start a DNS server on all interfaces.
 __uplink_packages: >-
-  {{ ['nftables', 'dnsmasq-base' if __common_known.package_manager == 'apt' else 'dnsmasq']
-     + (['ethtool'] if __common_datapath_type == 'netdev' else []) }}
+  {{ ['nftables', 'dnsmasq-base' if __common_host.distribution.package_manager == 'apt' else 'dnsmasq']
+     + (['ethtool'] if __common_host.datapath_type == 'netdev' else []) }}
 
 # The uplinks that this run pruned from the northbound database.
 __uplink_pruned: >-
@@ -28,7 +28,7 @@ __uplink_checks: >-
   {%- for name in __common_input_uplinks | map(attribute='name') | difference(__uplink_wishes | map(attribute='name')) -%}
   {%- set _ = detached.append({'name': name}) -%}
   {%- endfor -%}
-  {%- set installs = __common_manages_packages and __uplink_wishes | selectattr('managed_bridge', 'defined') | list -%}
+  {%- set installs = __common_host.manages_packages and __uplink_wishes | selectattr('managed_bridge', 'defined') | list -%}
   {{ ([{'names': query('ansible.builtin.vars', '__uplink_packages')[0]}] if installs else []) | overlay.ovn._checks('packages')
-     + __uplink_wishes | overlay.ovn._checks('uplink', datapath_type=__common_datapath_type or none, **ovs)
+     + __uplink_wishes | overlay.ovn._checks('uplink', datapath_type=__common_host.datapath_type or none, **ovs)
      + detached | overlay.ovn._checks('uplink', state='absent', force=true, **ovs) if __uplink_is_gateway else [] }}

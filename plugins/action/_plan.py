@@ -1,0 +1,72 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Run one planning step on the controller. The module of the same name has the documentation."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+from importlib import import_module
+from typing import Any
+
+from ansible.executor import module_common
+from ansible.plugins.action import ActionBase
+from jinja2 import UndefinedError
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.run import failure
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context, PlanError, Result
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain, require_resolved
+from ansible_collections.overlay.ovn.plugins.plugin_utils.survey import without_nulls
+
+STEPS = "ansible_collections.overlay.ovn.plugins.plugin_utils"
+
+
+class ActionModule(ActionBase):
+    """Resolves the variables of the task into typed settings, and passes them to a function."""
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
+        result = {**super().run(tmp, task_vars), "changed": False}
+        options = plain(self._task.args)
+        file, _dot, function = options.pop("step").rpartition(".")
+        context = Context(Site(Variables(task_vars or {}, self._templar)), partial(self._run_module, task_vars or {}, result), options)
+        try:
+            result.update(require_resolved(getattr(import_module(f"{STEPS}.{file}"), function)(context) or {}))
+        except PlanError as exc:
+            result.update(exc.result)
+        except OvnError as exc:
+            result.update(failure(exc), failed=True)
+        except UndefinedError as exc:
+            result.update(msg=str(exc), failed=True)
+        if context.lines and not result.get("failed"):
+            result.update(msg=context.lines, _ansible_verbose_always=True)
+        return result
+
+    def _run_module(self, task_vars: dict[str, Any], own_result: Result, name: str, arguments: Mapping[str, Any]) -> Result:
+        """Run a module in check mode, and pass its warnings and the discovered Python interpreter on to `own_result`."""
+        task = self._task.copy()
+        task.action = f"overlay.ovn.{name}"
+        task.args = self._with_defaults(task.action, require_resolved(without_nulls(arguments)))
+        task.check_mode, task.diff, task.changed_when = True, False, [False]
+        loaders = self._shared_loader_obj
+        result = loaders.action_loader.get(
+            loaders.module_loader.find_plugin_with_context(task.action).action_plugin, task=task, connection=self._connection,
+            play_context=self._play_context, loader=self._loader, templar=self._templar, shared_loader_obj=loaders,
+        ).run(task_vars=task_vars)
+        if warnings := result.pop("warnings", None):
+            own_result.setdefault("warnings", []).extend(warnings)
+        if facts := result.get("ansible_facts"):
+            own_result.setdefault("ansible_facts", {}).update(facts)
+        return plain({key: value for key, value in result.items() if key not in ("invocation", "exception", "deprecations")})
+
+    def _with_defaults(self, module: str, arguments: dict[str, Any]) -> dict[str, Any]:
+        """Add the play's module_defaults, as Ansible's package action does."""
+        if not any(self._task.module_defaults or ()):
+            return arguments
+        if hasattr(module_common, "_apply_action_arg_defaults"):
+            return module_common._apply_action_arg_defaults(module, self._task, arguments, self._templar)
+        groups = self._task.get_play()._action_groups
+        return module_common.get_action_args_with_defaults(module, arguments, self._task.module_defaults, self._templar, action_groups=groups)

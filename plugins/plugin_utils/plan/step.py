@@ -1,0 +1,46 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The interface between the action plugin _plan and the planning steps, which are functions that take a Context."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from ..settings.site import Site
+
+Result = dict[str, Any]
+
+
+class PlanError(Exception):
+    """Fails the task with exactly this message. `details` become keys of the task's result."""
+
+    def __init__(self, message: str | list[str], **details: Any) -> None:
+        super().__init__(message)
+        self.result = {**details, "failed": True, "msg": message}
+
+
+@dataclass
+class Context:
+    """What a planning step can use. A step never changes a host or a database."""
+
+    site: Site
+    # Runs one of the collection's modules in check mode on the host of the task, and returns its result even if it failed.
+    try_module: Callable[[str, Mapping[str, Any]], Result]
+    # The arguments of the task besides `step`.
+    options: Mapping[str, Any] = field(default_factory=dict)
+    # Lines to print below the name of the task.
+    lines: list[str] = field(default_factory=list)
+
+    def module(self, name: str, arguments: Mapping[str, Any]) -> Result:
+        """Run a module in check mode and return its result, or fail the task with its error. Null arguments are omitted."""
+        return succeeded(self.try_module(name, arguments))
+
+
+def succeeded(result: Result) -> Result:
+    """Return a module result, or raise its error."""
+    if result.get("failed"):
+        raise PlanError(result.get("msg", ""), **{key: result[key] for key in ("faults", "module_stdout", "module_stderr") if key in result})
+    return result

@@ -1,0 +1,123 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""How tasks reach the OVN databases: transport, endpoints, credentials and the host that they run on."""
+
+from __future__ import annotations
+
+import os
+from functools import cached_property
+from typing import Any
+
+from jinja2 import Undefined
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_databases, northbound_hosts
+
+from .. import run_state
+from .exports import exported
+from .hosts import Hosts
+from .run import PKI_DIR, Run
+from .variables import Variables
+
+CENTRAL_FILES = f"{PKI_DIR}/central/current/"
+CREDENTIAL_FILES = {"OVN_CA_CERT": "authority.pem", "OVN_CERTIFICATE": "cert.pem", "OVN_PRIVATE_KEY": "key.pem"}
+
+
+class Databases:
+    """The connection settings of a site."""
+
+    def __init__(self, variables: Variables, hosts: Hosts, run: Run) -> None:
+        self._variables, self._hosts, self._run = variables, hosts, run
+
+    @cached_property
+    def detection_key(self) -> str:
+        """The key of `detected` in the run state. One playbook may manage several sites."""
+        return f"detected/host-{''.join(self._hosts.central[:1])}"
+
+    @exported
+    def detected(self) -> dict[str, Any]:
+        """The result of detect_site(), or an empty dictionary until the central hosts have been inspected."""
+        return run_state.load(self.detection_key, {})
+
+    @exported
+    def external(self) -> bool:
+        """Whether northbound tasks work without access to the central hosts."""
+        return self._variables.is_set("ovn_northbound_host") and self._variables.is_set("ovn_northbound_connection")
+
+    @cached_property
+    def new_site_tls(self) -> bool:
+        """A new site uses TLS, unless the inventory names TCP endpoints, or its own certificates for external databases."""
+        tcp = any("tcp:" in str(self._given(name)) for name in ("northbound", "southbound"))
+        return not tcp and (bool(self._hosts.central) or "ovn_ovs_ssl" not in self._variables)
+
+    @exported
+    def tls(self) -> bool:
+        return self._variables.flag("ovn_tls", self.detected.get("tls", self.new_site_tls))
+
+    @exported
+    def rbac(self) -> bool:
+        """Whether chassis connect with the certificates of the pki role."""
+        return self.tls and "ssl:" in str(self._given("southbound", "ssl:"))
+
+    @exported
+    def central(self) -> dict[str, Any]:
+        """The addresses and endpoints of the central hosts, as central_databases() returns them."""
+        return central_databases(self._variables.hostvars, self._hosts.central, self.tls)
+
+    @exported
+    def northbound(self) -> list[str] | str:
+        return self._given("northbound", self.central["northbound"])
+
+    @exported
+    def southbound(self) -> list[str] | str:
+        return self._given("southbound", self.central["southbound"])
+
+    @cached_property
+    def connections(self) -> dict[str, Any]:
+        """The endpoints as module arguments."""
+        return {"nb_connection": self.northbound, "sb_connection": self.southbound}
+
+    @cached_property
+    def candidates(self) -> dict[str, Any]:
+        return northbound_hosts(self._variables.hostvars, self._hosts.central, self._hosts.lost, self.detected.get("host"))
+
+    @exported
+    def central_host(self) -> str:
+        """A central host that is reachable and has the databases, as far as this run knows."""
+        return next(iter(self.candidates["hosts"]), "")
+
+    @exported
+    def host(self) -> str:
+        """The host that northbound tasks are delegated to."""
+        return str(self._variables.value("ovn_northbound_host") or self.central_host)
+
+    @exported
+    def missing(self) -> bool:
+        """Whether the databases do not exist, and this run will not create them."""
+        return self._run.installs_nothing and self.candidates["missing"]
+
+    @exported
+    def central_files(self) -> str:
+        return CENTRAL_FILES
+
+    @exported
+    def client_files(self) -> str:
+        """The directory of the client certificate, or an empty string. On the controller, the credentials of AWX take precedence."""
+        from_awx = self._variables.value("ovn_northbound_host") == "localhost" and os.environ.get("OVN_CA_CERT")
+        return CENTRAL_FILES if self.tls and "ssl:" in str(self._given("northbound", "ssl:")) and not from_awx else ""
+
+    @exported
+    def credentials(self) -> dict[str, str]:
+        """The environment of northbound tasks."""
+        values = {name: self._variables.value(name.lower(), self.client_files and self.client_files + file) for name, file in CREDENTIAL_FILES.items()}
+        values["OVN_VERIFY_HOST"] = str(self._variables.value("ovn_verify_host", "")).lower()
+        return {name: value for name, value in values.items() if value}
+
+    @exported
+    def admin_credentials(self) -> dict[str, str]:
+        return {name: CENTRAL_FILES + file for name, file in CREDENTIAL_FILES.items()}
+
+    def _given(self, database: str, default: Any = None) -> Any:
+        """Return the endpoints in the inventory. They count as unset while they depend on facts that were not gathered."""
+        given = self._variables.value(f"ovn_{database}_connection", default)
+        return default if isinstance(given, list) and any(isinstance(each, Undefined) for each in given) else given

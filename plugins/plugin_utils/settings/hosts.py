@@ -1,0 +1,92 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The inventory groups of a site, and the hosts of the current play."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import chassis_identities, system_ids
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
+
+from .. import run_state
+from .exports import exported
+from .variables import Variables
+
+
+class Hosts:
+    """Lists of inventory host names."""
+
+    def __init__(self, variables: Variables) -> None:
+        self._variables = variables
+
+    def group_name(self, group: str) -> str:
+        """Return the name of a group such as ovn_chassis, which the variable ovn_chassis_group can change."""
+        return str(self._variables.value(f"{group}_group", group))
+
+    def group(self, group: str) -> list[str]:
+        return list(self._variables["groups"].get(self.group_name(group), ()))
+
+    @exported
+    def central_group(self) -> str:
+        return self.group_name("ovn_central")
+
+    @exported
+    def chassis_group(self) -> str:
+        return self.group_name("ovn_chassis")
+
+    @exported
+    def central(self) -> list[str]:
+        return self.group("ovn_central")
+
+    @exported
+    def chassis(self) -> list[str]:
+        return self.group("ovn_chassis")
+
+    @exported
+    def gateways(self) -> list[str]:
+        return self.group("ovn_gateways") or self.chassis
+
+    @exported
+    def clients(self) -> list[str]:
+        return self.group("ovn_clients")
+
+    @exported
+    def dns(self) -> list[str]:
+        return self.group("ovn_dns")
+
+    @exported
+    def certified(self) -> list[str]:
+        """The hosts to which the site playbook issues certificates."""
+        return list(dict.fromkeys([*self.central, *self.chassis, *self.clients]))
+
+    @exported
+    def named(self) -> list[str]:
+        """The hosts in the variable ovn_hosts."""
+        return names(self._variables.value("ovn_hosts"))
+
+    @cached_property
+    def selected(self) -> list[str]:
+        """The hosts of this play, including those that failed."""
+        return list(self._variables.get("ansible_play_hosts_all", ()))
+
+    @cached_property
+    def active(self) -> list[str]:
+        """The hosts of this play that have not failed."""
+        return list(self._variables.get("ansible_play_hosts", ()))
+
+    @exported
+    def lost(self) -> list[str]:
+        """The hosts that failed or were unreachable."""
+        return sorted({*(set(self.selected) - set(self.active)), *run_state.items(run_state.UNREACHABLE), *self._variables.value("__common_lost", ())})
+
+    @cached_property
+    def system_ids(self) -> dict[str, str]:
+        """The chassis name of each chassis host. This reads the variables of all hosts, so use it only in tasks that run once."""
+        return system_ids(self._variables.hostvars, self.chassis)
+
+    @cached_property
+    def identities(self) -> list[dict[str, Any]]:
+        return chassis_identities(self._variables.hostvars, self.chassis, self.active)

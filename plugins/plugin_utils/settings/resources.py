@@ -1,0 +1,66 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The resource lists of the inventory, such as ovn_networks, in canonical form."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Any
+
+from jinja2 import Undefined
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
+
+from ..role_input import resource_list
+from .variables import Variables, require_resolved
+
+Resource = dict[str, Any]
+
+
+class Resources:
+    """Names are strings, keys and choices have their documented spelling, and empty values and BGP passwords are omitted."""
+
+    def __init__(self, variables: Variables) -> None:
+        self._variables = variables
+        self._canonical: dict[str, list[Resource]] = {}
+
+    def given(self, variable: str) -> Any:
+        """Return a list as the user wrote it, or None if it is unset. A template that fails is an error, not an empty list."""
+        value = self._variables.get(variable)
+        return require_resolved(value) if isinstance(value, Undefined) else value
+
+    def canonical(self, variable: str) -> list[Resource]:
+        """Return a list in canonical form, or raise InvalidInput."""
+        self.validate(variable)
+        return self._canonical[variable]
+
+    def validate(self, *variables: str) -> None:
+        """Raise InvalidInput with the errors of the named lists, by default of all."""
+        results = {name: resource_list(self.given(name), name) for name in variables or LISTS if name not in self._canonical}
+        if faults := [fault for _resources, found in results.values() for fault in found]:
+            raise InvalidInput(faults)
+        self._canonical.update((name, resources) for name, (resources, _faults) in results.items())
+
+    @property
+    def uplinks(self) -> list[Resource]:
+        return self.canonical("ovn_uplinks")
+
+    @property
+    def networks(self) -> list[Resource]:
+        return self.canonical("ovn_networks")
+
+    @property
+    def instances(self) -> list[Resource]:
+        """Use this only in tasks that run once: reading all instances for each host takes quadratic time."""
+        return self.canonical("ovn_instances")
+
+    @cached_property
+    def absent_uplinks(self) -> list[str]:
+        return [each["name"] for each in self.uplinks if each.get("state") == "absent"]
+
+    @cached_property
+    def has_base_names(self) -> bool:
+        """Whether the rows of a network are not named after the network."""
+        return any("base_name" in each or "renamed_from" in each for each in self.networks)

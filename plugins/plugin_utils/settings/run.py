@@ -1,0 +1,99 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The options of the current run, and the directories that several roles use."""
+
+from __future__ import annotations
+
+import os
+from functools import cached_property
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
+
+from .exports import exported
+from .variables import Variables
+
+PKI_DIR = "/etc/ovn/pki"
+
+
+class Run:
+    """Settings that depend on no host."""
+
+    def __init__(self, variables: Variables) -> None:
+        self._variables = variables
+
+    @cached_property
+    def check_mode(self) -> bool:
+        return bool(self._variables.get("ansible_check_mode"))
+
+    @cached_property
+    def removing(self) -> bool:
+        return bool(self._variables.value("ovn_state") == "absent")
+
+    @exported
+    def installs_nothing(self) -> bool:
+        """Whether packages and databases that are missing now will stay missing."""
+        return self.check_mode or self.removing
+
+    @exported
+    def tags(self) -> list[str]:
+        tags = list(self._variables.get("ansible_run_tags", ["all"]))
+        return ["all"] if {"all", "tagged"} & set(tags) else tags
+
+    @exported
+    def origin(self) -> str:
+        return str(self._variables.value("ovn_origin") or "inventory")
+
+    @exported
+    def only(self) -> list[str]:
+        """The instances in the variable ovn_only."""
+        return names(self._variables.value("ovn_only"))
+
+    @exported
+    def wait(self) -> str:
+        return str(self._variables.value("ovn_wait", "sb"))
+
+    @exported
+    def central_force(self) -> bool:
+        return self._variables.flag("ovn_central_force")
+
+    @exported
+    def backup_dir(self) -> str:
+        return str(self._variables.value("ovn_central_backup_dir") or "/var/backups/ovn")
+
+    @exported
+    def pki_dir(self) -> str:
+        return PKI_DIR
+
+    @exported
+    def ca_dir(self) -> str:
+        """The directory of the CAs. It is outside /etc/ovn, because ovn-ctl gives that directory to the user of the daemons."""
+        return str(self._variables.value("ovn_pki_folder", "/etc/overlay-ovn/authorities"))
+
+    @exported
+    def undo_history(self) -> bool:
+        return to_bool(self._aliased("ovn_undo_history", "ovn_backup", not self._variables.is_set("ovn_northbound_host")), "ovn_undo_history")
+
+    @exported
+    def undo_dir(self) -> str:
+        return str(self._aliased("ovn_undo_dir", "ovn_backup_dir", "/var/lib/overlay-ovn/backups"))
+
+    @exported
+    def undo_keep(self) -> int | str:
+        return self._aliased("ovn_undo_keep", "ovn_backup_keep", 50)
+
+    @exported
+    def author(self) -> str:
+        """The comment of an undo record."""
+        job = self._variables.value("awx_job_id")
+        return f"by {self._variables.value('awx_user_name', os.environ.get('USER', 'an unknown user'))}" + ("" if job is None else f", job {job}")
+
+    @cached_property
+    def simulation(self) -> str:
+        """Whether changes are simulated against ovn_expectations: never, warn or required."""
+        return "never" if self.removing or not self._variables.value("ovn_expectations") else str(self._aliased("ovn_simulate", "ovn_rehearse", "warn"))
+
+    def _aliased(self, name: str, alias: str, default: Any) -> Any:
+        return self._variables.value(name, self._variables.value(alias, default))
