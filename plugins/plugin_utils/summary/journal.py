@@ -1,0 +1,92 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The record of what the current playbook changed. It contains names and messages, but never arguments, file contents or column values."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict, dataclass, field
+from typing import Any
+
+from .. import run_state
+
+# Stands for the host of a change to the logical networks. No inventory host has this name.
+NETWORKS = ""
+
+
+@dataclass
+class Change:
+    """What one task changed on one host."""
+
+    host: str
+    # Phrases such as "restart ovn-northd".
+    actions: list[str] = field(default_factory=list)
+    # The numbers and names of resources, by the verbs add, change and destroy.
+    counts: dict[str, int] = field(default_factory=dict)
+    names: dict[str, list[str]] = field(default_factory=dict)
+    # The numbers of database rows, if the resources are not rows themselves.
+    rows: dict[str, int] = field(default_factory=dict)
+
+
+@dataclass
+class Journal:
+    """Everything that was recorded since the playbook started."""
+
+    changes: list[Change] = field(default_factory=list)
+    notices: list[str] = field(default_factory=list)
+    # The last error of each host.
+    failures: dict[str, str] = field(default_factory=dict)
+    unreachable: list[str] = field(default_factory=list)
+    networks_checked: bool = False
+    orphans: list[dict[str, Any]] = field(default_factory=list)
+    orphan_lines: list[str] = field(default_factory=list)
+    plan_id: str = ""
+
+
+def read() -> Journal:
+    """Return the journal of the current playbook."""
+    return Journal(
+        changes=[Change(**each) for each in run_state.items("run/journal.changes")],
+        notices=list(dict.fromkeys(run_state.items("run/journal.notices"))),
+        failures=dict(run_state.items("run/journal.failures")),
+        unreachable=sorted(set(run_state.items(run_state.UNREACHABLE))),
+        networks_checked=run_state.load("run/journal.networks", False),
+        plan_id=run_state.load("run/journal.id", ""),
+        **run_state.load("run/journal.orphans", {}),
+    )
+
+
+def add(change: Change) -> None:
+    """Record a change."""
+    run_state.append("run/journal.changes", asdict(change))
+
+
+def predict(host: str, text: str) -> None:
+    """Record a change that no module can compute in check mode, such as "add bridge ovnbr0". The task must also report `changed`."""
+    add(Change(host, [text]))
+
+
+def notice(text: str) -> None:
+    """Record a line that the operator must act on. Duplicates are dropped."""
+    run_state.append("run/journal.notices", text)
+
+
+def failure(host: str, text: str) -> None:
+    """Record why a task failed. The summary shows it only if the host left the run."""
+    run_state.append("run/journal.failures", [host, text])
+
+
+def networks_checked() -> None:
+    """Record that the networks were compared with the inventory."""
+    run_state.save("run/journal.networks", True)
+
+
+def orphans(resources: Iterable[Mapping[str, Any]], lines: Iterable[str]) -> None:
+    """Replace the resources that remain although the inventory does not list them, and the lines that explain why."""
+    run_state.save("run/journal.orphans", {"orphans": list(resources), "orphan_lines": list(lines)})
+
+
+def plan_id(value: str) -> None:
+    """Record the ID of the plan."""
+    run_state.save("run/journal.id", value)

@@ -1,0 +1,13 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Publish the summary of changes as an AWX job artifact
+  overlay.ovn._plan:
+    step: summary.steps.publish
+  register: __common_summary
+  run_once: true
+
+- name: Show the summary of changes
+  ansible.builtin.debug:
+    msg: "{{ __common_summary.ansible_stats.data.ovn_plan.lines }}"
+  run_once: true
