@@ -13,7 +13,6 @@ import zipfile
 from collections.abc import Callable
 from importlib.util import resolve_name
 from pathlib import PurePosixPath
-from typing import Any
 
 MODULE_UTILS, PACKAGE = __name__.rsplit(".", 2)[0], "overlay_ovn"
 MAIN = """\
@@ -31,14 +30,14 @@ except (OSError, OvnError) as error:
 """
 
 
-def build_program(function: Callable[[dict[str, Any]], object]) -> bytes:
+def build_program(function: Callable[..., object], main: str = MAIN) -> bytes:
     """Return an application that calls the function with the content of a JSON file. The same source always gives the same bytes.
 
-    The function's file, and the files that it imports, may use only the standard library.
+    The function's file, and the files that it imports, may use only the standard library. `main` is the template of the entry point.
     """
     files = {name.replace(MODULE_UTILS, PACKAGE).replace(".", "/") + ".py": source for name, source in _sources(function.__module__).items()}
     files |= {f"{parent}/__init__.py": "" for path in files for parent in PurePosixPath(path).parents if parent.name}
-    files["__main__.py"] = MAIN.format(package=PACKAGE, module=function.__module__.replace(MODULE_UTILS, PACKAGE), function=function.__name__)
+    files["__main__.py"] = main.format(package=PACKAGE, module=function.__module__.replace(MODULE_UTILS, PACKAGE), function=function.__name__)
     data = io.BytesIO()
     with zipfile.ZipFile(data, "w") as archive:
         for path, source in sorted(files.items()):

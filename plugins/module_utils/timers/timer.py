@@ -78,7 +78,7 @@ class Timer:
         program = build_program(function)
         if not (self.program.exists() and self.program.read_bytes() == program) and self.host.announce(f"Write {self.program}."):
             write_file(self.program, program, 0o644)
-        outdated = [self.host.write(unit, template.format(**vars(self), python=_interpreter(), options="\n".join(options)))
+        outdated = [self.host.write(unit, template.format(**vars(self), python=interpreter(), options="\n".join(options)))
                     for unit, template, options in ((self.service, SERVICE, service), (self.timer, TIMER, timer))]
         if (any(outdated) or not self._is_active()) and self.host.announce(f"Enable and start {self.timer.name}."):
             self.host.systemd.enable(self.timer.name)
@@ -111,7 +111,7 @@ class Timer:
         return self.host.systemd.state(unit.name) if unit.exists() else UnitState()
 
 
-def _interpreter() -> str:
+def interpreter() -> str:
     """Return the running Python, if possible by its unversioned name, which survives an upgrade of the operating system."""
     unversioned = Path(sys.executable).with_name("python3")
     return str(unversioned) if unversioned.exists() and unversioned.samefile(sys.executable) else sys.executable

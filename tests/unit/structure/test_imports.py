@@ -106,7 +106,7 @@ ALLOWED = {
     # Managed uplink bridges with their forwarding settings, nftables rules and dnsmasq service
     "host/bridge": "errors firewall model network/base network/state host/links",
     # NICs on a host
-    "host/nic": "errors ovsdb model host/links host/ovs",
+    "host/nic": "containers/records containers/interfaces errors ovsdb model host/links host/ovs",
     # External interfaces and tunnels on a host
     "host/external": "errors ovsdb model host/links host/ovs host/nic",
     # Chassis configuration
@@ -140,12 +140,14 @@ ALLOWED = {
     "pinning": "errors ovsdb connect",
     # The systemd timers for metrics and backups, and the packaging of their programs
     "timers": "errors finding host_changes cluster pki health metrics",
+    # The network drivers for Docker and Podman, and their installation
+    "containers": "errors finding host_changes timers/program timers/timer",
     # Reachability checks with ovn-trace, and simulation on database copies
     "reach": "errors progress ovsdb model/marks connect network/base",
     # Topology diagrams
     "picture": "reach network/base",
     # Inventory processing for filters
-    "inventory": "errors finding drift host/links network/base cluster",
+    "inventory": "containers/records errors finding drift host/links network/base cluster",
     # Argument specifications of the resource types
     "tasks/options": "errors model arguments network",
     # Code that loads the network configuration, translates it into rows and writes the rows

@@ -1,0 +1,70 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The netavark plugin for Podman, which runs once per request with JSON on its standard input and output."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+from typing import Any
+
+from ..errors import OvnError
+from .interfaces import configure_interface, create_interface, delete_interface
+from .records import NO_PORTS, PODMAN, DriverError, find_nic
+
+INFO = {"version": "1.0.0", "api_version": "1.0.0"}
+
+
+def main() -> None:
+    """Answer the request on the command line."""
+    try:
+        print(json.dumps(_answer(sys.argv[1:])))
+    except (OSError, OvnError) as exc:
+        print(json.dumps({"error": str(exc)}))
+        raise SystemExit(1) from exc
+
+
+def _answer(arguments: list[str]) -> dict[str, Any]:
+    if arguments == ["info"]:
+        return INFO
+    # Rootless Podman has user ID 0 in its own user namespace, where the host's files belong to nobody.
+    if os.geteuid() or os.stat("/").st_uid:
+        raise DriverError("only root can use OVN networks. Run Podman as root.")
+    if arguments == ["create"]:
+        return create(json.load(sys.stdin))
+    if len(arguments) != 2 or arguments[0] not in ("setup", "teardown"):
+        raise DriverError("usage: ovn info | create | setup NETNS | teardown NETNS")
+    return (setup if arguments[0] == "setup" else teardown)(json.load(sys.stdin), arguments[1])
+
+
+def create(network: dict[str, Any]) -> dict[str, Any]:
+    """Return the definition of a network, without Podman's address allocation and DNS server."""
+    if network.get("subnets"):
+        raise DriverError("the subnets of an OVN network are defined in ovn_networks. Remove --subnet.")
+    return {**network, "dns_enabled": False, "ipam_options": {"driver": "none"}}
+
+
+def setup(request: dict[str, Any], netns: str) -> dict[str, Any]:
+    """Give a container its NIC, and return the addresses and DNS settings."""
+    options = request["network_options"]
+    if request.get("port_mappings"):
+        raise DriverError(NO_PORTS)
+    names = [request["container_name"], *(options.get("aliases") or ())]
+    nic = find_nic(PODMAN, request["network"]["name"], names, options.get("static_mac") or "")
+    name = options["interface_name"]
+    create_interface(nic, name, netns)
+    try:
+        configure_interface(nic, name, netns)
+    except OvnError:
+        delete_interface(name, netns)
+        raise
+    subnets = [{"ipnet": nic.address(version), "gateway": nic.gateway(version) or None} for version in (4, 6) if nic.address(version)]
+    return {"dns_server_ips": nic.nameservers, "dns_search_domains": nic.search, "interfaces": {name: {"mac_address": nic.hwaddr, "subnets": subnets}}}
+
+
+def teardown(request: dict[str, Any], netns: str) -> dict[str, Any]:
+    """Release a container's NIC."""
+    delete_interface(request["network_options"]["interface_name"], netns)
+    return {}

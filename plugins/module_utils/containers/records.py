@@ -1,0 +1,82 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The container NICs of a host. The nics module writes one record per NIC, which is all that the network drivers know about OVN."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from ..errors import OvnError, first_few
+
+DOCKER, PODMAN = RUNTIMES = ("docker", "podman")
+DRIVER = "ovn"
+RECORDS = Path("/etc/overlay-ovn/containers")
+# The guest end of a NIC's veth pair has this name in the NIC's holding namespace.
+PARENT = "parent"
+NO_PORTS = "OVN networks do not support -p, -P or 'ports'. Remove the option, and publish the port with ovn_network_forwards."
+
+
+class DriverError(OvnError):
+    """A request of the container runtime cannot be served. The runtime shows the message to its user."""
+
+
+class ContainerNic(NamedTuple):
+    """The record of one NIC. A route is a destination and an optional next hop."""
+
+    runtime: str
+    instance: str
+    network: str
+    netns: str
+    hwaddr: str
+    addresses: Sequence[str]
+    routes: Sequence[tuple[str, str | None]]
+    nameservers: Sequence[str]
+    search: Sequence[str]
+
+    def __str__(self) -> str:
+        return f"the NIC of {self.instance} in network {self.network}"
+
+    def address(self, version: int) -> str:
+        """Return the address of an IP version in CIDR notation, or an empty string."""
+        return next((each for each in self.addresses if (":" in each) == (version == 6)), "")
+
+    def gateway(self, version: int) -> str:
+        """Return the default gateway of an IP version, or an empty string."""
+        return dict(self.routes).get("::/0" if version == 6 else "0.0.0.0/0") or ""
+
+
+def holding_namespace(link: str) -> str:
+    """Return the name of the namespace that keeps the guest end of a veth pair away from the host's IP stack."""
+    return f"overlay-{link}"
+
+
+def read_nics(runtime: str, network: str | None = None) -> list[ContainerNic]:
+    """Return the NICs of a runtime, optionally of one network. A corrupt record is skipped, so that other containers still start."""
+    nics = []
+    for path in RECORDS.glob("*.json"):
+        try:
+            nics.append(ContainerNic(**json.loads(path.read_bytes())))
+        except (FileNotFoundError, TypeError, ValueError):
+            continue
+    return sorted(nic for nic in nics if nic.runtime == runtime and network in (None, nic.network))
+
+
+def find_nic(runtime: str, network: str, names: Sequence[str], hwaddr: str = "") -> ContainerNic:
+    """Return the NIC with this MAC address, or else that of the first name which is an instance. Raise DriverError."""
+    nics = read_nics(runtime, network)
+    if hwaddr:
+        found = [nic for nic in nics if nic.hwaddr == hwaddr.lower()]
+    else:
+        found = [nic for name in names for nic in nics if nic.instance == name]
+    if found:
+        return found[0]
+    wanted = f"the MAC address {hwaddr}" if hwaddr else f"the container {names[0]}"
+    declared = first_few(f"{nic.instance} with {nic.hwaddr}" if hwaddr else nic.instance for nic in nics) if nics else "none"
+    raise DriverError(
+        f"network {network} has no NIC for {wanted} on this host (declared: {declared}). Name the container after a declared instance, "
+        f"or add it to ovn_instances with a NIC of type {runtime} and run the overlay.ovn.site playbook."
+    )
