@@ -6,57 +6,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster import listeners, plan, rebuild, removal
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster.site import looks_of, sites
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import trust
-from ansible_collections.overlay.ovn.plugins.plugin_utils.site_detection import detect_site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster_plans import cluster_plan, cluster_rebuild, cluster_removal, pki_plan
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
-
-
-def cluster_plan(
-    results: list[dict], addresses: dict[str, str], running: list[str], tls: bool = False, probe: int = 60000, *,
-    rbac: bool = True, keep_transport: bool = False,
-) -> dict:
-    looks = looks_of(results)
-    found = sites(looks, addresses, running, tls)
-    faults, steps = plan.cluster_plan(looks, addresses, running, tls)
-    faults += [fault for site in found if tls for fault in listeners.tls_faults(site)]
-    if keep_transport and detect_site(results, tls)["tls"] != tls:
-        faults = [Fault("ovn_tls", "the transport of the existing databases was not detected at the start of this run. Run the playbook again "
-                                   "when all central hosts are reachable, or set this variable.")]
-    return {
-        "faults": _told(rebuild.interrupted_restore(looks) or faults), "steps": steps, "moves": any(steps.values()),
-        "restarts": plan.restarts(looks, found), "rejoins": plan.rejoins(found),
-        "failing": sorted({host for site in found for host in site.failing}),
-        "listeners": [step for site in found for step in listeners.changes(site, tls, probe, rbac)],
-        "serving": listeners.is_serving(found[0], tls),
-        "sources": sorted({source for look in looks.values() if look for source in look["sources"]}),
-    }
-
-
-def cluster_removal(results: list[dict], addresses: dict[str, str], asked: list[str]) -> dict:
-    looks = looks_of(results)
-    faults, hosts, steps = removal.cluster_removal(looks, addresses, asked)
-    return {"faults": _told(faults), "hosts": hosts, "answering": [host for host in hosts if looks[host]], "steps": steps}
-
-
-def cluster_rebuild(results: list[dict], backups: dict[str, list[dict]] | None = None, asked: str = "") -> dict:
-    looks = looks_of(results)
-    serving = [host for host, look in looks.items() if look and all(each["running"] for each in look["databases"])]
-    faults, sources = rebuild.recovery(sites(looks, {}, [])) if backups is None else rebuild.restoration(backups, asked, serving)
-    return {"faults": _told([*rebuild.unreached(looks), *faults]), "sources": sources}
-
-
-def pki_plan(results: list[dict], central: list[str], keeper: str, missed: list[str], force: bool = False) -> dict:
-    if failed := [Fault(each["item"], each["msg"]) for each in results if each.get("failed") and not each.get("unreachable")]:
-        return {"faults": _told(failed)}
-    faults, planned = trust.pki_plan(looks_of(results), central, keeper, missed, force)
-    return {"faults": _told(faults), **planned}
-
-
-def _told(faults: list[Fault]) -> str:
-    return str(InvalidInput(faults)) if faults else ""
 
 
 class FilterModule:

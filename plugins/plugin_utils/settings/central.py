@@ -1,0 +1,137 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The settings of the central role, and the desired state of one central host."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from hashlib import sha1
+from typing import Any
+
+from ansible import constants as C
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import PORTS, central_arguments, central_listeners
+
+from .. import run_state
+from ..survey import Check, checks
+from . import central_files as files
+from .site import RoleSettings
+
+UNIT_DIR = "/etc/systemd/system"
+NORTHD_FILE = "/etc/ovn/ovn-northd-db-params.conf"
+FIREWALL_FILE = "/etc/overlay-ovn/central-firewall.nft"
+UNITS = {"OVN_Northbound": "ovn-ovsdb-server-nb", "OVN_Southbound": "ovn-ovsdb-server-sb", "ovn-northd": "ovn-northd"}
+# ovn-central starts and stops the other units, but does not restart one that exited.
+SERVICES = [{"name": "ovn-central", "enabled": True}, *({"name": unit} for unit in UNITS.values())]
+CLUSTER = "run/cluster"
+
+
+class Central(RoleSettings):
+    """The desired state depends on the cluster state that the survey or the role last saved."""
+
+    @cached_property
+    def cluster(self) -> dict[str, Any]:
+        """The cluster_info results of the `members`, and the `plan` that was derived from them."""
+        return run_state.load(CLUSTER)
+
+    @property
+    def member(self) -> dict[str, Any]:
+        return next(each for each in self.cluster["members"] if each["item"] == self.site.host.name)
+
+    @property
+    def clustered(self) -> bool:
+        return len(self.site.hosts.central) > 1
+
+    @property
+    def address(self) -> str:
+        return self.site.db.central["addresses"].get(self.site.host.name, "")
+
+    @property
+    def extra_options(self) -> list[str]:
+        return self.variables.value("ovn_central_options", [])
+
+    @property
+    def options_file(self) -> str:
+        return self.variables.value("ovn_central_options_file", self.site.host.distribution.central_options_file)
+
+    @property
+    def options_variable(self) -> str:
+        return self.variables.value("ovn_central_options_variable", self.site.host.distribution.central_options_variable)
+
+    @property
+    def uses_firewall(self) -> bool:
+        """A server accepts the same certificates on all its ports, so only a firewall keeps chassis from the ports without RBAC."""
+        return self.site.db.tls and self.clustered and self.variables.flag("ovn_central_firewall", True)
+
+    @property
+    def packages(self) -> list[str]:
+        return [*self.site.host.central_packages, *(["nftables"] if self.uses_firewall else [])]
+
+    @property
+    def listeners(self) -> list[dict[str, Any]]:
+        """The default listeners that ovn_central_options does not disable."""
+        return central_listeners([] if self.site.db.tls else self.extra_options)
+
+    @property
+    def info_arguments(self) -> dict[str, Any]:
+        """The arguments of the cluster_info module."""
+        return {"options_file": self.options_file, "rows": self.clustered, "peers": list(self.site.db.central["addresses"].values())}
+
+    @property
+    def plan_arguments(self) -> dict[str, Any]:
+        """The arguments of cluster_plan(), except for the hosts of the run."""
+        return {
+            "addresses": self.site.db.central["places"], "tls": self.site.db.tls, "rbac": self.variables.flag("ovn_rbac", True),
+            "probe": int(self.variables.value("ovn_central_inactivity_probe", 60000)), "keep_transport": not self.variables.is_set("ovn_tls"),
+        }
+
+    @property
+    def unit_files(self) -> dict[str, str]:
+        """One unit per daemon, as Debian has, for packages whose single unit does not notice when a daemon exits."""
+        if not self.variables.flag("ovn_central_units", self.site.host.distribution.central_units):
+            return {}
+        values = {"user": self.site.host.service_user, "options_file": self.options_file, "variable": self.options_variable}
+        return {
+            f"{UNIT_DIR}/ovn-central.service": files.CENTRAL_UNIT,
+            **{f"{UNIT_DIR}/ovn-ovsdb-server-{name[0]}b.service": files.DATABASE_UNIT.format(name=name, key=f"{name[0]}b", **values) for name in PORTS},
+            f"{UNIT_DIR}/ovn-northd.service.d/overlay-ovn.conf": files.NORTHD_DROP_IN.format(**values),
+        }
+
+    @property
+    def options(self) -> str:
+        db, places = self.site.db, self.site.db.central["places"]
+        others = [places[host] for host in sorted(places, key=str.lower) if host != self.site.host.name]
+        # A cluster that switches to plain TCP needs its certificates until the last member has switched.
+        certificates = db.central_files if db.tls or self.clustered and self.member["has_certificate"] else ""
+        arguments = [*central_arguments(places[self.site.host.name], others, certificates, db.tls), *self.extra_options]
+        return files.OPTIONS.format(variable=self.options_variable, arguments=" ".join(map(str, arguments)))
+
+    @property
+    def northd_options(self) -> str:
+        endpoints = self.site.db.central["admin"]
+        return f"--ovnnb-db={','.join(endpoints['northbound'])} --ovnsb-db={','.join(endpoints['southbound'])}\n"
+
+    @property
+    def firewall_rules(self) -> str:
+        given = [*self.site.db.central["addresses"].values(), *self.cluster["plan"]["sources"], *self.variables.value("ovn_central_admitted", [])]
+        # Sorted without regard to case. Of two spellings, the first one is used.
+        sources = [source for _key, source in sorted({str(each).lower(): str(each) for each in reversed(given) if each}.items())]
+        accept = "\n".join(f"    {'ip6' if ':' in source else 'ip'} saddr {source} accept" for source in sources)
+        return files.FIREWALL_RULES.format(accept=accept, checksum=sha1("".join(sources).encode(), usedforsecurity=False).hexdigest())
+
+    def checks(self) -> list[Check]:
+        """Return the desired state as checks of the survey module."""
+        header = f"# {self.variables.value('ansible_managed', C.DEFAULT_MANAGED_STR)}\n"
+        wanted = {NORTHD_FILE: self.northd_options, self.options_file: header + self.options, **self.unit_files}
+        if self.uses_firewall:
+            wanted[FIREWALL_FILE] = header + self.firewall_rules
+            wanted[f"{UNIT_DIR}/ovn-ovsdb-server-sb.service.d/overlay-ovn-guarded.conf"] = header + files.SOUTHBOUND_DROP_IN.format(rules=FIREWALL_FILE)
+            wanted[f"{UNIT_DIR}/nftables.service.d/overlay-ovn-central.conf"] = header + files.NFTABLES_DROP_IN.format(rules=FIREWALL_FILE)
+        return [
+            *checks([{"names": self.packages}] if self.site.host.manages_packages else [], "packages"),
+            *checks([{"component": "central"}], "host_integration"),
+            *checks([{"path": path, "content": content} for path, content in wanted.items()], "file", mode="0644"),
+            *checks([{"units": SERVICES}], "services"),
+            *checks([{"port": each["port"]} for each in self.listeners], "port", host=self.address),
+        ]
