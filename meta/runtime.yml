@@ -15,6 +15,7 @@ action_groups:
     - host_integration
     - lxd_connection
     - package_facts
+    - published_ports
     - survey
     - transit_switch
     - undo_history
@@ -208,6 +209,7 @@ plugin_routing:
     pki_authority: {action_plugin: overlay.ovn._launcher}
     pki_certificate: {action_plugin: overlay.ovn._launcher}
     pki_info: {action_plugin: overlay.ovn._launcher}
+    published_ports: {action_plugin: overlay.ovn._launcher}
     sb_connection: {action_plugin: overlay.ovn._launcher}
     sb_ssl: {action_plugin: overlay.ovn._launcher}
     survey: {action_plugin: overlay.ovn._launcher}

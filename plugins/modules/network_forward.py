@@ -51,6 +51,13 @@ options:
       - V(0.0.0.0) or V(::) allocates the first free address from the uplink's routes. Later runs keep the allocated address.
     type: str
     required: true
+  host:
+    description:
+      - Publishes O(ports) on a gateway host. The value is the host's system ID, and O(listen_address) is one of its own addresses.
+      - The network's uplink must be a managed bridge. The host becomes the network's active gateway, unless the network sets C(chassis_order).
+      - The forward also occupies its ports on the router's uplink address, and cannot have a default target.
+      - The C(site) playbook also configures the host. In your own playbook, use M(overlay.ovn.published_ports).
+    type: str
   volatile_listen_address:
     description:
       - Pins the automatically allocated listen address to a specific IP address. If omitted, the module chooses a free address.

@@ -19,7 +19,7 @@ from .replies import ReplyCheck
 from .trace import Flow, Question, Trace
 from .tracer import ANSWER, FIRST
 from .tracers import Tracers
-from .wiring import LOCALNET, NORMAL, Door, Port, Wiring, address_and_port
+from .wiring import LOCALNET, NORMAL, Door, Listener, Port, Wiring, address_and_port
 
 NOT_DELIVERED = Obstacle("the packet is not delivered to the target", NO_WAY)
 
@@ -104,6 +104,35 @@ class Judge:
             return [self._with_reply(each, tracer) if each.to_be_answered else each for each in verdicts]
 
     def _arrives(self, pair: Pair, tracer: Tracers) -> Verdict:
+        """Return the verdict for the first packet."""
+        sent = pair.as_sent
+        published = self.wiring.published.get((sent.target.address, sent.service.protocol, sent.service.port))
+        if published and (pair.via or not pair.target.port) and (doors := self.wiring.doors_to(published.backends[0][0])):
+            return replace(self._through_host(pair, published, doors[0], tracer), pair=pair, to_be_answered=False)
+        return self._traced(pair, tracer)
+
+    def _through_host(self, pair: Pair, published: Listener, door: Door, tracer: Tracers) -> Verdict:
+        """Trace a connection up to the host that publishes its port, and again from there with the addresses after the host's NAT."""
+        sent, router = pair.as_sent, published.backends[0][0]
+        source, outbound = sent.source, Verdict(pair)
+        if source.port:
+            outbound = self._traced(replace(pair, target=Spot(published.address)), tracer)
+            if outbound.obstacle:
+                return outbound
+            # The host masquerades the connections that return to the bridge from which they came.
+            hairpin = any(isinstance(stop, Door) and stop.port.network == door.port.network for stop in outbound.stops)
+            bridge = (hop for prefix, hop in door.router.routes if hairpin and not prefix.prefixlen and hop.version == router.version)
+            source = Spot(next(bridge, ipaddress.ip_address(outbound.uplink_source or source.address)))
+        via = replace(pair.via, address=router, hop=None, source=source.address if pair.is_bypass else None) if pair.via else None
+        verdict = self._traced(Pair(source, pair.target if via else Spot(router), pair.service, via), tracer)
+        gateway = self.placement.host(door)
+        if gateway and gateway.name != published.host and not (verdict.obstacle or self.ignore_down):
+            verdict = replace(verdict, obstacle=Obstacle(
+                f"the port is published on {published.host}, but the network's active gateway is {gateway.name}",
+                f"Make {published.host} the active gateway, or publish the port on {gateway.name} too.", caveat=OUTAGE))
+        return replace(verdict, path=(*outbound.path, f"host {published.host}", *verdict.path), stops=(*outbound.stops, *verdict.stops))
+
+    def _traced(self, pair: Pair, tracer: Tracers) -> Verdict:
         """Combine all branches of the first packet. A direct connection needs every branch; one is enough to open an indirect path."""
         if self._has_unknown_sender(pair):
             return Verdict(pair, Obstacle(f"{pair.source} is in the target's subnet, but no port has that address",

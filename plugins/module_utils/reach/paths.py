@@ -100,7 +100,7 @@ def _translated_paths(prefixes: list[Prefix], service: Service, wiring: Wiring) 
     pending, seen = [(prefix, service) for prefix in prefixes], set()
     while pending:
         prefix, inner = pending.pop()
-        for listener in wiring.listeners:
+        for listener in (*wiring.listeners, *wiring.published.values()):
             outer = _listen_service(listener, prefix, inner)
             if outer and (listener.address, outer) not in seen:
                 seen.add((listener.address, outer))

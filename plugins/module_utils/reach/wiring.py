@@ -32,6 +32,7 @@ COLUMNS = {
 ROUTER, REMOTE, NORMAL = "router", "remote", ""
 LINK_LOCAL = ipaddress.ip_network("fe80::/64")
 NAMED = {"name": {"type": "str", "required": True}}
+PUBLISHED = {"host": {"type": "str", "required": True}, "listen_address": {"type": "str", "required": True}}
 NIC = {"network": {"type": "str", "required": True}, "instance": {"type": "str", "required": True}, "name": {"type": "str"}}
 
 
@@ -103,6 +104,8 @@ class Listener:
     protocol: str = ""
     port: int | None = None
     has_health_check: bool = False
+    # For a published port, the chassis that translates its own address to the router's.
+    host: str = ""
 
 
 @dataclass(frozen=True)
@@ -175,6 +178,8 @@ class Wiring:
     groups: dict[str, list[str]] = field(default_factory=dict)
     # Pairs of a switch port and the router port attached to it, by router port name.
     entrances: dict[str, tuple[Port, RouterPort]] = field(default_factory=dict)
+    # The ports that hosts publish, by address, protocol and port.
+    published: dict[tuple[Address, str, int | None], Listener] = field(default_factory=dict)
 
     @cached_property
     def members(self) -> dict[str, list[Port]]:
@@ -356,6 +361,7 @@ def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
     for row in tables["Port_Group"]:
         found.groups[row["name"]] = sorted(switch_ports[each]["name"] for each in row["ports"] if each in switch_ports)
     found.intents.update(_intents(tables))
+    found.published = {(each.address, each.protocol, each.port): each for each in _published(tables["Load_Balancer"], balancers)}
     for switch in tables["Logical_Switch"]:
         network = (_entry(switch, "networks", NAMED) or switch)["name"]
         name = switch["name"] or switch["_uuid"]
@@ -383,6 +389,13 @@ def _balancers(tables: Mapping[str, list[dict]]) -> dict[str, list[Listener]]:
         for row in tables["Load_Balancer"]
     }
     return {**found, **{row["_uuid"]: _attached(row, found) for row in tables["Load_Balancer_Group"]}}
+
+
+def _published(rows: Iterable[dict], balancers: Mapping[str, list[Listener]]) -> list[Listener]:
+    """Return the DNAT rules that hosts have for published ports."""
+    return [Listener("published port", address, ((vip.address, vip.port),), vip.protocol, vip.port, host=forward["host"])
+            for row in rows if (forward := _entry(row, "network_forwards", PUBLISHED))
+            for address in _read(ipaddress.ip_address, [forward["listen_address"]]) for vip in balancers[row["_uuid"]]]
 
 
 def _attached(row: dict, balancers: Mapping[str, list[Listener]]) -> list[Listener]:

@@ -9,9 +9,7 @@ import ipaddress
 import json
 import socket
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from itertools import combinations, product
-from pathlib import Path
 from typing import Any
 
 from ...errors import Fault
@@ -21,6 +19,7 @@ from ..links.config_files import read_record
 from ..links.ip_config import IpConfig
 from ..links.links import read_sysctl
 from .dnsmasq import syntax_errors
+from .sockets import listening_sockets
 from .spec import Bridge
 
 # Shorter prefixes are default routes. VPN clients split those into parts such as 0.0.0.0/1 and 2000::/4.
@@ -98,9 +97,4 @@ def _overlapping_routes(prefix: Prefix, own_device: str | None) -> Iterator[str]
 
 
 def _has_wildcard_dns_server() -> bool:
-    for table in ("udp", "udp6"):
-        with suppress(FileNotFoundError):
-            sockets = Path("/proc/thread-self/net", table).read_text(encoding="ascii").splitlines()
-            if any(line.split()[1].lstrip("0") == ":0035" for line in sockets):
-                return True
-    return False
+    return any(address.is_unspecified and port == 53 for address, port in listening_sockets("udp"))

@@ -11,12 +11,13 @@ from __future__ import annotations
 
 import json
 import socket
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from ...firewall import firewalld
 from ...firewall.rules import IPTABLES, Packet, Rule, Table, read_iptables
 from ...system.commands import command_output
+from .published import Publication
 from .spec import Bridge
 
 NFT_FAMILIES = {4: "ip", 6: "ip6"}
@@ -31,6 +32,29 @@ def firewall_warnings(bridge: Bridge) -> list[str]:
     tables = {version: read_iptables(version) for version in bridge.settings.families}
     found = dict.fromkeys([*_firewalld(bridge), *_iptables(bridge, tables), *_nftables(bridge, tables)])
     return [f"On {socket.gethostname()}, {name} drops {effect} of the managed bridge {bridge.name}. {remedy}" for name, effect, remedy in found]
+
+
+def published_port_warnings(publications: Collection[Publication]) -> list[str]:
+    """Return a warning for each firewall that drops connections to published ports. firewalld accepts translated connections by default."""
+    tables = {version: read_iptables(version) for version in {each.address.version for each in publications}}
+    chains = list(_nft_chains(tables, ("forward",))) if publications else []
+    found = []
+    for each in publications:
+        version, table = each.address.version, tables[each.address.version]
+        packet = {"nfproto": f"ipv{version}", "state": "new", "status": "dnat", "oifname": each.bridge, "daddr": str(each.router),
+                  "l4proto": each.protocol, "dport": str(min(each.ports))}
+        # iptables treats DNAT as another state.
+        if all(table.drops("FORWARD", {**packet, "state": state}) for state in ("new", "dnat")):
+            hook = "DOCKER-USER" if "DOCKER-USER" in table.policies else "FORWARD"
+            command = f"{IPTABLES[version]} -I {hook} -o {each.bridge} -m conntrack --ctstate DNAT -j ACCEPT"
+            found.append(("ufw", f"To allow them, run: ufw route allow out on {each.bridge} to {each.router}") if table.is_ufw
+                         else (IPTABLES[version], f"To allow them, now and after every reboot, run: {command}"))
+        for chain, rules in chains:
+            if chain["family"] in ("inet", NFT_FAMILIES[version]) and rules.drops(chain["name"], packet):
+                name, rule = f"{chain['family']} {chain['table']}", f'oifname "{each.bridge}" ct status dnat accept'
+                found.append((f"the nftables table {name}",
+                              f"Add this rule to the host's nftables configuration, and run: nft 'insert rule {name} {chain['name']} {rule}'"))
+    return [f"On {socket.gethostname()}, {name} drops connections to published ports. {remedy}" for name, remedy in dict.fromkeys(found)]
 
 
 def _packets(bridge: Bridge, version: int, traffic: str) -> list[Packet]:
@@ -87,17 +111,24 @@ def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -
     return "Docker's firewall" if docker else program, f"To allow the traffic, now and after every reboot, run: {commands}"
 
 
-def _nftables(bridge: Bridge, iptables: Mapping[int, Table]) -> Iterator[tuple[str, str, str]]:
+def _nft_chains(iptables: Mapping[int, Table], hooks: Collection[str]) -> Iterator[tuple[dict[str, Any], Table]]:
+    """Yield the base chains of other software at these hooks, each with its table."""
     # firewalld and iptables also store their rules in nftables, and are checked separately.
     checked = {(NFT_FAMILIES[version], "filter", chain) for version, table in iptables.items() if table.in_nftables for chain in table.policies}
     for chain in _nft_list("chain", "chains"):
         family, name = chain["family"], chain["table"]
-        effects = {traffic: effect for traffic, (hook, effect) in TRAFFIC.items() if hook == chain.get("hook")}
-        if not effects or name.startswith(("overlay_ovn_", "firewalld")) or (family, name, chain["name"]) in checked:
+        if chain.get("hook") not in hooks or name.startswith(("overlay_ovn_", "firewalld")) or (family, name, chain["name"]) in checked:
             continue
         table = Table(policies={chain["name"]: chain.get("policy", "")})
         for rule in _nft_list("rule", "table", family, name):
             table.rules.setdefault(rule["chain"], []).extend(_parse_nft_rule(rule["expr"]))
+        yield chain, table
+
+
+def _nftables(bridge: Bridge, iptables: Mapping[int, Table]) -> Iterator[tuple[str, str, str]]:
+    for chain, table in _nft_chains(iptables, ("forward", "input")):
+        family, name = chain["family"], chain["table"]
+        effects = {traffic: effect for traffic, (hook, effect) in TRAFFIC.items() if hook == chain["hook"]}
         versions = [version for version in bridge.settings.families if family in ("inet", NFT_FAMILIES[version])]
         for traffic, effect in effects.items():
             if dropped := [version for version in versions if any(table.drops(chain["name"], each) for each in _packets(bridge, version, traffic))]:

@@ -15,7 +15,11 @@ from ..links.programs import Run
 from .spec import Bridge, Names
 from .systemd import systemctl
 
-HOOKS = {"postrouting": "type nat hook postrouting priority 100", "forward": "type filter hook forward priority 0"}
+HOOKS = {
+    "postrouting": "type nat hook postrouting priority 100", "forward": "type filter hook forward priority 0",
+    # The DNAT rules of other software, at priority -100, take precedence.
+    "prerouting": "type nat hook prerouting priority -99", "output": "type nat hook output priority -99",
+}
 
 
 def ruleset(bridge: Bridge) -> str:
@@ -31,7 +35,12 @@ def ruleset(bridge: Bridge) -> str:
                 f'meta nfproto ipv{version} {one} "{bridge.name}" {other} != "{bridge.name}" reject'
                 for one, other in (("iifname", "oifname"), ("oifname", "iifname"))
             )
-    table = f"table inet {bridge.names.table}"
+    return table_script(bridge.names, chains)
+
+
+def table_script(names: Names, chains: dict[str, list[str]]) -> str:
+    """Return an nft script that replaces a table with these rules, by hook. It is empty if there are no chains."""
+    table = f"table inet {names.table}"
     lines = [HEADER, table, f"delete {table}", f"{table} {{"]
     for chain, rules in chains.items():
         # nft rewrites rules when it lists them, so the loaded rules are recognized by a checksum in their comment.

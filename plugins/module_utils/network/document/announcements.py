@@ -38,7 +38,7 @@ def _prefixes(network: Network, document: Document) -> Iterator[Prefix]:
             yield family.subnet
     for listener in listeners(network.name, document):
         address = listen_address(listener, document)
-        if address and not (families[address.version].nat and is_internal(address, network)):
+        if address and not listener.host and not (families[address.version].nat and is_internal(address, network)):
             yield ip_network(address)
     for nic in document.nics_of(network.name):
         if nic.enabled:

@@ -13,6 +13,7 @@ from ..state.listener import Listener
 from ..state.nic_addressing import addressing
 from ..state.uplink import UplinkSide
 from .addresses import is_internal, listen_address
+from .published import check_published, check_router_ports
 from .uplink_use import Use, alone, listeners, uses
 
 
@@ -27,7 +28,10 @@ def check_listener(listener: Listener, document: Document, reading: Reading) -> 
         reading.fault("listen_address", f"network {network.name} has no IPv{version} subnet, so it cannot have IPv{version} targets. "
                                         "Use an address of the other IP version.")
         return None
-    if listener.is_automatic:
+    check_router_ports(listener, network, document, reading)
+    if listener.host is not None:
+        check_published(listener, network, document, reading)
+    elif listener.is_automatic:
         _check_picked(listener, network, document, reading)
     elif is_internal(listener.address, network):
         _check_internal(listener, network, document, reading)
@@ -80,9 +84,10 @@ def _check_external(listener: Listener, address: Address, network: Network, docu
             "Use an address outside that range, or use the address that this network's router has on the uplink."
         ))
     elif not is_router and not _may_be_had(address, network):
+        publish = " If a gateway host has this address, use a forward with the host option instead." if uplink.bridge else ""
         reading.fault("listen_address", (
             f"{address} is not in {_routes(network, version)}, so it is not routed to OVN. "
-            "Use an address within those routes, or add a route for this address to the uplink."
+            f"Use an address within those routes, or add a route for this address to the uplink.{publish}"
         ))
     else:
         _refuse_taken(listener, address, document, reading)

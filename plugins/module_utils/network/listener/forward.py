@@ -57,6 +57,11 @@ class Forward(Listener):
     def follows_nics(self) -> bool:
         return bool(self.instances())
 
+    def listen_ports(self) -> dict[tuple[str, int] | None, object]:
+        ports: dict[tuple[str, int] | None, object] = {None: self.default} if self.default else {}
+        ports.update({(each.protocol, listen): (each.target, port) for each in self.mappings for listen, port in each.ports})
+        return ports
+
     def instances(self) -> set[str]:
         return {each.instance for each in self.targets if each.instance}
 
@@ -65,6 +70,11 @@ def read_forward(reading: Reading, _things: dict | None = None) -> Forward:
     """The forward of an entry; what is wrong with it goes to the reading."""
     address, picked = read_addresses(reading)
     default = read_target(reading)
+    if default and reading.get("host"):
+        reading.fault(default.option, (
+            f"forwarding all of {address} to {default.instance or default.address} would cut off SSH and every other service of the host. "
+            "Remove this option, and list the ports to publish in the ports option."
+        ))
     mappings = []
     seen: dict[tuple[str, int], str] = {}
     for index, port in enumerate(reading.each("ports")):
@@ -129,8 +139,11 @@ def forward_rows(forward: Forward, document: Document) -> list[Row]:
         if target or default:
             vips += [Vip(mapping.protocol, listen, ((target, port),) if target else ()) for listen, port in mapping.ports]
     who = marks(forward, network), memory(forward, address, network)
-    balancers = Balancers(network.names, address, tuple(vips), *who, responder(address, network))
-    rows = [*balancers.rows(), *route_rows(forward, address, network), *_translation(forward, default, address, network)]
+    if forward.host:
+        rows = Balancers(network.names, address, tuple(vips), *who, vip_address=network.outer[address.version].ip).rows()
+    else:
+        balancers = Balancers(network.names, address, tuple(vips), *who, responder(address, network))
+        rows = [*balancers.rows(), *route_rows(forward, address, network), *_translation(forward, default, address, network)]
     return [*rows, *peer_switch_rows(rows, address, network, document)]
 
 

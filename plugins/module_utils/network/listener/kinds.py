@@ -13,14 +13,16 @@ from ..state.listener import identity as listener_identity
 from .addresses import reserved
 from .forward import check_forward, forward_absent, forward_rows, forward_scopes, read_forward
 from .load_balancer import check_load_balancer, load_balancer_absent, load_balancer_rows, load_balancer_scopes, read_load_balancer
+from .published import publishing_hosts
 from .rows import guards as listener_guards
 
 LISTENERS = ("network_forwards", "network_load_balancers")
 
 
 def _of_listener(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """Return the network if the addresses that it must not assign to NICs change."""
-    kept, was = (reserved(identity[0], side) if identity[0] in side.networks else set() for side in (document, former))
+    """Return the network if the addresses that it must not assign to NICs change, or the hosts that publish its ports."""
+    name = identity[0]
+    kept, was = ({*reserved(name, side), *publishing_hosts(name, side)} if name in side.networks else set() for side in (document, former))
     return [("networks", identity[:1])] if kept != was else []
 
 

@@ -90,6 +90,9 @@ class LoadBalancer(Listener):
     def target_addresses(self) -> list[Address]:
         return [backend.address for backend in self.backends]
 
+    def listen_ports(self) -> dict[tuple[str, int] | None, object]:
+        return {(each.protocol, port): each for each in self.ports for port in each.listen}
+
     def instances(self) -> set[str]:
         return {member.instance for pool in self.pools for member in pool.members}
 

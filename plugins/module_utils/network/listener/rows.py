@@ -31,20 +31,20 @@ def memory(listener: Listener, address: Address, network: Network) -> dict[str, 
     """What the rows remember: the entry, the address that was chosen for it, and what says who took it."""
     chosen_one = {PICKED: str(address)} if listener.is_automatic else {}
     options = {**listener.options, "listen_address": listener.listen_address, **chosen_one}
-    return {**remembered(listener.kind, options), **_taken(address, network)}
+    return {**remembered(listener.kind, options), **_taken(listener, address, network)}
 
 
-def _taken(address: Address, network: Network) -> dict[str, str]:
+def _taken(listener: Listener, address: Address, network: Network) -> dict[str, str]:
     """An address is taken on the uplink, or in the network where others may have it too."""
     uplink = network.settings.uplink
-    inside = is_internal(address, network) or uplink is None or uplink.anycast(address.version)
+    inside = listener.host or is_internal(address, network) or uplink is None or uplink.anycast(address.version)
     return {LISTENER_MARK: f"{network.names.base if inside else sure(uplink).name}/{address}"}
 
 
 def guards(listener: Listener, document: Document) -> list[Guard]:
     """Nobody else takes the address meanwhile, but for those that this task takes it from: uses() has looked who that is."""
     network, address = document.networks[listener.network], listen_address(listener, document) or never()
-    taken = _taken(address, network)
+    taken = _taken(listener, address, network)
     own = {("name", "!=", balancer(network.names, address, protocol).key[0]) for protocol in PROTOCOLS}
     known = own | document.holders.get(taken[LISTENER_MARK], set())
     return [Guard(nb.LOAD_BALANCER.name, (("external_ids", "includes", ("map", tuple(taken.items()))), *sorted(known)))]

@@ -127,7 +127,7 @@ def _of_network(network: Network, document: Document) -> Iterator[Use]:
         for prefix in nic.published:
             yield Use(prefix, f"NIC {nic.instance} {nic.device} of network {name}", name, ("network_nics", nic.identity))
     for listener in _known_listeners(name, document):
-        if not listener.is_automatic:
+        if not (listener.is_automatic or listener.host):
             yield Use(alone(listener.address), listener.title, name, _entry(listener))
 
 

@@ -43,6 +43,8 @@ class Balancers:
     responder: str | None = None
     # Where targets are attached and are probed from, PORT:SOURCE, by their address.
     mappings: dict[str, str] = field(default_factory=dict)
+    # The address of the VIPs, if a host translates the listen address before packets reach OVN.
+    vip_address: Address | None = None
 
     def rows(self) -> list[Row]:
         """The balancers at the router and at the switch, so that the network's own instances reach them too. Without a virtual
@@ -64,7 +66,7 @@ class Balancers:
         return Row(ref, {
             "protocol": protocol,
             "options": Merge({"neighbor_responder": self.responder}),
-            "vips": {endpoint(self.address, vip.port): _answering(vip) for vip in vips},
+            "vips": {endpoint(self.vip_address or self.address, vip.port): _answering(vip) for vip in vips},
             "ip_port_mappings": {address: self.mappings[address] for address in sorted(probed & self.mappings.keys())},
             "external_ids": Merge({**self.marks, **self.memory}),
         })

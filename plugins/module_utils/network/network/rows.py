@@ -20,6 +20,7 @@ from ..base.refs import NETWORK_TABLES, Refs, network_marks, refs_of
 from ..gateway.priorities import priorities, standby_priorities
 from ..gateway.turnover import turnover
 from ..listener.addresses import reserved
+from ..listener.published import publishing_hosts
 from ..nic.dhcp import dhcp_rows
 from ..nic.port_security import port_security_rows, port_security_scopes
 from ..nic.shared_addresses import shared_addresses
@@ -36,7 +37,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
     """The rows of a network as it shall be; rows of its that do not follow from the settings any more go with its scopes."""
     network, refs = document.networks[settings.name], Refs(settings.names)
     former = document.former_network(settings.identity)
-    rows = [*_chassis_group(network, refs, former, document.observed.evacuated),
+    rows = [*_chassis_group(network, refs, former, document.observed.evacuated, publishing_hosts(settings.name, document)),
             *switch_rows(network, refs, reserved(settings.name, document), shared_addresses(settings.name, document))]
     if settings.has_router:
         rows += [*router_rows(settings, refs, network.outer), *dhcp_rows(settings, refs)]
@@ -94,7 +95,7 @@ def _behind(settings: Settings, document: Document) -> list[Prefix]:
     return [prefix for nic in document.nics_of(settings.name) for prefix in addressing(nic, document).prefixes]
 
 
-def _chassis_group(network: Network, refs: Refs, former: Settings | None, evacuated: dict[str, Left]) -> list[Row]:
+def _chassis_group(network: Network, refs: Refs, former: Settings | None, evacuated: dict[str, Left], publishers: set[str]) -> list[Row]:
     """The group, the chassis that are in it, and by name those that leave."""
     settings = network.settings
     if settings.uplink is None and not settings.is_incus:
@@ -103,6 +104,10 @@ def _chassis_group(network: Network, refs: Refs, former: Settings | None, evacua
     staying = {name: number for name, number in network.members.items() if name not in leaving}
     assign = standby_priorities if settings.uplink and settings.uplink.bridge else priorities
     numbers = assign(settings.names.chassis_group, joining, staying, settings.chassis_order)
+    # Published ports work only on the active gateway.
+    ranked = sorted(numbers, key=numbers.__getitem__, reverse=True)
+    if not settings.chassis_order and (best := next((name for name in ranked if name in publishers), None)) and best != ranked[0]:
+        numbers = assign(settings.names.chassis_group, joining, staying, (best,))
     return [
         _group(settings, refs),
         *(_member(settings, refs, name, number) for name, number in sorted(numbers.items())),

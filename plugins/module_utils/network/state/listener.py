@@ -37,6 +37,15 @@ class Listener:
         return self.identity[1]
 
     @property
+    def host(self) -> str | None:
+        """The chassis that owns the listen address, if the ports are published on a host."""
+        return self.options.get("host")
+
+    def listen_ports(self) -> dict[tuple[str, int] | None, object]:
+        """Return a comparable target for each protocol and port. The key None stands for all other ports."""
+        return {}
+
+    @property
     def is_automatic(self) -> bool:
         return self.address.is_unspecified
 

@@ -23,6 +23,7 @@ PORT_OPTIONS = {
 }
 TARGET_OPTIONS = {"target_address": TEXT, "target_instance": TEXT, "target_device": TEXT}
 OPTIONS = merge(LISTEN_OPTIONS, TARGET_OPTIONS, {
+    "host": TEXT,
     "ports": {"type": "list", "elements": "dict", "options": merge(PORT_OPTIONS, TARGET_OPTIONS, {
         "target_port": TEXTS,
     })},

@@ -1,0 +1,105 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Translate ports of the host's own addresses to OVN routers on its managed bridges."""
+
+from __future__ import annotations
+
+import json
+import socket
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+
+from ...errors import Fault
+from ...network.base.addresses import Address
+from ...system.commands import run
+from ..links.actions import Step
+from ..links.boot import Unit, unit_steps
+from ..links.config_files import read_record, record_steps
+from .nftables import load_rules, nftables_steps, table_script
+from .sockets import listening_sockets
+from .spec import Names
+from .systemd import unit_removal_steps
+
+
+class PublishedNames(Names):
+    """The published ports of all bridges share one table, unit and record."""
+
+    @property
+    def key(self) -> str:
+        return "published"
+
+
+NAMES = PublishedNames("")
+
+
+@dataclass(frozen=True)
+class Publication:
+    """The ports of one protocol that go to one router. C(path) is their option, and C(router) is None if it does not exist yet."""
+
+    path: str
+    address: Address
+    protocol: str
+    ports: frozenset[int]
+    bridge: str
+    router: Address | None
+
+    @property
+    def key(self) -> str:
+        return f"{self.address} {self.protocol}"
+
+    @property
+    def ranges(self) -> list[str]:
+        """The ports, with consecutive ones as FIRST-LAST."""
+        runs = ([port for _index, port in run] for _offset, run in groupby(enumerate(sorted(self.ports)), lambda item: item[1] - item[0]))
+        return [f"{run[0]}-{run[-1]}" if run[1:] else str(run[0]) for run in runs]
+
+    def __str__(self) -> str:
+        return f"{self.key} port {','.join(self.ranges)}"
+
+
+def port_conflicts(publications: Sequence[Publication], timeout: float) -> tuple[list[Fault], list[str]]:
+    """Return errors and warnings. A conflict that arose after a port was published is only a warning."""
+    applied, host = read_record(NAMES.file("json")), socket.gethostname()
+    links = json.loads(run("ip", "-json", "address", "show", timeout=timeout))
+    local = [info["local"] for link in links for info in link.get("addr_info", ()) if info.get("scope") == "global"]
+    found: dict[Fault, bool] = {}
+    for each in publications:
+        if str(each.address) not in local:
+            message = f"{each.address} is not an address of {host}. Set listen_address to one of its addresses: {', '.join(local)}."
+            found[Fault(f"{each.path}.listen_address", message)] = each.key in applied
+        for port in sorted(each.ports.intersection(_used_ports(each))):
+            message = (f"{host} itself listens on {each.protocol} port {port} of {each.address} (see ss -lntup), and publishing that port "
+                       "makes the service unreachable. Choose another listen_port, or stop the service.")
+            found[Fault(f"{each.path}.ports", message)] = port in applied.get(each.key, ())
+    return [fault for fault, is_old in found.items() if not is_old], [fault.message for fault, is_old in found.items() if is_old]
+
+
+def _used_ports(publication: Publication) -> Iterator[int]:
+    for address, port in listening_sockets(publication.protocol):
+        # An IPv6 wildcard socket also accepts IPv4 by default.
+        if address == publication.address or address.is_unspecified and address.version >= publication.address.version:
+            yield port
+
+
+def publication_steps(publications: Sequence[Publication]) -> list[Step]:
+    """Return the steps that publish exactly these ports. The record is deleted last, so that the next run completes an interrupted removal."""
+    record: dict[str, list[int]] = {}
+    for each in publications:
+        record[each.key] = sorted(each.ports.union(record.get(each.key, ())))
+    recording, rules = record_steps(NAMES.file("json"), record), nftables_steps(NAMES, _ruleset(publications))
+    if not publications:
+        return [*unit_removal_steps(NAMES.boot_unit), *rules, *recording]
+    unit = Unit(NAMES.boot_unit, "Published ports of OVN instances", (load_rules(NAMES),), after="network.target nftables.service")
+    return [*recording, *rules, *unit_steps(unit)]
+
+
+def _ruleset(publications: Sequence[Publication]) -> str:
+    dnat, hairpin = [], []
+    for each in publications:
+        ip, ports = "ip" if each.address.version == 4 else "ip6", f"{each.protocol} dport {{ {', '.join(each.ranges)} }}"
+        dnat.append(f"{ip} daddr {each.address} {ports} dnat {ip} to {each.router}")
+        # The reply to a client on the bridge would otherwise bypass the host.
+        hairpin.append(f'iifname "{each.bridge}" {ip} daddr {each.router} {ports} ct status dnat masquerade')
+    return table_script(NAMES, {"prerouting": dnat, "output": dnat, "postrouting": hairpin} if dnat else {})

@@ -1,0 +1,98 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The host's side of published ports, with real nftables. A namespace on the bridge takes the place of the OVN router."""
+
+from __future__ import annotations
+
+import shutil
+import socket
+import subprocess
+import sys
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.published_ports import run_published_ports
+
+from .conftest import Host, Namespaces
+from .test_managed_bridge import sh
+
+pytestmark = pytest.mark.once
+
+# Replies to one datagram with the address of its sender.
+SERVER = """import socket
+s = socket.socket(socket.AF_INET6, socket.SOCK_DGRAM); s.bind(("::", 81)); s.settimeout(30); print(flush=True)
+peer = s.recvfrom(9)[1]; s.sendto(peer[0].encode(), peer)"""
+
+
+def publish(address: str = "198.18.0.11", protocol: str = "udp", check: bool = False, **options: Any) -> dict[str, Any]:
+    forward = {"listen_address": address, "bridge": "br0", "router_address": "fd42:9::100" if ":" in address else "10.9.0.100",
+               "ports": [{"protocol": protocol, "listen_port": ["80-82", "443"]}], **options}
+    return run_published_ports({"forwards": [forward], "timeout": 60}, check)
+
+
+@pytest.fixture(name="spaces")
+def _spaces(host: Host, namespaces: Namespaces) -> tuple[str, str]:
+    """Return the namespaces of a client and of the router."""
+    client, router = namespaces.add(), namespaces.add()
+    sh("sysctl -w net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1 net.ipv6.conf.default.accept_dad=0; ip link set lo up")
+    for space, link, four, six in ((client, "eth0", "198.18.0.", "fd42:18::"), (router, "br0", "10.9.0.", "fd42:9::")):
+        sh(f"ip link add {link} up type veth peer name eth0 netns {space}; ip -n {space} link set eth0 up")
+        for prefix, length in ((four, "24"), (six, "64 nodad")):
+            sh(f"""ip address add {prefix}11/{length} dev {link}
+                ip -n {space} address add {prefix}100/{length} dev eth0
+                ip -n {space} route add default via {prefix}11""")
+    return client, router
+
+
+def seen_as(client: str, router: str, address: str = "198.18.0.11") -> str:
+    with subprocess.Popen(["ip", "netns", "exec", router, sys.executable, "-c", SERVER], stdout=subprocess.PIPE) as server:
+        assert server.stdout and server.stdout.readline()
+        return sh(f"ip netns exec {client} timeout 20 bash -c 'exec 3<>/dev/udp/{address}/81; echo >&3; dd count=1 <&3'").removeprefix("::ffff:")
+
+
+@pytest.mark.parametrize(("outer", "inner"), [("198.18.0.", "10.9.0."), ("fd42:18::", "fd42:9::")])
+def test_translation_and_removal(host: Host, spaces: tuple[str, str], outer: str, inner: str) -> None:
+    assert [publish(f"{outer}11", check=check)["changed"] for check in (True, False, False)] == [True, True, False]
+    assert seen_as(*spaces, f"{outer}11") == f"{outer}100"
+    assert seen_as(spaces[1], spaces[1], f"{outer}11") == f"{inner}11"
+    assert [run_published_ports({"forwards": [], "timeout": 60}, check)["changed"] for check in (True, False, False)] == [True, True, False]
+    assert not sh("nft list ruleset") and not list(host.folder.rglob("*published*.*"))
+
+
+@pytest.mark.usefixtures("spaces")
+@pytest.mark.parametrize(("protocol", "bound"), [("tcp", "0.0.0.0"), ("tcp", "::"), ("udp", "198.18.0.11"), ("udp", "::ffff:198.18.0.11")])
+def test_port_of_the_host_is_rejected(protocol: str, bound: str) -> None:
+    with socket.socket(socket.AF_INET6 if ":" in bound else socket.AF_INET, socket.SOCK_STREAM if protocol == "tcp" else socket.SOCK_DGRAM) as service:
+        service.bind((bound, 81))
+        if protocol == "tcp":
+            service.listen()
+        with pytest.raises(InvalidInput, match=r"forwards\[0\].ports.*port 81"):
+            publish(protocol=protocol)
+    assert not sh("nft list ruleset")
+
+
+@pytest.mark.usefixtures("spaces")
+def test_other_conflicts() -> None:
+    for option, value in (("listen_address", "198.18.0.12"), ("bridge", 'br0"'), ("router_address", "")):
+        with pytest.raises(InvalidInput, match=f"{option}.*{value}"):
+            publish(**{option: value})
+    with socket.create_server(("127.0.0.1", 80)):
+        assert not publish(protocol="tcp")["warnings"]
+    with socket.create_server(("198.18.0.11", 80)):
+        assert "port 80" in publish(protocol="tcp")["conflicts"][0]
+
+
+@pytest.mark.parametrize("firewall", [
+    "nft 'table inet own { chain through { type filter hook forward priority 0; policy drop; iifname br0 accept; }; }'",
+    "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -A FORWARD -i br0 -j ACCEPT; iptables -P FORWARD DROP",
+], ids=["nftables", "docker"])
+def test_firewall_remedy(spaces: tuple[str, str], firewall: str) -> None:
+    if not shutil.which(firewall.split()[0]):
+        pytest.skip("the firewall is not installed")
+    sh(firewall)
+    (warning,) = publish()["firewalls"]
+    sh(warning.partition("run: ")[2])
+    assert not publish()["firewalls"] and seen_as(*spaces) == "198.18.0.100"
