@@ -35,7 +35,7 @@ MAX_DEPTH = 32
 # Validation stops after this many errors.
 MAX_ERRORS = 1000
 
-NAMES = frozenset({"name", "base_name", "instance", "instance_id", "id", "owner", "system_id", "requested_chassis", "chassis"})
+NAMES = frozenset({"name", "base_name", "instance", "instance_id", "id", "owner", "system_id", "requested_chassis", "migrate_to", "chassis"})
 DESCRIPTIONS = frozenset({"description", "backup_comment", "user"})
 MAC_SUFFIXES = ("hwaddr", "mac")
 # Options in which whitespace and empty values are always significant.

@@ -191,8 +191,14 @@ options:
     description:
       - The system ID of the chassis (host) that runs the instance. OVN activates the NIC's logical port only on that chassis. By default,
         OVN activates the port on any chassis where the NIC is attached.
-      - To migrate an instance, change this option once the instance is running on the new host. The port moves immediately.
+      - Changing this option moves the port immediately. For a live migration, set O(migrate_to) first.
       - With O(state=absent), the NIC is not deleted if it is currently assigned to a chassis other than this one.
+    type: str
+  migrate_to:
+    description:
+      - The system ID of the destination chassis of a live migration. Requires O(requested_chassis) and OVN 22.06 or later.
+      - OVN binds the port on both chassis, and activates it on the destination when the virtual machine sends a RARP packet there, as QEMU
+        does after a migration. Afterwards, set O(requested_chassis) to the destination and omit this option.
     type: str
   port_security:
     description:

@@ -117,7 +117,7 @@ options:
       chassis:
         description:
           - Limits the pruning of NICs to these chassis (hosts). By default, NICs on all chassis are pruned.
-          - A NIC is kept if its C(requested_chassis) option names a chassis outside this list.
+          - A NIC is kept if its C(requested_chassis) or C(migrate_to) option names a chassis outside this list.
         type: list
         elements: str
   max_deletes:
@@ -391,6 +391,10 @@ orphans:
     chassis:
       description: The chassis that the NIC is assigned to.
       returned: for NICs with C(requested_chassis)
+      type: str
+    migrate_to:
+      description: The destination chassis of the NIC's live migration.
+      returned: for NICs with C(migrate_to)
       type: str
 bgp_routes:
   description: The next hop of each BGP prefix by uplink, as M(overlay.ovn.bgp_info) returns it. Check mode returns the same value.

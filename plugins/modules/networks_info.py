@@ -221,6 +221,17 @@ nics:
     chassis:
       description: The chassis that the NIC's port is bound to. Null without O(sb_connection).
       type: str
+    migration:
+      description:
+        - The chassis C(from) and C(to) of a live migration, and its C(state).
+        - The state is V(unprepared) until the destination has bound the port, then V(ready), and V(arrived) once the virtual machine has
+          announced itself there. It is V(unknown) without O(sb_connection).
+      returned: for NICs with C(migrate_to)
+      type: dict
+published_ports:
+  description: The option C(forwards) of M(overlay.ovn.published_ports) for each chassis that publishes ports.
+  returned: unless O(document_only=true)
+  type: dict
 allocations:
   description:
     - All allocated IP addresses and prefixes, in ascending order.

@@ -126,6 +126,11 @@ options:
       - The MTU of the interface inside the container or virtual machine.
       - For a virtual machine, you must also pass the returned RV(host_mtu) to the hypervisor.
     type: int
+  require_unused:
+    description:
+      - With C(state=absent), fail instead of deleting a TAP device that a virtual machine has open.
+    type: bool
+    default: false
   multi_queue:
     description:
       - Whether to create a multiqueue TAP device. The hypervisor must use the same mode, which for QEMU means C(queues=N) with N greater

@@ -138,6 +138,11 @@ options:
           - The MTU of the interface inside the container or virtual machine.
           - For a virtual machine, you must also pass the returned RV(nics[].host_mtu) to the hypervisor.
         type: int
+      require_unused:
+        description:
+          - With C(state=absent), fail instead of deleting a TAP device that a virtual machine has open.
+        type: bool
+        default: false
       multi_queue:
         description:
           - Whether to create a multiqueue TAP device. The hypervisor must use the same mode, which for QEMU means C(queues=N) with N
@@ -260,6 +265,11 @@ busy:
   type: list
   elements: str
   sample: []
+open:
+  description: The NICs of the task whose TAP device a virtual machine has open, by logical switch port name.
+  returned: success
+  type: list
+  elements: str
 down:
   description:
     - The NICs that were down before the task ran, by logical switch port name. A NIC is down until ovn-controller has installed its flows.

@@ -22,6 +22,7 @@ def inventory_faults(lists: dict, chassis: list[str], gateways: Collection[str],
     return [
         *_strangers(chassis, gateways), *_unlinked(networks, uplinks), *_homeless(instances, chassis, networks, lists.get("ovn_state")),
         *_linkless(instances, lists.get("ovn_state")), *_divided(instances, lists.get("ovn_state")), *chassis_faults(identities, southbound),
+        *_migration_faults(instances, chassis, lists.get("ovn_state")),
     ]
 
 
@@ -112,6 +113,20 @@ def _linkless(instances: list[dict], state: str | None) -> Iterable[Fault]:
             f"{_nics(nameless)}: host_name is required with type: link. "
             "Set it to the name of the interface that the container or VM manager creates on the host."
         ))
+
+
+def _migration_faults(instances: list[dict], chassis: list[str], state: str | None) -> Iterable[Fault]:
+    for index, each in enumerate(instances):
+        path, destination = f"ovn_instances[{index}].migrate_to", each.get("migrate_to")
+        if not destination or not (nics := [nic for nic in each["nics"] if _state(each, nic, state) != ABSENT]):
+            continue
+        if destination == each["host"]:
+            yield Fault(path, f"{destination} is already the host of {each['name']}. To complete a migration, change host and remove migrate_to.")
+        elif destination not in chassis:
+            yield Fault(path, f"{destination} is not in the chassis group. Set the destination of {each['name']} to a chassis ({capped(chassis)}).")
+        if others := [(each, nic) for nic in nics if nic.get("type") != "tap" or "nested" in nic]:
+            yield Fault(path, f"{_nics(others)} cannot migrate to {destination}: live migration needs NICs of type tap that are not nested. "
+                              "Remove migrate_to, stop the instance and change its host.")
 
 
 def _nics(nics: list[tuple[dict, dict]]) -> str:

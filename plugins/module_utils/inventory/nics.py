@@ -55,10 +55,38 @@ def instance_nics(
     """
     bases = base_names(networks, remembered)
     found = [
-        _nic(instance, nic, bases, system_ids.get(instance["host"], instance["host"]), state)
+        _nic(instance, nic, bases, system_ids.get(instance["host"], instance["host"]), state) | _destination(instance.get("migrate_to"), system_ids)
         for instance in instances for nic in instance["nics"]
     ]
     return _where_they_are(found, nic_places(remembered, networks), system_ids)
+
+
+def _destination(host: str | None, system_ids: Mapping[str, str]) -> dict[str, str]:
+    """Return the keys of a NIC that name the destination of its live migration."""
+    return {"to_host": host, "to_chassis": system_ids[host]} if host and host in system_ids else {}
+
+
+def nic_hosts(nic: Mapping) -> list[str]:
+    """Return the host of a NIC, and the destination of its live migration if it has one."""
+    return list(dict.fromkeys((nic["host"], nic.get("to_host", nic["host"]))))
+
+
+def _place(*chassis: str | None) -> str:
+    """Return a port's chassis and the destination of its live migration in the syntax of OVN's requested-chassis."""
+    return ",".join(filter(None, chassis))
+
+
+def _desired_place(nic: Mapping) -> str:
+    return _place(nic["chassis"], nic.get("to_chassis"))
+
+
+def _stored_place(options: Mapping) -> str:
+    return _place(options.get("requested_chassis"), options.get("migrate_to"))
+
+
+def _binding(place: str) -> dict[str, str]:
+    """Return the options of network_nic for a result of _place()."""
+    return dict(zip(("requested_chassis", "migrate_to"), place.split(",")))
 
 
 def _where_they_are(nics: list[dict], places: dict[str, str], system_ids: dict[str, str]) -> list[dict]:
@@ -66,8 +94,9 @@ def _where_they_are(nics: list[dict], places: dict[str, str], system_ids: dict[s
     hosts = {chassis: host for host, chassis in system_ids.items()}
     present = {each["lsp"] for each in nics if each["state"] == PRESENT}
     return [
-        {**each, "host": hosts.get(there, each["host"]), "chassis": there, "meant_for": each["host"]}
-        if each["state"] == ABSENT and each["lsp"] not in present and (there := places.get(each["lsp"]))
+        {**each, "host": hosts.get(there, each["host"]), "chassis": there, "meant_for": each["host"],
+         **_destination(hosts.get(places[each["lsp"]].partition(",")[2]), system_ids)}
+        if each["state"] == ABSENT and each["lsp"] not in present and (there := places.get(each["lsp"], "").partition(",")[0])
         and (there in hosts or each["host"] not in system_ids) else each
         for each in nics
     ]
@@ -110,7 +139,7 @@ def nics_left(nics: Iterable[dict], networks: Iterable[dict], system_ids: dict[s
             instance = {"name": each["instance"], "id": number, "host": hosts[there]}
             waits = now["state"] == PRESENT and (there != now["chassis"] or now["nic"].get("type") == "tap")
             nic = _nic(instance, {**now["nic"], "network": each["network"]}, bases, there, LEFT if waits else ABSENT)
-            found.append({**nic, "replaced_by": now["lsp"]})
+            found.append({**nic, **_destination(hosts.get(each.get("migrate_to", "")), system_ids), "replaced_by": now["lsp"]})
     return found
 
 
@@ -119,17 +148,17 @@ def host_halves(nics: Iterable[dict]) -> dict[str, dict[str, list[dict]]]:
     found: dict[str, dict[str, list[dict]]] = {}
     for each in nics:
         # Of a move that was broken off, both hosts may have something.
-        for host in dict.fromkeys((each["host"], each.get("meant_for", each["host"]))):
+        for host in dict.fromkeys((*nic_hosts(each), each.get("meant_for", each["host"]))):
             here = found.setdefault(host, {"own": [], "absent": []})
-            here["own"].append(each["gone"])
+            here["own"].append({**each["gone"], "require_unused": True} if "to_host" in each and each["state"] == PRESENT else each["gone"])
             if each["state"] == ABSENT:
                 here["absent"].append(each["gone"])
     return found
 
 
 def nic_places(remembered: dict, networks: Iterable[dict]) -> dict[str, str]:
-    """The chassis that ports ask for by now, by port. C(remembered) is a result of networks_info."""
-    return {lsp: each.get("requested_chassis") or "" for lsp, each in _remembered_ports(remembered, base_names(networks, remembered))}
+    """The chassis that ports ask for by now, by port: two, separated by a comma, during a live migration. C(remembered) is a result of networks_info."""
+    return {lsp: _stored_place(each) for lsp, each in _remembered_ports(remembered, base_names(networks, remembered))}
 
 
 def _remembered_ports(remembered: dict, bases: dict[str, str]) -> Iterable[tuple[str, dict]]:
@@ -151,8 +180,8 @@ def nic_ports(nics: Iterable[dict], places: dict[str, str], hosts: Collection[st
     found = []
     for each in nics:
         if each["state"] == PRESENT and each["host"] in hosts:
-            found.append({**each["options"], "requested_chassis": places.get(each["lsp"]) or each["chassis"]})
-        elif each["state"] == ABSENT and each["host"] in running:
+            found.append({**each["options"], **_binding(places.get(each["lsp"]) or _desired_place(each))})
+        elif each["state"] == ABSENT and running.issuperset(nic_hosts(each)):
             found.append({**each["named"], "state": ABSENT, **({} if all_go else {"requested_chassis": each["chassis"]})})
     return found
 
@@ -161,8 +190,8 @@ def hosts_of_nics(nics: Iterable[dict], places: dict[str, str], identities: Iter
     """The hosts that have these NICs or are to have them. C(identities) tells which host is which chassis."""
     hosts = {each["system_id"]: each["host"] for each in identities}
     known = set(hosts.values())
-    found = {each["host"]: None for each in nics if each["host"] in known}
-    found.update({hosts[chassis]: None for each in nics if (chassis := places.get(each["lsp"])) in hosts})
+    found = {host: None for each in nics for host in nic_hosts(each) if host in known}
+    found.update({hosts[chassis]: None for each in nics for chassis in places.get(each["lsp"], "").split(",") if chassis in hosts})
     # What was on a host that is gone still has ports, and any run takes them away.
     return list(found) or list(hosts.values())[:1]
 
@@ -175,8 +204,8 @@ def nics_to_attach(nics: Iterable[dict], ports: Iterable[dict], foreseen: bool) 
     """
     made = {each["lsp"]: each for each in ports}
     found: dict[str, dict[str, list[dict]]] = {}
-    for each in nics:
-        here = found.setdefault(each["host"], {"here": [], "going": []})
+    for each, host in ((nic, name) for nic in nics for name in nic_hosts(nic)):
+        here = found.setdefault(host, {"here": [], "going": []})
         if each["state"] != PRESENT:
             continue
         if not each["nic"].get("enabled", True):
@@ -216,6 +245,7 @@ def nics_that_moved(nics: Iterable[dict], attached: dict[str, dict], places: dic
     ports that ask for another chassis than the one that has done its part by now: a host that failed leaves its NICs where they were.
     C(hosts) are, for each host, the NICs that were there and are elsewhere now, and C(left) the ports of those that were in another network
     too. What the other host failed to take over stays; so does what a virtual machine still has open (C(busy), for each host).
+    C(blocked) has, for each host, the reasons why live migrations cannot be prepared, completed or cancelled.
     """
     present = [each for each in nics if each["state"] == PRESENT]
     traces: dict[str, list[dict]] = {}
@@ -223,29 +253,53 @@ def nics_that_moved(nics: Iterable[dict], attached: dict[str, dict], places: dic
         for trace in nic_traces(each["lsp"]):
             traces.setdefault(trace, []).append(each)
     busy = {host: sorted({each["lsp"] for trace in result.get("busy", []) for each in traces.get(trace, [])
-                          if (each["host"] == host) == (each["state"] == LEFT)})
+                          if (host in nic_hosts(each)) == (each["state"] == LEFT)})
             for host, result in attached.items()}
     refused = _with_nested(present, {each["iface_id"] for result in attached.values() for each in result.get("left_out", [])}.union(*busy.values()))
+    blocked: dict[str, dict[str, str]] = {}
+    by_chassis = {result["chassis"]: result for result in attached.values()}
+    for each in present:
+        if each["host"] in attached and each["lsp"] not in refused and (reason := _migration_obstacle(each, places.get(each["lsp"], ""), by_chassis)):
+            blocked.setdefault(each["host"], {})[each["lsp"]] = reason
+            refused.add(each["lsp"])
     settled = {each["lsp"] for each in present if each["host"] in attached and each["lsp"] not in refused}
-    left = [each for each in nics if each["state"] == LEFT and each["replaced_by"] in settled and each["host"] in attached
-            and each["lsp"] not in busy[each["host"]]]
+    left = [each for each in nics if each["state"] == LEFT and each["replaced_by"] in settled
+            and all(host in attached and each["lsp"] not in busy[host] for host in nic_hosts(each))]
     moving = [
-        {**each["options"], "requested_chassis": each["chassis"]}
-        for each in present if each["lsp"] in settled and places.get(each["lsp"], "") not in ("", each["chassis"])
+        {**each["options"], **_binding(_desired_place(each))}
+        for each in present if each["lsp"] in settled and places.get(each["lsp"], "") not in ("", _desired_place(each))
     ]
 
     def is_over(each: dict, host: str) -> bool:
         """Whether a NIC that this host has is on another one by now."""
         chassis = attached[host]["chassis"]
-        elsewhere = each["lsp"] in settled or places.get(each["lsp"], chassis) != chassis
-        return each["state"] == PRESENT and each["host"] != host and each["lsp"] not in busy[host] and elsewhere
+        elsewhere = each["lsp"] in settled or chassis not in places.get(each["lsp"], chassis).split(",")
+        return each["state"] == PRESENT and host not in nic_hosts(each) and each["lsp"] not in busy[host] and elsewhere
 
     hosts = {}
     for host, result in attached.items():
         there = {each["lsp"]: each for trace in result.get("others", []) for each in traces.get(trace, [])}
-        hosts[host] = [each["gone"] for each in there.values() if is_over(each, host)] + [each["gone"] for each in left if each["host"] == host]
+        hosts[host] = [each["gone"] for each in there.values() if is_over(each, host)] + [each["gone"] for each in left if host in nic_hosts(each)]
     ports = [{**each["named"], "state": ABSENT, "requested_chassis": each["chassis"]} for each in left]
-    return {"moving": moving, "hosts": hosts, "left": ports, "busy": busy}
+    return {"moving": moving, "hosts": hosts, "left": ports, "busy": busy, **({"blocked": blocked} if blocked else {})}
+
+
+def _migration_obstacle(nic: Mapping, place: str, results: Mapping[str, Mapping]) -> str:
+    """Return why a port must keep its current C(place), or an empty string. C(results) are those of the nics module, by chassis."""
+    desired = _desired_place(nic)
+    if place in ("", desired) or "," not in place + desired:
+        return ""
+    name, destination, before, after = nic["named"]["instance"], nic.get("to_chassis"), place.split(","), desired.split(",")
+    running = [chassis for chassis in after if nic["lsp"] in results.get(chassis, {}).get("open", ())]
+    if destination and destination not in results:
+        return f"Cannot prepare the migration of {name}: {nic['to_host']} is evacuated, unreachable or excluded. Run the playbook with both hosts."
+    # OVN blocks the port on a new destination until a migration arrives there.
+    if destination in before and destination in running:
+        return f"{name} already runs on {nic['to_host']}, which migrate_to would disconnect. Set host to {nic['to_host']}."
+    if "," in place and not running and (unknown := [chassis for chassis in before if chassis not in after and chassis not in results]):
+        return (f"{name} may be running on {unknown[0]}, which is evacuated, unreachable or excluded, so its port stays bound there. "
+                f"Run the playbook with both hosts, or after starting {name} on {nic['host']}.")
+    return ""
 
 
 def _with_nested(present: Iterable[dict], ports: set[str]) -> set[str]:
@@ -256,4 +310,5 @@ def _with_nested(present: Iterable[dict], ports: set[str]) -> set[str]:
 
 def instances_on(document: Mapping, chassis: Collection[str]) -> list[str]:
     """The instances whose ports ask for one of these chassis."""
-    return list(dict.fromkeys(nic["instance"] for nic in document.get("network_nics", ()) if nic.get("requested_chassis") in chassis))
+    return list(dict.fromkeys(nic["instance"] for nic in document.get("network_nics", ())
+                              if any(each in chassis for each in _stored_place(nic).split(","))))

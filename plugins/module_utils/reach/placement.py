@@ -13,7 +13,7 @@ from .wiring import Door, Port
 
 # The southbound columns to read, by table.
 COLUMNS = {
-    "Port_Binding": ["logical_port", "chassis"],
+    "Port_Binding": ["logical_port", "chassis", "options"],
     "Chassis": ["_uuid", "name", "encaps", "other_config", "transport_zones"],
     "Encap": ["_uuid", "type", "ip"],
 }
@@ -43,7 +43,7 @@ class Placement:
     def place(self, stop: Port | Door) -> str:
         """Return the name of the bound chassis, or else of the requested one."""
         host = self.host(stop)
-        return host.name if host else getattr(stop, "requested_chassis", "")
+        return host.name if host else getattr(stop, "requested_chassis", "").partition(",")[0]
 
     def obstacles(self, stops: Sequence[Port | Door]) -> Iterator[Obstacle]:
         """Yield the host-level problems that stop a packet along these ports and gateways."""
@@ -78,7 +78,16 @@ def placement(tables: Mapping[str, list[dict]]) -> Placement:
         row["_uuid"]: Chassis(row["name"], tuple(sorted(encaps[each] for each in row["encaps"])), _mapped(row), frozenset(row["transport_zones"]))
         for row in sorted(tables["Chassis"], key=lambda row: row["name"])
     }
-    return Placement(tuple(chassis.values()), {row["logical_port"]: chassis.get(row["chassis"]) for row in tables["Port_Binding"]})
+    named = {each.name: each for each in chassis.values()}
+    return Placement(tuple(chassis.values()), {
+        row["logical_port"]: named.get(activated_chassis(row["options"])) or chassis.get(row["chassis"]) for row in tables["Port_Binding"]
+    })
+
+
+def activated_chassis(options: Mapping[str, str]) -> str:
+    """Return the destination at which a migrating virtual machine has arrived, or an empty string. C(options) are those of its port binding."""
+    activated = options.get("additional-chassis-activated", "").split(",")
+    return next((name for name in options.get("requested-chassis", "").split(",")[1:] if name in activated), "")
 
 
 def _mapped(row: dict) -> frozenset[str]:

@@ -18,12 +18,14 @@ from ..network.document.allocations import address_usage
 from ..network.document.compiler import DocumentChange, survey
 from ..network.document.damage import damage
 from ..network.document.kinds import KINDS
+from ..network.listener.published import published_ports
 from ..network.state.document import Document, Network
 from ..network.state.nic import Nic
 from ..network.state.nic_addressing import addressing
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.session import Session
+from ..reach.placement import activated_chassis
 from ..reconcile.engine import Outcome, reconcile
 from ..reconcile.result import diff
 from ..run import uncollected
@@ -94,6 +96,7 @@ def _all(params: dict, connection: Connection) -> dict:
         "networks": [_network(network, south) for name, network in sorted(document.networks.items()) if _named(name, params)],
         "nics": [_nic(nic, document, south) for nic in nics if _of_instance(nic.instance, nic.network, params)],
         **address_usage(document, params["names"]),
+        "published_ports": published_ports(document),
         "health": south["health"],
         "chassis": south["chassis"],
         "evacuated": sorted(document.observed.evacuated),
@@ -184,7 +187,14 @@ def _nic(nic: Nic, document: Document, south: dict) -> dict:
         # After a reboot of its host, a port can keep up=true although no chassis has claimed it.
         "up": bound.get("up") and bound.get("chassis") is not None,
         "chassis": bound.get("chassis"),
+        **({"migration": {"from": nic.chassis, "to": nic.migrate_to, "state": _migration_state(nic, bound)}} if nic.migrate_to else {}),
     }
+
+
+def _migration_state(nic: Nic, bound: dict) -> str:
+    if not bound:
+        return "unknown"
+    return "arrived" if nic.migrate_to == bound["chassis"] else "ready" if nic.migrate_to in bound["additional"] else "unprepared"
 
 
 def _text(value) -> str | None:
@@ -196,15 +206,20 @@ def _southbound(connection: Connection) -> dict:
     if not connection.sb:
         return {"bound": {}, "health": [], "chassis": []}
     with connection.southbound() as session:
+        migration = ["additional_chassis"] if "additional_chassis" in session.schema["Port_Binding"].columns else []
         ports, chassis, tunnels, monitors = session.read([
-            op.select("Port_Binding", [], ["logical_port", "chassis", "up"]),
+            op.select("Port_Binding", [], ["logical_port", "chassis", "up", "options", *migration]),
             op.select("Chassis", [], ["_uuid", "name", "hostname", "other_config"]),
             op.select("Encap", [], ["chassis_name", "type", "ip"]),
             op.select("Service_Monitor", [], ["logical_port", "ip", "port", "protocol", "status"]),
         ])
     names = {row["_uuid"]: row["name"] for row in chassis}
     return {
-        "bound": {row["logical_port"]: {"chassis": names.get(row["chassis"]), "up": row["up"]} for row in ports},
+        "bound": {row["logical_port"]: {
+            "chassis": activated_chassis(row["options"]) or names.get(row["chassis"]),
+            "up": row["up"],
+            "additional": [names.get(each) for each in row.get("additional_chassis", ())],
+        } for row in ports},
         "health": [{**row, "status": row["status"] or "unknown"} for row in monitors],
         "chassis": [{
             "name": row["name"],

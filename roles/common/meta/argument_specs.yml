@@ -371,6 +371,7 @@ argument_specs:
             description: *see
             type: str
             required: true
+          migrate_to: *str
           state:
             description: *see
             type: str

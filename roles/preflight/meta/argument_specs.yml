@@ -651,6 +651,12 @@ argument_specs:
               - Inventory name of the chassis host on which the instance runs.
             type: str
             required: true
+          migrate_to:
+            description:
+              - Inventory name of the destination host of a live migration. The instance's NICs, which must have C(type=tap), are
+                attached on both hosts, and traffic follows the virtual machine.
+              - To complete the migration, set C(host) to the destination and remove this option. To cancel it, only remove this option.
+            type: str
           state:
             description:
               - Whether the NICs of the instance should exist. V(absent) deletes all of its NICs.

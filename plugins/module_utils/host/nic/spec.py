@@ -38,6 +38,7 @@ OPTIONS = {
     "group": {"type": "str"},
     "parent": {"type": "str"},
     "vf": {"type": "int"},
+    "require_unused": {"type": "bool", "default": False},
 }
 
 
@@ -61,6 +62,7 @@ class Nic:
     vf: int | None = None
     present: bool = True
     owner: str = ""
+    require_unused: bool = False
     guest_config: GuestConfig | None = None
 
     @property
@@ -108,7 +110,7 @@ def _read(path: str, entry: dict, faults: list[Fault]) -> Nic:
     kind, present = entry["type"], entry["state"] == "present"
     name = entry["name"] or nic_link(entry["iface_id"])
     values = {key: entry[key] for key in ("iface_id", "netns", "persistent", "guest_name", "mtu", "multi_queue", "parent", "vf")}
-    nic = Nic(path, type=kind, name=name, present=present, **values)
+    nic = Nic(path, type=kind, name=name, present=present, require_unused=bool(entry.get("require_unused")), **values)
     if present and entry.get("guest_config") is not None:
         nic = _with_guest_config(nic, entry["guest_config"], faults)
     found = link_faults(nic.fault("name", "").path, entry["name"])

@@ -9,7 +9,7 @@ from ...errors import Fault, sure
 from ..links.actions import AddTap, SetLink, Step
 from .links import LinkType, NicContext, brought_up, made_host_end, repaired_host_end, taken
 from .spec import Nic
-from .state import State
+from .state import State, View
 
 
 def _differs(nic: Nic, state: State) -> list[str]:
@@ -45,3 +45,14 @@ def _made(context: NicContext) -> list[Step]:
     told = {"type": "tap", "multi_queue": nic.multi_queue, "user": nic.user, "group": nic.group}
     tap = AddTap(nic.name, nic.multi_queue, nic.user, nic.group)
     return made_host_end(context, tap, {key: value for key, value in told.items() if value is not None})
+
+
+def open_taps(view: View) -> list[Nic]:
+    """Return the NICs of the task whose TAP a virtual machine has open."""
+    return [nic for nic, state in view.nics if any(link and link.is_tap and link.is_open for link in (state.host, *state.stale))]
+
+
+def in_use_faults(view: View) -> list[Fault]:
+    """Return an error for each open TAP that the option require_unused protects."""
+    return [nic.fault("require_unused", "a virtual machine on this host uses the NIC, so it was not detached. Migrate or stop the virtual machine first.")
+            for nic in open_taps(view) if nic.require_unused and not nic.present]

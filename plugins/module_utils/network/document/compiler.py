@@ -331,7 +331,7 @@ class _Compiler:
 
     def _with_place(self, address: Address, options: dict) -> dict:
         there = self.readings.get(address) if self.change.in_place and address[0] == "network_nics" else None
-        return {**options, "requested_chassis": there.get("requested_chassis")} if there else options
+        return {**options, "requested_chassis": there.get("requested_chassis"), "migrate_to": there.get("migrate_to")} if there else options
 
     def _take_out(self) -> None:
         for name, options, path in self.change.absent:

@@ -51,12 +51,13 @@ class Orphan:
     lsp: str | None = None
     chassis: str | None = None
     used_by: str | None = None
+    migrate_to: str | None = None
 
     def result(self) -> dict[str, str]:
         """Return the orphan as an element of the module's return value C(orphans)."""
         kind, identity = self.address
         values = {"type": kind, "name": " ".join(map(str, identity)), "label": _label(self.address), "status": self.status,
-                  "lsp": self.lsp, "chassis": self.chassis, "used_by": self.used_by}
+                  "lsp": self.lsp, "chassis": self.chassis, "used_by": self.used_by, "migrate_to": self.migrate_to}
         return {key: value for key, value in values.items() if value}
 
 
@@ -104,19 +105,20 @@ def _orphan(scope: PruneScope, address: Address, origin: str, document: Document
     kind, identity = address
     nic = document.entries[kind][identity] if kind == NICS else None
     chassis = nic and nic.options.get("requested_chassis")
+    destination = nic and nic.migrate_to
     if origin == UNKNOWN_ORIGIN:
         status = "unknown_origin"
     elif not scope.delete:
         status = "reported"
     elif scope.types is not None and kind not in scope.types:
         status = "type_excluded"
-    elif chassis and scope.chassis is not None and chassis not in scope.chassis:
+    elif chassis and scope.chassis is not None and any(each not in scope.chassis for each in [*chassis.split(","), destination] if each):
         status = "chassis_excluded"
     elif address in scope.occupied:
         status = "in_use"
     else:
         status = DELETED
-    return Orphan(address, status, nic and nic.port, chassis, scope.occupied.get(address))
+    return Orphan(address, status, nic and nic.port, chassis, scope.occupied.get(address), destination)
 
 
 def limit_faults(scope: PruneScope, limits: PurgeLimits, deleted: list[Address], total: int, listed: int) -> list[Fault]:

@@ -17,6 +17,7 @@ from ..state.nic import Nic
 from ..state.nic_addresses import unserved
 from ..state.nic_addressing import addressing
 from ..state.settings import Settings
+from .migration import check_migration
 from .neighbours import Neighbours, neighbours
 from .overrides import check_overrides
 from .port_security import check_port_security
@@ -48,6 +49,7 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
     _check_external(nic, network.settings, document, reading)
     _check_egress(nic, network.settings, document, reading)
     check_overrides(nic, network.settings, reading)
+    check_migration(nic, document, reading)
     check_shared_addresses(nic, document, reading)
     check_port_security(addressing(nic, document), reading)
     check_acls(nic.acls, "security_acls", nic.network, document, reading)
@@ -235,7 +237,7 @@ def _external(nic: Nic, prefix: Prefix, settings: Settings, document: Document) 
 def _check_egress(nic: Nic, settings: Settings, document: Document, reading: Reading) -> None:
     for version, address in nic.egress.items():
         option = f"ipv{version}_address_external"
-        heard = [listen_address(each, document) for each in listeners(nic.network, document)]
+        heard = [listen_address(each, document) for each in listeners(nic.network, document) if not each.host]
         if settings.uplink is None:
             reading.fault(option, f"the external address {address} needs an uplink, but network {nic.network} has none. Remove this option.")
         elif settings.sides[version].subnet is None:

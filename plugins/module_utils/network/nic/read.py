@@ -57,6 +57,7 @@ def read_nic(reading: Reading, entries: dict | None = None) -> Nic:
         mtu=None if reading.get("mtu") is None else reading.checked("mtu", forms.within, reading.get("mtu"), MTU_RANGE, " bytes"),
         gateways=_gateways(reading),
         chassis=reading.get("requested_chassis"),
+        migrate_to=reading.get("migrate_to"),
         domain=_domain(reading),
         is_incus=is_incus,
         has_hosts=has_hosts,

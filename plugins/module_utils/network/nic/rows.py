@@ -25,6 +25,7 @@ from ..state.settings import served
 from .bandwidth import limit_rows
 from .dhcp import nic_dhcp_rows
 from .dns import dns_rows
+from .migration import binding_options
 from .neighbours import neighbours
 from .port_security import port_security_columns, secured_member_rows
 from .publish import may_be_translated, publication_rows, withdrawal_rows
@@ -66,7 +67,7 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Documen
         "tag_request": nic.vlan,
         # LXD leaves the column unset, which means the same as true.
         "enabled": None if enabled and not nic.is_incus else enabled,
-        "options": Merge({"requested-chassis": nic.chassis}),
+        "options": Merge(binding_options(nic, document)),
         "external_ids": Merge({**nic_marks(nic.names, nic.port).items, KIND_MARK: KIND, CONFIG_MARK: nic.text, ADDRESSES_MARK: allocated}),
     }, parent=refs.internal_switch)
 

@@ -59,6 +59,8 @@ class Nic:
     # The default gateways that override those of the network, by IP version. None means no default route.
     gateways: dict[int, Address | None] = field(default_factory=dict)
     chassis: str | None = None
+    # The destination chassis of a live migration.
+    migrate_to: str | None = None
     domain: str | None = None
     is_incus: bool = False
     has_hosts: bool = False

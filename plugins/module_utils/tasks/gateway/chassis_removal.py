@@ -53,9 +53,8 @@ def run_chassis_removal(params: dict, check_mode: bool) -> dict:
 def _northbound(connection: Connection, name: str, registered: frozenset[str]) -> tuple[Gateways, list[str]]:
     with connection.northbound() as session:
         gateways = read_gateways(session, registered)
-        meant = ["options", "includes", ["map", [["requested-chassis", name]]]]
-        (ports,) = session.read([op.select("Logical_Switch_Port", [meant], ["name"])])
-    return gateways, sorted(port["name"] for port in ports)
+        (ports,) = session.read([op.select("Logical_Switch_Port", [], ["name", "options"])])
+    return gateways, sorted(port["name"] for port in ports if name in port["options"].get("requested-chassis", "").split(","))
 
 
 def _faults(name: str, gateways: Gateways) -> list[Fault]:

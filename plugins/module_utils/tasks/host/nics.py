@@ -29,7 +29,7 @@ from ...host.nic.state import (
     traces_in_use,
     traces_of_others,
 )
-from ...host.nic.tap import TAPS
+from ...host.nic.tap import TAPS, in_use_faults, open_taps
 from ...host.nic.wait import not_usable, unusable, wait_until_up
 from ...host.ovs.apply import apply_host, host_database
 from ...ovsdb.session import Session
@@ -79,7 +79,7 @@ def _run(entries: list[tuple[str, dict]], params: dict, check_mode: bool) -> dic
         view = read_view(session, links, bridge, [*given, *purged(session, links, given, params)])
         plan = plan_links(view, KINDS)
         plan_guests(links, view, plan)
-        _require(view, bridge, plan.faults)
+        _require(view, bridge, plan.faults + in_use_faults(view))
         nics, there = [nic for nic, _state in view.nics], [nic for nic, state in view.nics if is_there(nic, state)]
         units = [step for unit in plan.at_boot for step in unit_steps(unit)]
         with _blaming(plan) if params["partial"] else nullcontext():
@@ -94,6 +94,7 @@ def _run(entries: list[tuple[str, dict]], params: dict, check_mode: bool) -> dic
         "nics": [_told(nic) for nic in nics[:len(given)] if nic.iface_id not in without],
         "down": [nic.iface_id for nic in there if nic.name not in view.attached.installed],
         "others": traces_of_others(view),
+        "open": [nic.iface_id for nic in open_taps(view)],
         "busy": traces_in_use(view),
     }
 

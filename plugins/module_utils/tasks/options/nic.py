@@ -36,6 +36,7 @@ OPTIONS = {
     "limits_ingress": TEXT,
     "limits_max": TEXT,
     "limits_priority": NUMBER,
+    "migrate_to": TEXT,
     "nested": TEXT,
     "requested_chassis": TEXT,
     **SECURITY,

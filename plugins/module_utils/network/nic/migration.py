@@ -1,0 +1,47 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Bind a NIC's port to both chassis of a live migration."""
+
+from __future__ import annotations
+
+from ..acl.rows import nic_default
+from ..base.reading import Reading
+from ..state.document import Document
+from ..state.nic import Nic
+
+
+def binding_options(nic: Nic, document: Document) -> dict[str, str | None]:
+    """Return the port options that select its chassis. An activation strategy that somebody else set is kept."""
+    if nic.migrate_to:
+        # Without a strategy, the destination's TAP queues packets that the source has already answered.
+        return {"requested-chassis": f"{nic.chassis},{nic.migrate_to}", "activation-strategy": "rarp"}
+    former = document.former_nic(nic.identity)
+    return {"requested-chassis": nic.chassis, **({"activation-strategy": None} if former and former.migrate_to else {})}
+
+
+def check_migration(nic: Nic, document: Document, reading: Reading) -> None:
+    """Validate the option migrate_to, and warn about ACLs that depend on the connection tracking state of the source."""
+    if not nic.migrate_to:
+        return
+    if not nic.chassis or nic.chassis == nic.migrate_to or "," in nic.chassis + nic.migrate_to:
+        reading.fault("migrate_to", f"a migration to {nic.migrate_to!r} needs one source and a different destination. "
+                                    "Set requested_chassis to the current chassis, or remove this option.")
+    if nic.nested:
+        reading.fault("migrate_to", f"a nested NIC cannot migrate to {nic.migrate_to}, because QEMU sends no RARP packet in its VLAN. Remove this option.")
+    if not reading.is_remembered and (filtered := [each for each in ("egress", "ingress") if _is_filtered(nic, each, document)]):
+        document.notices.append(
+            f"The ACLs of NIC {nic.instance} {nic.device} restrict {' and '.join(filtered)} traffic. Connection tracking does not migrate to "
+            f"{nic.migrate_to}, so an open connection can stall or be reset if its next packet is allowed only as a reply. "
+            "To keep such connections, allow both of their directions until the migration is complete."
+        )
+
+
+def _is_filtered(nic: Nic, direction: str, document: Document) -> bool:
+    """Return whether the ACLs can block a packet of an unknown connection in this direction."""
+    acls = document.acls_of(nic)
+    rules = [rule for acl in acls for rule in acl.options.get(direction) or () if rule.get("state") != "disabled"]
+    if any(rule["action"] in ("drop", "reject") for rule in rules):
+        return True
+    allows_all = any(not any(map(rule.get, ("source", "destination", "protocol"))) for rule in rules)
+    return bool(acls) and not allows_all and nic_default(nic, document.networks[nic.network], direction, "action") in ("drop", "reject")
