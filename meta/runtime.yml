@@ -184,6 +184,8 @@ plugin_routing:
     chassis_info: {action_plugin: overlay.ovn._launcher}
     cluster_info: {action_plugin: overlay.ovn._launcher}
     cluster_member: {action_plugin: overlay.ovn._launcher}
+    container_driver: {action_plugin: overlay.ovn._launcher}
+    container_info: {action_plugin: overlay.ovn._launcher}
     database_backup: {action_plugin: overlay.ovn._launcher}
     database_restore: {action_plugin: overlay.ovn._launcher}
     external_ports: {action_plugin: overlay.ovn._launcher}

@@ -111,6 +111,29 @@ options:
           - The DNS search domains of the namespace.
         type: list
         elements: str
+  container:
+    description:
+      - Reserves the NIC for a Docker or Podman container, which need not exist. The driver that M(overlay.ovn.container_driver) installs
+        gives the container the NIC and its O(guest_config) at each start.
+      - Requires O(hwaddr), and cannot be combined with O(netns).
+    type: dict
+    suboptions:
+      runtime:
+        description:
+          - The runtime that starts the container.
+        type: str
+        choices: [docker, podman]
+        required: true
+      name:
+        description:
+          - The name or network alias of the container.
+        type: str
+        required: true
+      network:
+        description:
+          - The name of the network in the container runtime.
+        type: str
+        required: true
   guest_name:
     description:
       - The name of the interface inside the container's network namespace.

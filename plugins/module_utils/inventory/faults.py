@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterable
 
+from ..containers.records import RUNTIMES
 from ..errors import Fault
 from ..host.links.names import NETNS_NAME
 from .nics import ABSENT, ETH0
@@ -96,17 +98,20 @@ def _linkless(instances: list[dict], state: str | None) -> Iterable[Fault]:
     spaceless = [(each, nic) for each, nic, kind in coming if kind == "veth" and nic.get("enabled", True) and not {"netns", "nested"} & nic.keys()]
     if spaceless:
         yield Fault("ovn_instances", (
-            f"{_nics(spaceless)}: netns is missing. Set it to the container's network namespace, or set type: tap for a virtual machine."
+            f"{_nics(spaceless)}: netns is missing. Set it to the container's network namespace, or set type: tap for a virtual machine. "
+            "For Docker or Podman, set type: docker or type: podman."
         ))
     unconfigurable = [
         (each, nic) for each, nic, kind in coming
-        if nic.get("configure_netns") and (kind != "veth" or "nested" in nic or "netns" in nic and not NETNS_NAME.fullmatch(nic["netns"]))
+        if kind not in RUNTIMES and nic.get("configure_netns")
+        and (kind != "veth" or "nested" in nic or "netns" in nic and not NETNS_NAME.fullmatch(nic["netns"]))
     ]
     if unconfigurable:
         yield Fault("ovn_instances", (
             f"{_nics(unconfigurable)}: configure_netns requires a NIC of type veth that is not nested, and a name such as c1 in netns. "
             "Correct the NIC, or remove configure_netns."
         ))
+    yield from _container_faults([(each, nic) for each, nic, kind in coming if kind in RUNTIMES])
     nameless = [(each, nic) for each, nic, kind in coming if kind == "link" and "host_name" not in nic]
     if nameless:
         yield Fault("ovn_instances", (
@@ -127,6 +132,16 @@ def _migration_faults(instances: list[dict], chassis: list[str], state: str | No
         if others := [(each, nic) for nic in nics if nic.get("type") != "tap" or "nested" in nic]:
             yield Fault(path, f"{_nics(others)} cannot migrate to {destination}: live migration needs NICs of type tap that are not nested. "
                               "Remove migrate_to, stop the instance and change its host.")
+
+
+def _container_faults(nics: list[tuple[dict, dict]]) -> Iterable[Fault]:
+    """Yield the errors of NICs with type docker or podman."""
+    for option in ("netns", "nested"):
+        if conflicting := [(each, nic) for each, nic in nics if option in nic]:
+            yield Fault("ovn_instances", f"{_nics(conflicting)}: a NIC of type docker or podman cannot have {option}. Remove that option.")
+    counts = Counter((each["name"], nic["network"]) for each, nic in nics)
+    if repeated := [(each, nic) for each, nic in nics if counts[each["name"], nic["network"]] > 1]:
+        yield Fault("ovn_instances", f"{_nics(repeated)}: a Docker or Podman container can have only one NIC per network. Remove the others.")
 
 
 def _nics(nics: list[tuple[dict, dict]]) -> str:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 
+from ..containers.records import RUNTIMES
 from ..host.links.names import nic_traces
 from ..network.base.names import PREFIX, Names
 from .hosts import system_id
@@ -108,6 +109,8 @@ def _nic(instance: dict, nic: dict, bases: dict[str, str], chassis: str, state: 
     if network in bases:
         named["base_name"] = bases[network]
     lsp = port(bases, network, number, name)
+    if nic.get("type") in RUNTIMES:
+        nic = {**nic, "configure_netns": True}
     return {
         "host": instance["host"],
         "chassis": chassis,
@@ -221,12 +224,14 @@ def nics_to_attach(nics: Iterable[dict], ports: Iterable[dict], foreseen: bool) 
 
 def _wanted(each: dict, made: dict) -> dict:
     nic = each["nic"]
+    container = {"runtime": nic.get("type"), "name": each["named"]["instance"], "network": nic["network"]}
     return {
         **{theirs: nic[mine] for mine, theirs in OF_HOST.items() if nic.get(mine) is not None},
         "iface_id": each["lsp"],
         "type": "nested" if "nested" in nic else nic.get("type", "veth"),
         "guest_name": each["named"]["name"],
         **({"persistent": True, "guest_config": made.get("guest_config")} if nic.get("configure_netns") else {}),
+        **({"type": "veth", "container": container} if nic.get("type") in RUNTIMES else {}),
         "hwaddr": made["hwaddr"],
         "mtu": made["mtu"],
     }

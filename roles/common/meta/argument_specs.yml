@@ -394,7 +394,7 @@ argument_specs:
               type:
                 description: *see
                 type: str
-                choices: [veth, tap, representor, link]
+                choices: [veth, tap, representor, link, docker, podman]
                 default: veth
               host_name: *str
               netns: *str

@@ -98,8 +98,10 @@ argument_specs:
                     creates a TAP device for a virtual machine. V(representor) uses the representor of an SR-IOV virtual function. V(link)
                     uses the interface named in C(host_name), which the container runtime or hypervisor creates whenever the instance
                     starts.
+                  - V(docker) and V(podman) reserve the NIC for the container that has the instance's name, and make the network available
+                    to C(docker run --network) or C(podman run --network).
                 type: str
-                choices: [veth, tap, representor, link]
+                choices: [veth, tap, representor, link, docker, podman]
                 default: veth
               host_name:
                 description:

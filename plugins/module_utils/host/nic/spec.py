@@ -10,6 +10,7 @@ import pwd
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
+from ...containers.records import PARENT, RUNTIMES, ContainerNic, holding_namespace
 from ...errors import Fault, InvalidInput
 from ...model.values import unicast_mac
 from ..links.boot import Unit
@@ -30,6 +31,11 @@ OPTIONS = {
     "netns": {"type": "str"},
     "persistent": {"type": "bool", "default": False},
     "guest_config": GUEST_CONFIG,
+    "container": {"type": "dict", "options": {
+        "runtime": {"type": "str", "choices": list(RUNTIMES), "required": True},
+        "name": {"type": "str", "required": True},
+        "network": {"type": "str", "required": True},
+    }},
     "guest_name": {"type": "str", "default": "eth0"},
     "hwaddr": {"type": "str"},
     "mtu": {"type": "int"},
@@ -64,6 +70,7 @@ class Nic:
     owner: str = ""
     require_unused: bool = False
     guest_config: GuestConfig | None = None
+    container: ContainerNic | None = None
 
     @property
     def alias(self) -> str:
@@ -100,6 +107,7 @@ def read_nics(entries: list[tuple[str, dict]], owner: str) -> list[Nic]:
     nics = [replace(_read(path, entry, faults), owner=owner) for path, entry in entries]
     faults += _twice(nics, "iface_id", lambda nic: nic.iface_id)
     faults += _twice([nic for nic in nics if nic.has_port], "name", lambda nic: nic.name)
+    faults += _twice([nic for nic in nics if nic.container], "container", lambda nic: str(nic.container))
     if faults:
         raise InvalidInput(faults)
     lasting = {nic.netns for nic in nics if nic.persistent and nic.has_port}
@@ -119,9 +127,19 @@ def _read(path: str, entry: dict, faults: list[Fault]) -> Nic:
     mtus = TAP_MTUS if nic.type == TAP else MTUS
     if nic.mtu is not None and nic.mtu not in mtus:
         found.append(nic.fault("mtu", f"{nic.mtu} is out of range. Valid values: {mtus[0]} to {mtus[-1]}."))
-    found += _needs(nic, entry) if present else []
+    found += _needs(nic, entry) if present and not entry.get("container") else []
     faults += found
-    return _with_numbers(nic, entry, faults)
+    nic = _with_numbers(nic, entry, faults)
+    return _with_container(nic, entry["container"], faults) if present and entry.get("container") else nic
+
+
+def _with_container(nic: Nic, options: dict[str, str], faults: list[Fault]) -> Nic:
+    """Return the NIC as a persistent veth pair into its holding namespace. The network driver applies the IP configuration."""
+    if nic.type != VETH or nic.netns or not nic.hwaddr:
+        faults.append(nic.fault("container", "this option requires type veth and hwaddr, and cannot be combined with netns."))
+    netns, config = holding_namespace(nic_link(nic.iface_id)), nic.guest_config or read_guest_config({})
+    container = ContainerNic(options["runtime"], options["name"], options["network"], netns, str(nic.hwaddr), **vars(config))
+    return replace(nic, netns=netns, persistent=True, guest_name=PARENT, guest_config=None, container=container)
 
 
 def _with_guest_config(nic: Nic, options: dict, faults: list[Fault]) -> Nic:

@@ -12,6 +12,7 @@ from ...errors import Fault, HalfDone, InvalidInput, sure
 from ...host.links.boot import unit_steps
 from ...host.links.executor import TakenBack
 from ...host.links.links import Links
+from ...host.nic.container import plan_containers
 from ...host.nic.guest import plan_guests
 from ...host.nic.links import LINKS, REPRESENTORS, LinkPlan, plan_links
 from ...host.nic.pair import PAIR
@@ -79,6 +80,7 @@ def _run(entries: list[tuple[str, dict]], params: dict, check_mode: bool) -> dic
         view = read_view(session, links, bridge, [*given, *purged(session, links, given, params)])
         plan = plan_links(view, KINDS)
         plan_guests(links, view, plan)
+        plan_containers(view, plan)
         _require(view, bridge, plan.faults + in_use_faults(view))
         nics, there = [nic for nic, _state in view.nics], [nic for nic, state in view.nics if is_there(nic, state)]
         units = [step for unit in plan.at_boot for step in unit_steps(unit)]

@@ -1,0 +1,66 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: container_driver
+short_description: Make OVN networks available to Docker and Podman
+version_added: 0.1.0
+author:
+  - overlay.ovn contributors (@overlay-ovn)
+description:
+  - Installs the network driver C(ovn) for Docker and Podman, and creates networks that use it. When a container starts, the driver gives it
+    the NIC that O(overlay.ovn.nic#module:container) reserved. The driver does not access any database.
+  - A network of this driver is deleted if it is not listed and has no NIC on the host. Its containers are disconnected, but keep running.
+    The driver is deleted with its last network.
+requirements:
+  - Docker 20.10 or later, or Podman 4.5 or later with netavark 1.6 or later
+extends_documentation_fragment:
+  - overlay.ovn.attributes
+options:
+  docker_networks:
+    description:
+      - The names of the networks to create in Docker.
+    type: list
+    elements: str
+    default: []
+  podman_networks:
+    description:
+      - The names of the networks to create in Podman.
+    type: list
+    elements: str
+    default: []
+  state:
+    description:
+      - V(absent) deletes both drivers and all their networks, even those that still have NICs.
+    type: str
+    choices: [present, absent]
+    default: present
+seealso:
+  - module: overlay.ovn.container_info
+"""
+
+EXAMPLES = r"""
+- name: Enable docker run --network net1
+  overlay.ovn.container_driver:
+    docker_networks: [net1]
+"""
+
+RETURN = r"""
+"""
+
+from ansible_collections.overlay.ovn.plugins.module_utils.containers.task import ARGUMENTS, run_container_driver
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
+
+TASK = Task(ARGUMENTS, run_container_driver)
+
+
+def main() -> None:
+    run_module(TASK)
+
+
+if __name__ == "__main__":
+    main()

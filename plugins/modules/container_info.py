@@ -1,0 +1,58 @@
+#!/usr/bin/python
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: container_info
+short_description: Report the state of the Docker and Podman NICs of a host
+version_added: 0.1.0
+author:
+  - overlay.ovn contributors (@overlay-ovn)
+description:
+  - Compares the NICs that O(overlay.ovn.nic#module:container) reserved with the containers of the host, and checks the network drivers.
+extends_documentation_fragment:
+  - overlay.ovn.attributes
+  - overlay.ovn.attributes.info
+seealso:
+  - module: overlay.ovn.container_driver
+"""
+
+EXAMPLES = r"""
+- name: Read the state of the container NICs
+  overlay.ovn.container_info:
+  register: containers
+"""
+
+RETURN = r"""
+nics:
+  description:
+    - The NICs. The states V(running), V(stopped) and V(not created) describe the container of a working NIC.
+    - A NIC is V(broken) if it is missing on the host, V(disconnected) if the running container lacks it, V(outdated) if the container lacks
+      its addresses, and V(unknown) if the runtime does not answer.
+  returned: success
+  type: list
+  elements: dict
+  sample: [{runtime: docker, instance: web, network: net1, state: running}]
+findings:
+  description:
+    - The problems, each with an C(id), C(severity), C(message) and C(remedy).
+  returned: success
+  type: list
+  elements: dict
+"""
+
+from ansible_collections.overlay.ovn.plugins.module_utils.containers.task import run_container_info
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
+
+TASK = Task({}, run_container_info)
+
+
+def main() -> None:
+    run_module(TASK)
+
+
+if __name__ == "__main__":
+    main()

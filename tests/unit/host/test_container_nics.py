@@ -1,0 +1,106 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Container NICs and the requests of both network drivers, with real interfaces. The containers scenario tests the runtimes themselves."""
+
+from __future__ import annotations
+
+import subprocess
+import uuid
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.containers import docker_driver, interfaces, podman_plugin
+from ansible_collections.overlay.ovn.plugins.module_utils.containers.records import DriverError, holding_namespace, read_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
+
+from .conftest import Host, ip, reaches
+from .test_boot import start
+from .test_guest_config import CONFIG
+
+pytestmark = pytest.mark.once
+MAC = "00:16:3e:00:00:01"
+
+
+@pytest.fixture(name="netns")
+def _netns(host: Host, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
+    """Yield the name of a container's namespace, which is also the name of its port."""
+    monkeypatch.setattr(interfaces, "RELEASE_SECONDS", 0)
+    monkeypatch.setattr(docker_driver, "NETWORKS", host.folder / "networks")
+    host.run("bridge", name="br-int", datapath_type="netdev")
+    name = f"t-{uuid.uuid4().hex[:10]}"
+    ip("netns", "add", name)
+    yield name
+    for each in (name, holding_namespace(nic_link(name))):
+        subprocess.run(["ip", "netns", "delete", each], check=False, capture_output=True)
+
+
+def nic(port: str, runtime: str = "podman") -> dict[str, Any]:
+    return {"iface_id": port, "hwaddr": MAC, "mtu": 1400, "guest_config": CONFIG, "container": {"runtime": runtime, "name": "web", "network": "net1"}}
+
+
+def request(name: str = "web", **options: Any) -> dict[str, Any]:
+    return {"container_name": name, "network": {"name": "net1"}, "network_options": {"interface_name": "eth0", **options}}
+
+
+def test_podman_container_has_the_nic_until_teardown(host: Host, netns: str) -> None:
+    ip("address", "add", "10.9.0.1/24", "dev", "br-int")
+    ip("address", "add", "198.18.0.1/32", "dev", "br-int")
+    ip("link", "set", "br-int", "up")
+    host.run("nic", **nic(netns))
+    path = f"/run/netns/{netns}"
+    assert podman_plugin.setup(request(), path)["dns_server_ips"] == ["10.9.0.1"]
+    assert reaches(netns, "198.18.0.1")
+    assert {MAC, "1400", "fd42:9::2/64"} <= set(ip("-n", netns, "address", "show", "eth0").split())
+    assert not host.run("nic", **nic(netns))["changed"]
+    assert host.run("nics", nics=[])["busy"] == [netns]
+    with pytest.raises(DriverError, match="in use"):
+        podman_plugin.setup(request("other", aliases=["web"], interface_name="eth1"), path)
+    podman_plugin.teardown(request(), path)
+    assert host.run("nics", nics=[])["busy"] == []
+    for rejected, value in ((request("typo"), "typo"), ({**request(), "port_mappings": [{"host_port": 80}]}, "-p")):
+        with pytest.raises(DriverError, match=value):
+            podman_plugin.setup(rejected, path)
+    assert "eth0" not in ip("-n", netns, "link")
+
+
+def test_creation_boot_and_deletion(host: Host, netns: str) -> None:
+    link = host.four_steps("nic", **nic(netns))["name"]
+    ip("link", "delete", link)
+    ip("netns", "delete", holding_namespace(link))
+    start(host)
+    assert not host.run("nic", check=True, **nic(netns))["changed"]
+    assert interfaces.read_interface(read_nics("podman")[0])["addr_info"] == []
+    host.four_steps("nic", iface_id=netns, state="absent")
+    assert not Path("/run/netns", holding_namespace(link)).exists()
+    assert not read_nics("podman")
+
+
+def test_docker_endpoint(host: Host, netns: str) -> None:
+    host.run("nic", **nic(netns, "docker"))
+    store = host.folder / "network/files/local-kv.db"
+    store.parent.mkdir(parents=True)
+    store.touch()
+    driver = docker_driver.Driver(host.folder)
+
+    def call(method: str, endpoint: str = "1", **options: Any) -> Any:
+        return driver.answer(method, {"NetworkID": "a", "EndpointID": endpoint, "Options": options})
+
+    call("CreateNetwork", **{"com.docker.network.generic": {"network": "net1"}})
+    assert "typo" in call("CreateEndpoint", instance="typo")["Err"]
+    assert call("CreateEndpoint", instance="web")["Interface"] == {"Address": "10.9.0.2/32", "AddressIPv6": "fd42:9::2/64", "MacAddress": MAC}
+    assert MAC in ip("link", "show", call("Join")["InterfaceName"]["SrcName"])
+    call("CreateEndpoint", "2", instance="web")
+    assert "in use" in call("Join", "2")["Err"]
+    call("DeleteEndpoint")
+    assert call("Join", "2")["Gateway"] == "10.9.0.1"
+
+
+def test_container_excludes_netns(host: Host, netns: str) -> None:
+    with pytest.raises(InvalidInput) as error:
+        host.run("nic", **nic(netns), netns=netns)
+    assert [fault.path for fault in error.value.faults] == ["container"]
