@@ -10,8 +10,9 @@ from dataclasses import asdict
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp import speaker_settings, status_report
 from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp_keys import is_speaker
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.settings import speaker_settings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.status import status_report
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 

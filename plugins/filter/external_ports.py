@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.external_ports import external_ports
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.external_ports import external_ports
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 

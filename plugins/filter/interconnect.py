@@ -9,13 +9,13 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.plugin_utils.interconnect_status import interconnect_status
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.interconnect.status import interconnect_status
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def _interconnect_errors(results: list[dict[str, Any]], hostvars: Any, settings: dict[str, Any]) -> str:
     # Ansible loads every filter file of a collection, also for sites that do not use this role.
-    from ansible_collections.overlay.ovn.plugins.plugin_utils import interconnect
+    from ansible_collections.overlay.ovn.plugins.plugin_utils.features.interconnect import plan as interconnect
     try:
         interconnect.validate_inventory(interconnect.DatabaseHosts(results, hostvars), hostvars, settings)
     except InvalidInput as exc:
@@ -24,7 +24,7 @@ def _interconnect_errors(results: list[dict[str, Any]], hostvars: Any, settings:
 
 
 def _interconnect_plan(results: list[dict[str, Any]], hostvars: Any, request: dict[str, Any]) -> dict[str, Any]:
-    from ansible_collections.overlay.ovn.plugins.plugin_utils import interconnect
+    from ansible_collections.overlay.ovn.plugins.plugin_utils.features.interconnect import plan as interconnect
     try:
         return {"errors": "", **interconnect.plan_databases(interconnect.DatabaseHosts(results, hostvars), interconnect.Request(**request))}
     except InvalidInput as exc:

@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_
 
 def _ipsec_plan(hostvars: Any, run: dict[str, Any]) -> dict[str, Any]:
     # Ansible loads every filter file of a collection, also for sites that do not use this role.
-    from ansible_collections.overlay.ovn.plugins.plugin_utils.ipsec import Run, ipsec_plan
+    from ansible_collections.overlay.ovn.plugins.plugin_utils.features.ipsec.plan import Run, ipsec_plan
     try:
         return {"errors": "", **ipsec_plan(hostvars, Run(**run))}
     except InvalidInput as exc:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import ipaddress
 import re
 from collections.abc import Iterable, Iterator, Mapping
@@ -65,6 +66,14 @@ class Speaker:
     source_addresses: list[str]
     peers: list[Peer]
     bridges: list[Bridge]
+
+    def with_passwords(self, passwords: Mapping[str, str | None]) -> Speaker:
+        """Return a copy whose peers have only the given passwords, by address."""
+        return replace(self, peers=[replace(peer, password=passwords.get(peer.address)) for peer in self.peers])
+
+    def password_digest(self) -> str:
+        """Return a value that changes with any password. It allows guessing a weak password, so it must not be logged."""
+        return hashlib.sha256("\n".join(f"{peer.address} {peer.password or ''}" for peer in self.peers).encode()).hexdigest()
 
 
 class Parser:

@@ -16,7 +16,7 @@ from ..reconcile.summary import Item, summary
 from .apparmor import RULES_FILE
 from .config import Config, build, changes, commands, missing_families, parse, redact
 from .daemon import CONFIG_FILE, DIRECTORY, SERVICE, SETTINGS_FILE, UNIT_FILE, Daemon, find_bgpd, write_file
-from .settings import Parser, Speaker
+from .settings import Parser, Routes, Speaker
 
 ARGUMENTS = {
     "asn": {"type": "int"},
@@ -44,6 +44,7 @@ RULES = {
     "required_together": [("asn", "router_id", "peers")],
     "required_by": {"source_addresses": "peers", "bridges": "peers"},
 }
+CHECK_ARGUMENTS = {**ARGUMENTS, "secret_digest": {"type": "str", "required": True}}
 
 
 def run_bgp_speaker(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
@@ -55,7 +56,20 @@ def run_bgp_speaker(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     routes_only = params["peers"] is None
     if routes_only and not SETTINGS_FILE.exists():
         return _result(Config(), Config())
-    speaker = _speaker(_stored_settings() if routes_only else params)
+    return _configure(daemon, _speaker(_stored_settings() if routes_only else params), routes, routes_only, check_mode)
+
+
+def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+    """Compare the host with settings that have a digest instead of the passwords. The stored passwords take their place."""
+    stored = _stored_settings()["peers"] if SETTINGS_FILE.exists() else ()
+    speaker = _speaker(params).with_passwords({peer["address"]: peer["password"] for peer in stored})
+    result = _configure(Daemon(params["timeout"]), speaker, Parser().routes(params["routes"]), routes_only=False, check_mode=True)
+    if stored and speaker.password_digest() != params["secret_digest"]:
+        result.update(changed=True, msg="the password of a BGP peer differs from the inventory")
+    return {key: result[key] for key in ("changed", "msg", "plan", "warnings") if key in result}
+
+
+def _configure(daemon: Daemon, speaker: Speaker, routes: Routes, routes_only: bool, check_mode: bool) -> dict[str, Any]:
     result = _apply(daemon, speaker, build(speaker, routes), routes_only, check_mode)
     negotiated = {each["address"]: each["families"] for each in result["sessions"] if each["state"] == "Established"}
     if warnings := [each for bridge in speaker.bridges if bridge.uplink in routes for each in bridge.warnings(routes[bridge.uplink])]:

@@ -18,7 +18,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.network_zone imp
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.checked import Checker
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import ENTRIES
 
-from ..bgp import speaker_settings
+from ..features.bgp.settings import speaker_settings
 from ..role_input import resource_list
 
 

@@ -12,7 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.managed_bridge import MANAGED_ONLY
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.network_zone import RECORD_OPTIONS
 
-from ..bgp import bridge_prefixes
+from ..features.bgp.settings import bridge_prefixes
 from ..role_input import declared_variables, item_options
 from .deployment import Deployment, interface, key_of, unique_names
 from .options import Mapper, split, without

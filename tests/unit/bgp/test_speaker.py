@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.bgp import speaker
 from ansible_collections.overlay.ovn.plugins.module_utils.bgp.daemon import Daemon
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError, Refused
 from ansible_collections.overlay.ovn.plugins.module_utils.system import units
-from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp import status_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.status import status_report
 
 pytestmark = pytest.mark.once
 FIRST, SECOND = "198.18.0.1", "198.18.0.2"

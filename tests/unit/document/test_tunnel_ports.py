@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.external_ports import external_ports
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.external_ports import external_ports
 
 pytestmark = pytest.mark.once
 

@@ -12,8 +12,13 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import IC_DATABASES
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.peering import Peering, prefixes
-from ansible_collections.overlay.ovn.plugins.plugin_utils.interconnect import DatabaseHosts, Request, plan_databases, validate_inventory
-from ansible_collections.overlay.ovn.plugins.plugin_utils.interconnect_status import interconnect_status
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.interconnect.plan import (
+    DatabaseHosts,
+    Request,
+    plan_databases,
+    validate_inventory,
+)
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.interconnect.status import interconnect_status
 
 EAST, WEST, NEW = (f"-----BEGIN CERTIFICATE-----\n{name}\n-----END CERTIFICATE-----\n" for name in ("east", "west", "new"))
 HOSTVARS = {f"host{number}": {"ansible_host": f"198.18.0.{number}"} for number in (1, 2, 3)}

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.plugin_utils import ipsec
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.ipsec import plan as ipsec
 
 pytestmark = pytest.mark.once
 ENCRYPTED = {"ipsec": {"enabled": True, "requested": True}}

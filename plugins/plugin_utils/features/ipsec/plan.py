@@ -18,8 +18,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks imp
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.settings import IPSEC_OVERHEAD, OVERHEAD
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import name_faults, spelt
 
-from .site_plan import ALL_TAGS
-from .survey import HostVars
+from ...survey import HostVars
+from ..registry import SITE_TAGS
 
 
 @dataclass(frozen=True)
@@ -96,7 +96,7 @@ def _switch_faults(hosts: HostVars, in_service: list[str], run: Run, wanted: boo
             f"enabling encryption would disconnect the chassis {first_few(others)}, which the inventory does not list. Add them to the "
             "inventory, or decommission them."
         ))
-    if not run.validate_only and set(run.tags) <= ALL_TAGS and not {"chassis", "networks", "nics"} <= set(run.tags):
+    if not run.validate_only and set(run.tags) <= SITE_TAGS and not {"chassis", "networks", "nics"} <= set(run.tags):
         yield Fault("--tags", "enabling encryption must also issue certificates and lower the MTU of networks and NICs. Run the playbook without --tags.")
 
 

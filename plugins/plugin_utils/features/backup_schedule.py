@@ -1,0 +1,57 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Scheduled database backups on the central hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from ansible.module_utils.parsing.convert_bool import BOOLEANS_TRUE
+
+from ..plan.step import Context, Result
+from ..settings.exports import export, exported
+from ..survey import Check, checks
+from .base import Event, Feature
+
+
+class BackupSchedule(Feature):
+    """The exported properties are the options of the backup_timer module."""
+
+    name = "backup_schedule"
+    switch = "ovn_central_backup_schedule"
+    while_evacuated = True
+    central_keeps_in = ("decommission", "teardown")
+    events = {Event.CENTRAL_REMOVED: "central_removed"}
+
+    @exported
+    def schedule(self) -> str | None:
+        given = str(self.variables.value(self.switch)).strip() if self.switched_on else ""
+        return "daily" if given.lower() in BOOLEANS_TRUE else given or None
+
+    @exported
+    def folder(self) -> str:
+        return self.site.run.backup_dir
+
+    @exported
+    def keep(self) -> Any:
+        return self.variables.value("ovn_central_backup_keep")
+
+    def enabled(self) -> bool:
+        return self.switched_on and self.is_in("ovn_central")
+
+    def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
+        """The timer cannot work without databases, whichever inventory or playbook installed it."""
+        return list(among)
+
+    def checks(self) -> list[Check]:
+        return checks([export(self)], "backup_timer")
+
+    def health(self, context: Context) -> Result:
+        return context.module("backup_timer", export(self))
+
+
+def validate(context: Context) -> None:
+    """Fail if the host rejects the settings of the timer."""
+    context.module("backup_timer", export(BackupSchedule(context.site)))

@@ -1,0 +1,122 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The external interfaces and tunnels of networks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT, base_names
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import uplink_wishes
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import PREFIX, Names
+
+from .. import run_state
+from ..plan.step import Context
+from ..summary import journal
+from .base import Feature
+
+ASSIGNMENT = "run/external_ports"
+
+
+class ExternalPorts(Feature):
+    """If any network has such ports, all chassis run the role, because only a host knows whether it has a tunnel's local address."""
+
+    name = "external_ports"
+    resource_list = "ovn_networks"
+    tags = ("networks",)
+
+    @property
+    def ports(self) -> dict[str, list[dict[str, Any]]]:
+        """The interfaces and tunnels of this host."""
+        return run_state.load(ASSIGNMENT)["hosts"].get(self.site.host.name, {"interfaces": [], "tunnels": []})
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        return {**self.ports, "ovs_connection": self.site.host.ovs_connection}
+
+    def hosts(self, among: Sequence[str]) -> list[str]:
+        in_use = any(each.get("tunnels") or each.get("bridge_external_interfaces") for each in self.site.resources.networks)
+        if in_use:
+            self.assign()
+        return [host for host in among if in_use and self.on(host).is_in("ovn_chassis")]
+
+    def assign(self) -> None:
+        """Record the ports of all hosts."""
+        site = self.site
+        run_state.save(ASSIGNMENT, external_ports(site.resources.networks, site.stored.networks, site.hosts.system_ids, site.hosts.gateways[0]))
+
+    def drift(self, context: Context) -> Iterator[str]:
+        result = context.try_module("external_ports", self.arguments)
+        if any(result.get("plan", {}).get(verb) for verb in ("add", "change", "destroy")):
+            yield f"the external interfaces or tunnels differ from the inventory. {result['plan']['text']}"
+        elif result.get("failed"):
+            yield f"the external interfaces or tunnels cannot be configured: {result['msg']}"
+
+
+def assign(context: Context) -> None:
+    """Assign the ports to hosts if the role runs outside the site playbook."""
+    ExternalPorts(context.site).assign()
+
+
+def validate(context: Context) -> None:
+    """Fail if the host cannot attach its ports."""
+    host, feature = context.site.host, ExternalPorts(context.site)
+    uplinks = uplink_wishes(context.site.resources.uplinks, host.uplink_parents, all_go=False) if host.is_gateway else []
+    for each in feature.ports["interfaces"]:
+        if any(uplink.get("parent") == each["name"] for uplink in uplinks):
+            raise InvalidInput([Fault(f"{each['label']}.name", (
+                f"{each['name']} is the parent of an uplink on this host. Use another interface, or a VLAN (options parent and vlan)."
+            ))])
+    if any(feature.ports.values()):
+        context.module("external_ports", feature.arguments)
+
+
+def report_unattached(context: Context) -> None:
+    """Warn about the ports that no host attached. They are known only if every chassis ran the role."""
+    site = context.site
+    results = [site.hostvars[host].value("__external_ports_applied", {}).get("attached") for host in site.hosts.chassis]
+    attached = {port for ports in results for port in ports or ()}
+    paths = dict.fromkeys(path for port, path in run_state.load(ASSIGNMENT)["ports"].items() if port not in attached)
+    if paths and None not in results:
+        text = (f"no host of this inventory matches the chassis name or the local address of these external ports: {', '.join(paths)}. "
+                "Correct the option chassis or local of each port, unless another inventory manages its host.")
+        context.lines.append(f"WARNING: {text}")
+        journal.notice(text[0].upper() + text[1:])
+
+
+def external_ports(networks: list[dict[str, Any]], stored: dict[str, Any], system_ids: Mapping[str, str], default_host: str) -> dict[str, Any]:
+    """Return the options of the external_ports module for each of the C(hosts), and the input path of each of the logical C(ports).
+
+    A tunnel that has a local address but no chassis is offered to all hosts. One that has neither ends on C(default_host).
+    """
+    hosts: dict[str, dict[str, list[dict[str, Any]]]] = {host: {"interfaces": [], "tunnels": []} for host in system_ids}
+    by_chassis = {**{host: [host] for host in system_ids}, **{chassis: [host] for host, chassis in system_ids.items()}}
+    bases, paths = base_names(networks, stored), {}
+
+    def assign(option: str, targets: list[str], port: str, path: str, options: dict[str, Any]) -> None:
+        paths[port] = path
+        for host in targets:
+            hosts[host][option].append({**options, "iface_id": port, "label": path})
+
+    for number, network in enumerate(networks):
+        if network.get("state") == ABSENT:
+            continue
+        names, path = Names(bases.get(network["name"], PREFIX + network["name"])), f"ovn_networks[{number}]"
+        for index, each in enumerate(network.get("bridge_external_interfaces") or ()):
+            assign("interfaces", by_chassis.get(each["chassis"], []), names.external_port(each["chassis"], each["name"]),
+                   f"{path}.bridge_external_interfaces[{index}]", _without(each, "chassis"))
+        for index, each in enumerate(network.get("tunnels") or ()):
+            if_local = bool(each.get("local") and not each.get("chassis"))
+            targets = list(hosts) if if_local else by_chassis.get(each.get("chassis") or system_ids.get(default_host, ""), [])
+            for port, remotes in names.tunnel_ports(each).items():
+                assign("tunnels", targets, port, f"{path}.tunnels[{index}]",
+                       {**_without(each, "chassis", "name"), "remote": remotes, "if_local": if_local, "mtu": network.get("bridge_mtu")})
+    return {"hosts": hosts, "ports": paths}
+
+
+def _without(options: Mapping[str, Any], *keys: str) -> dict[str, Any]:
+    """Return a copy of the options without some keys."""
+    return {key: value for key, value in options.items() if key not in keys}

@@ -1,0 +1,58 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Combine what the features contribute to the core roles and playbooks. The class Feature describes each hook."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from .. import run_state
+from ..settings.site import RoleSettings, Site
+from .base import PREDICTION, Event
+from .registry import features
+
+
+def chassis_options(site: Site) -> dict[str, Any]:
+    return {key: value for each in features(site) for key, value in each.chassis_options().items()}
+
+
+def network_defaults(site: Site) -> dict[str, Any]:
+    return {key: value for each in features(site) for key, value in each.network_defaults().items()}
+
+
+def network_options(site: Site) -> dict[str, Any]:
+    return {key: value for each in features(site) for key, value in each.network_options().items()}
+
+
+def record_prediction(site: Site, result: Mapping[str, Any]) -> None:
+    """Keep what the features need from a result of the networks module in check mode."""
+    run_state.save(PREDICTION, {key: result.get(key) for each in features(site) for key in each.network_results})
+
+
+def certificates(site: Site) -> list[dict[str, Any]]:
+    return [identity for each in features(site) for identity in each.certificates()]
+
+
+def northbound_clients(site: Site) -> list[str]:
+    return [host for each in features(site) for host in each.northbound_clients()]
+
+
+class Hooks(RoleSettings):
+    """The hooks that playbooks and task files read directly."""
+
+    @property
+    def clients(self) -> list[str]:
+        return northbound_clients(self.site)
+
+    @property
+    def upgraded_hosts(self) -> list[str]:
+        return [host for each in features(self.site) for host in each.upgraded_hosts()]
+
+    @property
+    def handlers(self) -> list[dict[str, str]]:
+        """The task files that this host runs for the event in the variable common_event."""
+        event = Event(self.variables["common_event"])
+        return [{"role": each.name, "entry": each.events[event]} for each in features(self.site)
+                if event in each.events and each.event_hosts(event, [self.site.host.name])]

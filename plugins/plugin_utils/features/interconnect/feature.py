@@ -1,0 +1,172 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The interconnection with other OVN sites."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import cached_property
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+
+from ...plan.step import Context, PlanError, Result
+from ...settings.exports import exported
+from ..base import Event, Feature
+from .plan import GROUP, PEERS, SITE, DatabaseHosts, Request, plan_databases, validate_inventory
+from .status import interconnect_status
+
+DEFAULT_OVS = "unix:/var/run/openvswitch/db.sock"
+
+
+class Interconnect(Feature):
+    """The role runs on the central hosts, and reaches the database hosts and the gateways by delegation."""
+
+    name = "interconnect"
+    switch = SITE
+    tags = ("networks",)
+    while_evacuated = True
+    central_keeps_in = ("decommission",)
+    events = {Event.STATUS: "status", Event.BACKUP: "backup_and_fetch", Event.BEFORE_ROTATION: "require_reachable", Event.AFTER_ROTATION: "rotate",
+              Event.UPGRADED: "upgrade", Event.CENTRAL_STOPPING: "stop"}
+
+    @exported
+    def site_name(self) -> str:
+        return str(self.variables[SITE]) if self.switched_on else ""
+
+    @exported
+    def folder(self) -> str:
+        return "/etc/overlay-ovn/interconnect"
+
+    @exported
+    def force(self) -> bool:
+        return self.variables.flag("ovn_interconnect_force")
+
+    @exported
+    def prune(self) -> bool:
+        return self.variables.flag("ovn_prune") and (self.variables.is_set(PEERS) or self.variables.flag("ovn_prune_allow_empty"))
+
+    @exported
+    def credentials(self) -> dict[str, str]:
+        return self.site.db.admin_credentials if self.site.db.tls else {}
+
+    @exported
+    def database_hosts(self) -> list[str]:
+        return self.site.hosts.group(GROUP)
+
+    @cached_property
+    def databases(self) -> list[Result]:
+        """The result of interconnect_database_info for each database host."""
+        return self.variables.value("__interconnect_databases", {}).get("results", [])
+
+    @exported
+    def missed(self) -> list[str]:
+        """The database hosts that could not be read."""
+        return [each["item"] for each in self.databases if "databases" not in each]
+
+    @exported
+    def prepared(self) -> list[str]:
+        """The database hosts that have their packages and their CA."""
+        return [each["item"] for each in self.databases if each.get("installed") and each.get("ca_cert")]
+
+    @exported
+    def unprepared(self) -> list[Result]:
+        """The state of the other reachable database hosts."""
+        return [each for each in self.databases if each["item"] not in (*self.missed, *self.prepared)]
+
+    @property
+    def external_endpoints(self) -> list[Any]:
+        return [self.setting(f"ovn_interconnect_{database}_connection") for database in ("northbound", "southbound")]
+
+    @cached_property
+    def gateways(self) -> list[str]:
+        return self.site.hosts.group("ovn_interconnect_gateways") or self.site.hosts.gateways
+
+    @property
+    def gateway_chassis(self) -> list[str]:
+        """The chassis that carry the peerings. One whose host is missing from the inventory stays until it is decommissioned."""
+        names = self.site.hosts.system_ids
+        current = {each["name"] for port in self.site.stored.membership.get("gateways", ()) if not port["network"] for each in port["chassis"]}
+        return [*(names[host] for host in self.gateways), *sorted(current - set(names.values()))]
+
+    @property
+    def former_gateways(self) -> list[dict[str, str]]:
+        """The `host` and `ovs_connection` of each gateway to disable. The old gateways stay until one of the new ones is enabled."""
+        site, names = self.site, self.variables.value("__interconnect_applied", {}).get("enabled_gateways", ())
+        hosts = [host for host, name in site.hosts.system_ids.items() if name in names]
+        if self.variables.value("interconnect_action") != "leave":
+            hosts = [host for host in hosts if host not in self.gateways] if set(hosts) & set(self.gateways) else []
+        endpoints = {host: site.hostvars[host].value("ovn_ovs_connection", DEFAULT_OVS) for host in hosts
+                     if host not in site.hosts.lost and "is_interconn" not in site.hostvars[host].value("ovn_chassis_settings", {})}
+        return [{"host": host, "ovs_connection": given if isinstance(given, str) else ",".join(given)} for host, given in endpoints.items()]
+
+    @property
+    def pending(self) -> bool:
+        """Whether clients may be unable to connect, because check mode did not create the databases or install the CA certificates."""
+        site = self.site
+        results = (self.variables.value("__interconnect_servers", {}), site.hostvars[site.db.central_host].value("__interconnect_daemon", {}))
+        return site.run.check_mode and (site.db.missing or any(each.get("changed") for each in results))
+
+    def enabled(self) -> bool:
+        return self.switched_on and self.is_in("ovn_central")
+
+    def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
+        if event is Event.STATUS:
+            return self.hosts(among)
+        return list(among) if self.switched_on else []
+
+    def chassis_options(self) -> dict[str, Any]:
+        return {"is_interconn": True} if self.switched_on and self.site.host.name in self.gateways else {}
+
+    def upgraded_hosts(self) -> list[str]:
+        return self.database_hosts
+
+    def health(self, context: Context) -> Result:
+        daemons = {host: self.site.hostvars[host].value("__interconnect_running", {}) for host in self.site.hosts.central}
+        outputs = {host: result["stdout"] for host, result in daemons.items() if "stdout" in result}
+        info = self.variables["__interconnect_info"]
+        return info if info.get("unreachable") else interconnect_status(self.databases, daemons[self.site.host.name], info, outputs)
+
+    def reason_to_keep(self) -> str:
+        if self.is_in("ovn_central") and not self.variables.is_set(SITE) and not self.variables.flag("ovn_prune_allow_empty"):
+            return f"{SITE} is not defined. To disconnect this site from the others, set {SITE}: ''"
+        return ""
+
+
+def validate(context: Context) -> None:
+    """Fail if the settings are invalid, or conflict with what the other sites have published."""
+    site, feature = context.site, Interconnect(context.site)
+    validate_inventory(DatabaseHosts(feature.databases, site.hostvars), site.hostvars, {
+        "site": feature.site_name,
+        "peers": site.resources.given(PEERS) or [],
+        "connections": feature.external_endpoints,
+        "ca_cert": feature.setting("ovn_interconnect_ca_cert"),
+        "other_sites": feature.setting("ovn_interconnect_trusted_sites"),
+        "tls": site.db.tls,
+        "ipsec": site.variables.flag("ovn_ipsec"),
+        "manages_services": site.host.manages_services,
+        "central": site.hosts.central,
+        "chassis": site.hosts.system_ids,
+        "gateways": feature.gateways,
+        "networks": site.resources.networks,
+        "uplinks": site.resources.uplinks,
+        "instances": site.resources.instances,
+        "force": feature.force,
+        "existing_networks": [each["name"] for each in site.stored.document.get("networks", ())],
+        "local_peers": site.resources.canonical("ovn_network_peers"),
+    })
+
+
+def plan_changes(context: Context) -> Result:
+    """Return the result of plan_databases(). The task is delegated to a central host, which has the site's CA certificates."""
+    site, feature = context.site, Interconnect(context.site)
+    pki, action = context.module("pki_info", {"authorities_folder": site.run.ca_dir}), site.variables.value("interconnect_action")
+    request = Request(site="" if action == "leave" else feature.site_name, ca_certs=pki["trusted"]["central"], retired=pki["retired"],
+                      other_sites=feature.setting("ovn_interconnect_trusted_sites"), renew=action == "renew", convert=action == "convert",
+                      force=feature.force)
+    try:
+        plan = plan_databases(DatabaseHosts(feature.databases, site.hostvars), request)
+    except InvalidInput as exc:
+        raise PlanError(f"{exc.reason} The interconnection was not changed.") from None
+    return plan if feature.database_hosts else {**plan, "endpoints": feature.external_endpoints}

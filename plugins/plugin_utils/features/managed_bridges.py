@@ -1,0 +1,41 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The health checks of managed uplink bridges."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import uplink_wishes
+
+from ..plan.step import Context, Result
+from ..survey import checks
+from .base import Feature
+
+
+class ManagedBridges(Feature):
+    """The uplink role creates and deletes the bridges."""
+
+    name = "uplink"
+
+    def enabled(self) -> bool:
+        uplinks = self.variables.get("ovn_uplinks") if self.site.host.is_gateway else None
+        return isinstance(uplinks, list) and any(isinstance(each, Mapping) and each.get("managed") for each in uplinks)
+
+    def health(self, context: Context) -> Result:
+        host = self.site.host
+        bridges = [each for each in uplink_wishes(self.site.resources.uplinks, host.uplink_parents, all_go=False) if "managed_bridge" in each]
+        reports = context.module("survey", {"checks": [
+            *checks([{"uplinks": bridges}], "managed_bridges"),
+            *checks(bridges, "uplink", datapath_type=host.datapath_type or None, ovs_connection=host.ovs_connection),
+        ]})["checks"]
+        findings = []
+        for warning in reports[0]["result"].get("firewalls", ()):
+            problem, remedy = warning.split(". ", 1)
+            findings.append(Finding("bridge-firewall", f"{problem}.", remedy, WARNING))
+        for result in (each["result"] for each in reports if not (each["converged"] or each["result"].get("skipped"))):
+            detail = result["msg"] if "msg" in result else result["plan"]["text"]
+            findings.append(Finding("bridge-drift", f"A managed bridge differs from the inventory. {detail}", "Run the overlay.ovn.site playbook.", WARNING))
+        return {"lines": [f"managed bridge {each['parent']}" for each in bridges], "findings": [each._asdict() for each in findings]}
