@@ -24,7 +24,7 @@ options:
       - The subsets of measurements to collect. Each subset is described under the return value of the same name.
     type: list
     elements: str
-    choices: [northd, controller, vswitchd, disks, backup, switch]
+    choices: [northd, controller, vswitchd, ovsdb, disks, backup, switch, forwarding]
     required: true
   mtus:
     description:
@@ -33,9 +33,43 @@ options:
     type: list
     elements: int
     default: []
+  pings:
+    description:
+      - Pings to send from named network namespaces.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      netns:
+        description: The name of the network namespace.
+        type: str
+        required: true
+      address:
+        description: The address to ping.
+        type: str
+        required: true
+  uplinks:
+    description:
+      - The uplinks to inspect if O(gather) includes V(forwarding).
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The name of the uplink in the bridge mappings.
+        type: str
+        required: true
+      gateways:
+        description: The addresses of the upstream router. The module sends ARP probes to the IPv4 address.
+        type: list
+        elements: str
+        default: []
+      vlan:
+        description: The VLAN ID of the uplink.
+        type: int
   wait_timeout:
     description:
-      - The number of seconds to wait for a disconnected daemon to reconnect, and for BFD sessions to come up.
+      - The number of seconds to wait for a disconnected daemon to reconnect, for BFD sessions to come up, and for missing flows.
     type: int
     default: 10
   run_folder:
@@ -45,7 +79,7 @@ options:
     default: /var/run/ovn
   ovs_run_folder:
     description:
-      - The directory that contains the control socket of ovs-vswitchd.
+      - The directory that contains the control sockets of Open vSwitch.
     type: path
     default: /var/run/openvswitch
   log_folder:
@@ -115,9 +149,34 @@ controller:
   returned: if requested and readable
   type: dict
 vswitchd:
-  description: The C(state) of ovs-vswitchd, which is V(running) or V(stopped).
+  description: The C(state) of ovs-vswitchd, which is V(running), V(stopped) or V(unresponsive).
   returned: if requested and readable
   type: dict
+ovsdb:
+  description: The C(state) of the local Open vSwitch database server, with the same values as for RV(vswitchd).
+  returned: if requested and readable
+  type: dict
+forwarding:
+  description:
+    - Whether the integration bridge has the flows of ovn-controller, the receive counters of the tunnels, and the logical ports whose
+      interface is V(down), is V(missing) or has V(no carrier).
+    - In C(uplinks), an uplink without a bridge is V(null). C(gateway_answers) is V(null) if no ARP probe was sent.
+  returned: if requested and readable
+  type: dict
+  sample:
+    bridge: br-int
+    has_flows: true
+    flow_restore_wait: false
+    counters: {198.18.0.12: 5120}
+    nics_down: {vm1: {name: tap0, state: down, mtu: 1442}}
+    uplinks: {UPLINK: {bridge: br-ex, has_flows: true, interfaces: [{name: eth1, state: up, mtu: 1500}], gateway_answers: true}}
+pings:
+  description:
+    - The result of each item of O(pings). C(answered) is V(null) if the namespace does not exist. C(error) is set if nothing could be sent.
+  returned: if O(pings) is not empty
+  type: list
+  elements: dict
+  sample: [{answered: true, error: ""}]
 disks:
   description: The size and free space, in bytes, of the file systems that hold the databases, logs and backups.
   returned: if requested and readable
@@ -133,6 +192,7 @@ switch:
   description:
     - The tunnels in the Open vSwitch database, and whether the chassis is configured to use TLS and to require the version of ovn-northd.
     - C(unfinished) is V(upgrade) or V(rollback) while one is in progress on the host.
+    - C(missing_files) lists the configured TLS files, and C(foreign_addresses) the tunnel addresses, that the host does not have.
   returned: if requested and readable
   type: dict
   sample:

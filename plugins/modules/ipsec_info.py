@@ -48,6 +48,11 @@ options:
     type: list
     elements: str
     default: []
+  since:
+    description:
+      - The value of RV(counters) from an earlier O(check=probe) on this host. Only packets that arrived after it count as received.
+        Without this option, a tunnel that has worked once counts as receiving until it gets new keys.
+    type: dict
 seealso:
   - module: overlay.ovn.ipsec_host
 """
@@ -63,6 +68,10 @@ address:
   description: The tunnel address of this chassis.
   returned: if O(check=probe)
   type: str
+counters:
+  description: The packet counter of each security association, for O(since).
+  returned: if O(check=probe)
+  type: dict
 received_from:
   description: The addresses from which this chassis has received encrypted packets.
   returned: if O(check=probe)

@@ -48,7 +48,7 @@ options:
         type: str
         required: true
         choices: [packages, services, file, port, host_integration,
-                  pki_info, pki_certificate, cluster_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
+                  pki_info, pki_certificate, cluster_info, health_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
                   ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw]
       args:
         description:
@@ -63,6 +63,11 @@ options:
         description:
           - A value of your choice that identifies what is checked. The module returns it unchanged with the result of the check.
         type: raw
+  keep_going:
+    description:
+      - Run every check even if an earlier one fails or finds a difference. Warnings then stay in the result of their check.
+    type: bool
+    default: false
   timeout:
     description:
       - Maximum number of seconds that a check waits for each command or database request.

@@ -20,7 +20,7 @@ HEALTHY = {
     "metrics_timestamp_seconds": "0+60x30", "metrics_interval_seconds": "60x30", "db_cluster_disconnected_servers": "0x30", "db_cluster_term": "3x20 4x10",
     "db_nb_cfg": "3+1x30", "db_sb_cfg": "2+1x30", "db_chassis_nb_cfg": "1+1x30", "controller_txn_error": "7x30", "northd_txn_error": "0x30",
     "certificate_expiry_timestamp_seconds": "2700000x30", "backup_deadline_timestamp_seconds": "3600x30", "disk_free_bytes": "11x30",
-    "disk_size_bytes": "100x30",
+    "disk_size_bytes": "100x30", "controller_integration_bridge_default_flows": "9x30", "vswitchd_flow_restore_wait": "0x30",
 }
 # The only alert that must be firing at the end, if any, and the series that differs from the healthy host.
 CASES = [
@@ -42,6 +42,8 @@ CASES = [
     ("OVNChassisLagging", "db_chassis_nb_cfg", "1x30"),
     ("OVNControllerDisconnected", "controller_southbound_database_connected", "0x30"),
     ("OVNSwitchDown", "vswitchd_up", "0x30"),
+    ("OVNFlowsMissing", "controller_integration_bridge_default_flows", "9x20 0x10"),
+    ("OVNFlowRestoreStuck", "vswitchd_flow_restore_wait", "1x30"),
     ("OVNTransactionsRejected", "controller_txn_error", "0+1x30"),
     ("OVNTransactionsRejected", "northd_txn_error", "0+1x30"),
     ("OVNTunnelDown", "controller_tunnel_bfd_up", "0x30"),

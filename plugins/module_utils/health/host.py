@@ -18,15 +18,21 @@ from ..errors import OvnError
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
 from .daemons import CONTROLLER, NORTHD, find_daemon
+from .forwarding import read_forwarding
+from .probes import is_local, send_pings
 from .rejections import read_rejections
 from .storage import newest_backup, read_disks
 from .tunnels import probe_paths, read_tunnels
 
-SUBSETS = ["northd", "controller", "vswitchd", "disks", "backup", "switch"]
+SUBSETS = ["northd", "controller", "vswitchd", "ovsdb", "disks", "backup", "switch", "forwarding"]
 ARGUMENTS = {
     **OPEN_VSWITCH_CONNECTION,
     "gather": {"type": "list", "elements": "str", "choices": SUBSETS, "required": True},
     "mtus": {"type": "list", "elements": "int", "default": []},
+    "pings": {"type": "list", "elements": "dict", "default": [], "options": {
+        "netns": {"type": "str", "required": True}, "address": {"type": "str", "required": True}}},
+    "uplinks": {"type": "list", "elements": "dict", "default": [], "options": {
+        "name": {"type": "str", "required": True}, "gateways": {"type": "list", "elements": "str", "default": []}, "vlan": {"type": "int"}}},
     "wait_timeout": {"type": "int", "default": 10},
     "run_folder": {"type": "path", "default": "/var/run/ovn"},
     "ovs_run_folder": {"type": "path", "default": "/var/run/openvswitch"},
@@ -45,14 +51,21 @@ def run_health_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]
     readers: dict[str, Callable[[], Any]] = {
         "northd": lambda: _daemon(NORTHD, params),
         "controller": lambda: _daemon(CONTROLLER, params),
-        "vswitchd": lambda: {"state": "running" if find_daemon(params["ovs_run_folder"], "ovs-vswitchd", params["timeout"]) else "stopped"},
+        "vswitchd": lambda: _switch_daemon("ovs-vswitchd", params),
+        "ovsdb": lambda: _switch_daemon("ovsdb-server", params),
         "disks": lambda: read_disks(params[f"{name}_folder"] for name in ("database", "log", "backup")),
         "backup": lambda: _backup(params["backup_folder"]),
         "switch": lambda: _switch(params),
         "paths": lambda: probe_paths(result["switch"]["tunnels"], params["mtus"]),
+        "forwarding": lambda: _forwarding(params, result),
+        "pings": lambda: send_pings(params["pings"]),
     }
     for name, read in readers.items():
-        if name in params["gather"] or (name == "paths" and "switch" in result):
+        if name in params["gather"] or (name == "paths" and "switch" in result) or (name == "pings" and params["pings"]):
+            if name in ("switch", "forwarding") and not (_works(result, "vswitchd") and _works(result, "ovsdb")):
+                # The database keeps the last BFD and link states of a dead ovs-vswitchd.
+                result["errors"][name] = "Open vSwitch is not working"
+                continue
             try:
                 result[name] = read()
             except (OSError, ValueError, RpcError, OvnError) as exc:
@@ -78,6 +91,22 @@ def _daemon(name: str, params: dict[str, Any]) -> dict[str, Any]:
         return {"state": "unresponsive"}
 
 
+def _works(result: dict[str, Any], daemon: str) -> bool:
+    return daemon not in result or result[daemon]["state"] == "running"
+
+
+def _switch_daemon(name: str, params: dict[str, Any]) -> dict[str, str]:
+    try:
+        return {"state": "running" if find_daemon(params["ovs_run_folder"], name, params["timeout"]) else "stopped"}
+    except TIMEOUTS:
+        return {"state": "unresponsive"}
+
+
+def _forwarding(params: dict[str, Any], result: dict[str, Any]) -> dict[str, Any]:
+    with Connection.of(params).open_vswitch() as session:
+        return read_forwarding(session, params, params["wait_timeout"] if _works(result, "controller") else 0)
+
+
 def _backup(folder: str) -> dict[str, Any] | None:
     newest = newest_backup(folder)
     return {"name": newest[1], "age": int(time.time() - newest[0])} if newest else None
@@ -93,5 +122,9 @@ def _unfinished(file: Path) -> str:
 def _switch(params: dict[str, Any]) -> dict[str, Any]:
     with Connection.of(params).open_vswitch() as session:
         settings = {key: value for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0] for key, value in row["external_ids"].items()}
+        files = [path for row in session.read([op.select("SSL", [], ["private_key", "certificate", "ca_cert"])])[0] for path in row.values()]
+        addresses = settings.get("ovn-encap-ip", "").replace(",", " ").split()
         return {"tls": "ssl:" in settings.get("ovn-remote", ""), "match_northd_version": settings.get("ovn-match-northd-version") == "true",
+                "missing_files": sorted(path for path in files if not Path(path).exists()),
+                "foreign_addresses": [each for each in addresses if not is_local(each)],
                 "unfinished": _unfinished(Path(params["upgrade_progress_file"])), "tunnels": read_tunnels(session, params["wait_timeout"])}

@@ -29,6 +29,7 @@ ARGUMENTS = {
     "address": {"type": "str"},
     "peers": {"type": "list", "elements": "str", "default": []},
     "received_from": {"type": "list", "elements": "str", "default": []},
+    "since": {"type": "dict"},
 }
 SITE = "Run the playbook overlay.ovn.site."
 FIREWALL = f"Allow UDP ports 500 and 4500 and the ESP protocol between the chassis, and read journalctl -u {services.IKE}."
@@ -78,10 +79,11 @@ def run_ipsec_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         return {"changed": False}
     switch = read_switch(Connection.of(params))
     if params["check"] == "health":
-        return {"changed": False, **_health(switch, peers, params["received_from"])}
+        return {"changed": False, **_health(switch, peers, params["received_from"], params["since"])}
     if params["check"] == "probe":
         _silent_peers(switch.peers, False, HEALTH_WAIT)
-        return {"changed": False, "address": spelt(switch.external_ids.get("ovn-encap-ip", "")), "received_from": sorted(+xfrm.packet_counts()[1])}
+        return {"changed": False, "address": spelt(switch.external_ids.get("ovn-encap-ip", "")), "counters": xfrm.association_counts(),
+                "received_from": sorted(+xfrm.packet_counts(params["since"])[1])}
     address = spelt(params["address"] or "")
     if faults := [*switch_faults(switch), *_host_faults(address, peers)]:
         raise InvalidInput(faults)
@@ -128,7 +130,7 @@ def _host_faults(address: str, peers: list[str]) -> Iterator[Fault]:
             ))
 
 
-def _health(switch: Switch, probing: Collection[str], received_earlier: Collection[str]) -> dict[str, Any]:
+def _health(switch: Switch, probing: Collection[str], received_earlier: Collection[str], since: dict[str, int] | None = None) -> dict[str, Any]:
     """Return the findings and lines. C(probing) are the peers that have just sent test packets; the others may simply be idle."""
     findings = []
 
@@ -149,7 +151,7 @@ def _health(switch: Switch, probing: Collection[str], received_earlier: Collecti
     silent = _silent_peers(switch.peers, False, 0 if stopped else HEALTH_WAIT)
     if silent and not stopped:
         report("peer-down", f"There is no IPsec connection to {first_few(silent)}", f"Check that the peer is running. {FIREWALL}")
-    received = {*+xfrm.packet_counts()[1], *received_earlier}
+    received = {*+xfrm.packet_counts(since)[1], *received_earlier}
     one_way = [peer for peer in switch.peers if peer not in silent and peer not in received]
     if blocked := [peer for peer in one_way if peer in probing]:
         report("not-receiving", f"The key exchange with {first_few(blocked)} succeeded, but encrypted packets from there do not arrive", FIREWALL)

@@ -11,6 +11,7 @@ from __future__ import annotations
 import re
 import socket
 from collections import Counter
+from collections.abc import Mapping
 from contextlib import suppress
 
 from ..system.commands import command_output
@@ -26,14 +27,22 @@ def block_policies() -> int:
     return command_output("ip", "xfrm", "policy").count(f"action block priority {BLOCK_PRIORITY}")
 
 
-def packet_counts() -> tuple[Counter[str], Counter[str]]:
-    """Return the packets that the current security associations have carried, by destination address and by source address."""
+def association_counts() -> dict[str, int]:
+    """Return the packets that each security association has carried, by its source, destination and SPI."""
+    lines = command_output("ip", "-oneline", "-statistics", "xfrm", "state", "list", "nokeys").replace("\t", " ").splitlines()
+    matches = (re.match(r"src ([\w.:]+) dst ([\w.:]+).*? spi (0x\w+).* lifetime current:.*?(\d+)\(packets\)", line) for line in lines)
+    return {" ".join(found.group(1, 2, 3)): int(found[4]) for found in matches if found}
+
+
+def packet_counts(since: Mapping[str, int] | None = None) -> tuple[Counter[str], Counter[str]]:
+    """Return the packets by destination address and by source address. `since` is an earlier result of association_counts()."""
     sent: Counter[str] = Counter()
     received: Counter[str] = Counter()
-    for line in command_output("ip", "-oneline", "-statistics", "xfrm", "state", "list", "nokeys").splitlines():
-        if found := re.match(r"src ([\w.:]+) dst ([\w.:]+).* lifetime current:.*?(\d+)\(packets\)", line.replace("\t", " ")):
-            received[found[1]] += int(found[3])
-            sent[found[2]] += int(found[3])
+    for association, total in association_counts().items():
+        source, destination, _spi = association.split()
+        packets = total - int((since or {}).get(association, 0))
+        received[source] += packets
+        sent[destination] += packets
     return sent, received
 
 

@@ -12,6 +12,7 @@ from typing import Any
 
 from ..cluster.status import read_northd
 from ..health.daemons import CONTROLLER, NORTHD, VERSION, Daemon, find_daemon, select
+from ..health.openflow import open_bridge
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS
 from ..system.commands import run
@@ -89,7 +90,7 @@ def switch_metrics(settings: dict[str, Any]) -> Iterator[Sample]:
     if not vswitchd:
         return
     roots, patches, geneve, monitored = select(
-        Path(folder, "db.sock"), timeout, "Open_vSwitch", op.select("Open_vSwitch", [], ["external_ids"]),
+        Path(folder, "db.sock"), timeout, "Open_vSwitch", op.select("Open_vSwitch", [], ["external_ids", "other_config"]),
         *(op.select("Interface", [["type", "==", kind]], ["name"]) for kind in ("patch", "geneve")),
         op.select("Interface", [["bfd", "includes", ["map", [["enable", "true"]]]]], ["name", "options", "bfd_status"]))
     keys = dict(roots[0]["external_ids"][1])
@@ -103,6 +104,12 @@ def switch_metrics(settings: dict[str, Any]) -> Iterator[Sample]:
                      interface=row["name"], remote_ip=dict(row["options"][1]).get("remote_ip", ""))
     yield sample("controller_integration_bridge_geneve_ports", "Number of Geneve tunnel ports on the host.", len(geneve))
     yield sample("controller_integration_bridge_patch_ports", "Number of patch ports on the host, counting both ends of each pair.", len(patches))
-    command = ["ovs-ofctl", "--no-names", "--protocols=OpenFlow13,OpenFlow15", "dump-aggregate", f"unix:{folder}/{keys.get('ovn-bridge', 'br-int')}.mgmt"]
+    yield sample("vswitchd_flow_restore_wait", "Whether flow-restore-wait is set, which stops the forwarding of new connections.",
+                 dict(roots[0]["other_config"][1]).get("flow-restore-wait") == "true")
+    socket = Path(folder, f"{keys.get('ovn-bridge', 'br-int')}.mgmt")
+    with open_bridge(socket, timeout) as bridge:
+        yield sample("controller_integration_bridge_default_flows", "Number of table-miss flows on the integration bridge. It is 0 after a flush.",
+                     bridge.default_flows())
+    command = ["ovs-ofctl", "--no-names", "--protocols=OpenFlow13,OpenFlow15", "dump-aggregate", f"unix:{socket}"]
     flows = run(*command, timeout=timeout).rpartition("flow_count=")[2]
     yield sample("controller_integration_bridge_openflow_total", "Number of OpenFlow rules on the integration bridge.", int(flows))

@@ -31,6 +31,12 @@ def _cluster() -> dict[str, Task]:
     return {"cluster_info": Task(info.ARGUMENTS, info.run_cluster_info)}
 
 
+def _health() -> dict[str, Task]:
+    from ..health import host
+
+    return {"health_info": Task(host.ARGUMENTS, host.run_health_info)}
+
+
 def _firewall() -> dict[str, Task]:
     from ..firewall import ufw
 
@@ -57,6 +63,7 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     **dict.fromkeys(("packages", "services", "file", "port", "host_integration"), _system),
     **dict.fromkeys(("pki_info", "pki_certificate"), _certificates),
     "cluster_info": _cluster,
+    "health_info": _health,
     **dict.fromkeys(("ovs_ssl", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"), _chassis),
     "managed_bridges": _chassis,
     "ufw": _firewall,

@@ -28,6 +28,7 @@ ARGUMENTS = {
             "item": {"type": "raw"},
         },
     },
+    "keep_going": {"type": "bool", "default": False},
     "timeout": {"type": "int", "default": 10},
 }
 
@@ -37,10 +38,11 @@ def run_survey(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     reports, converged = [], True
     warnings: list[str] = []
     for check in params["checks"]:
+        converged = converged or bool(params.get("keep_going"))
         result: dict[str, Any] = _run_check(check["type"], check["args"] or {}, params["timeout"]) if converged else {"skipped": True}
         converged = converged and not (result.get("changed") or result.get("failed"))
         # The task that repairs a difference reports its own warnings.
-        own_warnings = result.pop("warnings", [])
+        own_warnings = [] if params.get("keep_going") else result.pop("warnings", [])
         warnings += own_warnings if converged else []
         reports.append({"type": check["type"], "stage": check["stage"], "item": check["item"], "converged": converged, "result": result})
     return {"changed": False, "checks": reports, "optional_roles": _optional_roles(), "warnings": warnings}

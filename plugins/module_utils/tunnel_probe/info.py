@@ -21,12 +21,12 @@ from ..errors import Refused
 from ..firewall.firewalld import firewalld_warnings
 from ..firewall.ports import IKE_PORTS, TUNNEL_PORTS, source_address
 from ..firewall.ufw import ufw_warnings
+from ..health.openflow import Bridge, open_bridge
 from ..health.path_mtu import SMALL, Probe, answered
 from ..health.tunnels import tunnel_interfaces
 from ..ipsec import xfrm
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
-from .openflow import Bridge, open_bridge
 
 ARGUMENTS = {
     **OPEN_VSWITCH_CONNECTION,

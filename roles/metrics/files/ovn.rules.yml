@@ -117,6 +117,22 @@ groups:
           summary: "ovs-vswitchd on {{ $labels.instance }} does not respond."
           description: Read /var/log/openvswitch/ovs-vswitchd.log, then restart Open vSwitch.
 
+      - alert: OVNFlowsMissing
+        expr: ovn_controller_integration_bridge_default_flows == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The integration bridge of {{ $labels.instance }} has lost its flows."
+          description: Restart ovn-controller on the host.
+
+      - alert: OVNFlowRestoreStuck
+        expr: ovn_vswitchd_flow_restore_wait == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Open vSwitch on {{ $labels.instance }} forwards no new connections, because flow-restore-wait is set."
+          description: Run 'ovs-vsctl remove Open_vSwitch . other_config flow-restore-wait' on the host.
+
       - alert: OVNTransactionsRejected
         expr: rate(ovn_controller_txn_error[5m]) > 0 or rate(ovn_northd_txn_error[5m]) > 0
         for: 10m

@@ -60,7 +60,8 @@ def test_metrics_follow_the_daemons(site: Deployment, schema_root: Path) -> None
     for series in (*states, "ovn_db_nb_cfg", 'ovn_db_chassis_nb_cfg{chassis="hv1"}', "ovn_controller_integration_bridge_geneve_ports",
                    'ovn_controller_encap_ip{ipaddress="198.18.0.1"}'):
         assert values[series] == 1, series
-    for series in ("ovn_controller_integration_bridge_openflow_total", "ovn_controller_flow_generation_total_samples", "ovn_northd_stream_open"):
+    for series in ("ovn_controller_integration_bridge_openflow_total", "ovn_controller_integration_bridge_default_flows",
+                   "ovn_controller_flow_generation_total_samples", "ovn_northd_stream_open"):
         assert values[series] > 0, series
     assert "ovn_northd_ovn_northd_loop_95th_percentile" in values
 

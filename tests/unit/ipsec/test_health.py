@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -19,7 +18,7 @@ PEER = "198.18.0.2"
 
 
 def count_packets(monkeypatch: pytest.MonkeyPatch, sent: int, received: int) -> None:
-    monkeypatch.setattr(xfrm, "packet_counts", lambda: (Counter({PEER: sent}), Counter({PEER: received})))
+    monkeypatch.setattr(xfrm, "association_counts", lambda: {f"198.18.0.1 {PEER} 0x1": sent, f"{PEER} 198.18.0.1 0x2": received})
     monkeypatch.setattr(xfrm, "probe", lambda _peer: None)
     monkeypatch.setattr(xfrm, "block_policies", lambda: len(xfrm.BLOCK_SELECTORS))
     monkeypatch.setattr(services, "is_active", lambda _unit: True)
@@ -38,6 +37,15 @@ def test_findings(monkeypatch: pytest.MonkeyPatch, packets: tuple[int, int], pro
     result = info._health(info.Switch(tunnels={PEER: True}), probing, earlier)
     assert [(each["id"], each["severity"]) for each in result["findings"] if each["id"] != "ipsec-certificate"] == expected
     assert result["lines"][0].startswith("0 of 1" if expected else "1 of 1")
+
+
+def test_packets_from_before_the_test_do_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
+    count_packets(monkeypatch, 50, 50)
+    before = xfrm.association_counts()
+    for received in (50, 51):
+        count_packets(monkeypatch, 52, received)
+        findings = info._health(info.Switch(tunnels={PEER: True}), [PEER], [], before)["findings"]
+        assert ("ipsec-not-receiving" in [each["id"] for each in findings]) == (received == 50)
 
 
 def test_sending_does_not_verify_a_new_chassis(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:

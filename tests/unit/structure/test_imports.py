@@ -76,7 +76,7 @@ ALLOWED = {
     # The common module entry point and error handling
     "run": "normalize errors sendable report zipped",
     # Execution of many read-only host checks in one module run
-    "survey": "host_integration errors firewall normalize run cluster pki tasks tasks/host",
+    "survey": "host_integration errors firewall normalize run cluster health pki tasks tasks/host",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
     # Code that writes the desired rows to the northbound database

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Send frames and read port counters through the OpenFlow socket of a bridge.
+"""Send frames, and read flows and port counters, through the OpenFlow socket of a bridge.
 
 The counters in the Open vSwitch database are several seconds old. The protocol version is 1.5, which ovn-controller also requires.
 """
@@ -13,13 +13,23 @@ import struct
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from typing import NamedTuple
 
 VERSION = 6
 HELLO, ERROR, PACKET_OUT, MULTIPART_REQUEST, MULTIPART_REPLY = 0, 1, 13, 18, 19
-PORT_STATS, MORE_PARTS = 4, 1
+FLOW_DESCRIPTIONS, PORT_STATS, MORE_PARTS = 1, 4, 1
+ALL_TABLES, ANY_GROUP = 0xFF, 0xFFFFFFFF
 CONTROLLER_PORT, ANY_PORT, NO_BUFFER = 0xFFFFFFFD, 0xFFFFFFFF, 0xFFFFFFFF
 MATCH_OXM, OXM_IN_PORT, ACTION_OUTPUT = 1, 0x80000004, 0
 HEADER = struct.Struct("!BBH4x")
+
+
+class Flow(NamedTuple):
+    """The position of a flow, and the port that it matches, if any."""
+
+    table: int
+    priority: int
+    in_port: int | None
 
 
 class Bridge:
@@ -37,16 +47,30 @@ class Bridge:
 
     def received_packets(self) -> dict[int, int]:
         """Return the receive counter of each port."""
-        self._send(MULTIPART_REQUEST, struct.pack("!H6xI4x", PORT_STATS, ANY_PORT))
-        counters: dict[int, int] = {}
+        return dict(struct.unpack_from("!4xI8xQ", entry) for entry in self._dump(PORT_STATS, struct.pack("!I4x", ANY_PORT)))
+
+    def flows(self, table: int = ALL_TABLES, without_cookie: bool = False) -> list[Flow]:
+        """Return the flows of one table or of all."""
+        request = struct.pack("!B3xII12xqHH4x", table, ANY_PORT, ANY_GROUP, -without_cookie, MATCH_OXM, 4)
+        # Open vSwitch puts the input port first in a match.
+        entries = (struct.unpack_from("!4xBxH20xII", entry) for entry in self._dump(FLOW_DESCRIPTIONS, request))
+        return [Flow(number, priority, value if field == OXM_IN_PORT else None) for number, priority, field, value in entries]
+
+    def default_flows(self) -> int:
+        """Return the number of ovn-controller's table-miss flows. It installs them only when it connects, so they stay lost after a flush."""
+        return sum(flow.table > 0 and flow.priority == 0 for flow in self.flows(without_cookie=True))
+
+    def _dump(self, kind: int, request: bytes) -> Iterator[bytes]:
+        """Yield the entries of a multipart reply."""
+        self._send(MULTIPART_REQUEST, struct.pack("!H6x", kind) + request)
         while True:
             reply, offset = self._reply(), 8
             while offset < len(reply):
-                length, port, packets = struct.unpack_from("!H2xI8xQ", reply, offset)
-                counters[port] = packets
+                length = struct.unpack_from("!H", reply, offset)[0]
+                yield reply[offset:offset + length]
                 offset += length
             if not struct.unpack_from("!2xH", reply)[0] & MORE_PARTS:
-                return counters
+                return
 
     def _send(self, kind: int, body: bytes) -> None:
         self._socket.sendall(HEADER.pack(VERSION, kind, HEADER.size + len(body)) + body)

@@ -1,0 +1,91 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Send pings from instances, and ARP probes to the router of an uplink."""
+
+from __future__ import annotations
+
+import ctypes
+import hashlib
+import select
+import socket
+import struct
+import time
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, suppress
+from pathlib import Path
+from typing import Any
+
+from ..system.commands import PROBE_TIMEOUT, CommandError, CommandNotFound, find_program, run
+from .path_mtu import ATTEMPTS, WAIT_SECONDS
+
+ALL_PROTOCOLS, VLAN = 0x0003, 0x8100
+# The EtherType and the ARP header, up to the operation.
+ARP_REQUEST, ARP_REPLY = (struct.pack("!3H2BH", 0x0806, 1, 0x0800, 6, 4, operation) for operation in (1, 2))
+# A classic BPF program that accepts only ARP frames, so that a busy uplink cannot overflow the socket: load, compare, accept, drop.
+ARP_FILTER = [(0x28, 0, 0, 12), (0x15, 0, 1, 0x0806), (0x06, 0, 0, 64), (0x06, 0, 0, 0)]
+SO_ATTACH_FILTER = 26
+
+
+def send_pings(pings: Sequence[dict[str, str]]) -> list[dict[str, Any]]:
+    """Send all pings concurrently, and return their results in the same order."""
+    with ThreadPoolExecutor(20) as pool:
+        return list(pool.map(_ping, pings))
+
+
+def _ping(ping: dict[str, str]) -> dict[str, Any]:
+    if Path("/run/netns", ping["netns"]) not in Path("/run/netns").glob("*"):
+        return {"answered": None, "error": ""}
+    if not find_program("ping"):
+        raise CommandNotFound("The program ping is not installed.")
+    try:
+        # With a deadline, ping repeats the request until it gets a reply.
+        run("ip", "netns", "exec", ping["netns"], "ping", "-nq", "-c1", "-w4", "--", ping["address"], timeout=3 * PROBE_TIMEOUT)
+    except CommandError as exc:
+        return {"answered": False, "error": "" if "packets transmitted" in exc.output else exc.output or exc.reason}
+    return {"answered": True, "error": ""}
+
+
+def is_local(address: str) -> bool:
+    """Return whether this host has an address. Nothing is sent."""
+    with suppress(OSError), socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as probe:
+        probe.bind((address, 0))
+        return True
+    return False
+
+
+def answers_arp(interfaces: Sequence[str], address: str, vlan: int | None) -> bool:
+    """Return whether an IPv4 address answers an ARP probe (RFC 5227) on one of the interfaces. Such a probe changes no ARP cache."""
+    target = socket.inet_aton(address)
+    # An interface may add the VLAN tag by itself.
+    tags = [b"", struct.pack("!2H", VLAN, vlan)] if vlan else [b""]
+    program = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *instruction) for instruction in ARP_FILTER))
+    with ExitStack() as stack:
+        sources = {}
+        for name in interfaces:
+            raw = stack.enter_context(socket.socket(socket.AF_PACKET, socket.SOCK_RAW))
+            raw.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, struct.pack("HP", len(ARP_FILTER), ctypes.addressof(program)))
+            # Only a socket for all protocols sees a frame before Open vSwitch takes it.
+            raw.bind((name, ALL_PROTOCOLS))
+            raw.setblocking(False)
+            # The interface's own address may be in use on another member of a bond, and switches must not learn it here.
+            sources[raw] = b"\x02" + hashlib.sha256(raw.getsockname()[4]).digest()[:5]
+        for _attempt in range(ATTEMPTS):
+            for raw, source in sources.items():
+                for tag in tags:
+                    with suppress(OSError):
+                        raw.send((b"\xff" * 6 + source + tag + ARP_REQUEST + source + bytes(10) + target).ljust(60, b"\0"))
+            if _receives_reply(list(sources), target):
+                return True
+    return False
+
+
+def _receives_reply(sockets: list[socket.socket], sender: bytes) -> bool:
+    deadline = time.monotonic() + WAIT_SECONDS
+    while (left := deadline - time.monotonic()) > 0:
+        for raw in select.select(sockets, [], [], left)[0]:
+            frame = raw.recv(64)
+            if frame[12:22] == ARP_REPLY and frame[28:32] == sender:
+                return True
+    return False
