@@ -25,19 +25,9 @@
         name: overlay.ovn.central
         tasks_from: backup
 
-    - name: Back up the interconnection databases
-      ansible.builtin.include_role:
-        name: overlay.ovn.interconnect
-        tasks_from: backup
-      when: ovn_interconnect_site | default('') | overlay.ovn._is_enabled
-
-    - name: Copy the backup of the interconnection databases to the controller
-      ansible.builtin.include_role:
-        name: overlay.ovn.interconnect
-        tasks_from: fetch_backup
+    - name: Back up the data of optional features
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
       vars:
-        interconnect_fetch_dir: "{{ ovn_central_backup_fetch_dir | default('') }}"
-      when:
-        - __interconnect_backed.results | default([]) | length > 0
-        - ovn_central_backup_fetch_dir | default('', true) != ''
-        - not ansible_check_mode
+        common_event: backup

@@ -52,9 +52,10 @@
         name: overlay.ovn.central
         tasks_from: rebuild
 
-    - name: Update the prefixes that the gateway hosts announce by BGP
-      ansible.builtin.include_role:
-        name: overlay.ovn.bgp
-        tasks_from: refresh
-      when: __common_bgp_hosts | length > 0 and not ansible_check_mode
-      run_once: true
+    - name: Update the optional features that depend on networks and gateways
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: networks_changed
+      when: not ansible_check_mode

@@ -52,20 +52,18 @@
         name: overlay.ovn.central
         tasks_from: rebuild
 
-    - name: Keep the current tunnel encryption, which may differ from that in the backup
-      ansible.builtin.include_role:
-        name: overlay.ovn.ipsec
-        tasks_from: database
+    - name: Adapt the restored databases to the optional features in use
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
       vars:
-        ipsec_enabled: >-
-          {{ __common_hosts.chassis | map('extract', hostvars, ['ansible_local', 'ovn_ipsec', 'verified']) | map('default', false) is any }}
-      when: >-
-        not ansible_check_mode
-        and (ipsec_enabled or ovn_ipsec | default(none) is not none and not ovn_ipsec | overlay.ovn._bool('ovn_ipsec'))
+        common_event: restored
+      when: not ansible_check_mode
 
-    - name: Update the prefixes that the gateway hosts announce by BGP
-      ansible.builtin.include_role:
-        name: overlay.ovn.bgp
-        tasks_from: refresh
-      when: __common_bgp_hosts | length > 0 and not ansible_check_mode
-      run_once: true
+    - name: Update the optional features that depend on networks and gateways
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: networks_changed
+      when: not ansible_check_mode

@@ -74,12 +74,12 @@
         name: overlay.ovn.network
         tasks_from: evacuate
 
-    - name: Update the prefixes that the gateway hosts announce by BGP
-      ansible.builtin.include_role:
-        name: overlay.ovn.bgp
-        tasks_from: refresh
-      when: __common_bgp_hosts | length > 0
-      run_once: true
+    - name: Update the optional features that depend on networks and gateways
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: networks_changed
 
 - name: Detach NICs and stop ovn-controller if requested
   hosts: ovn_chosen

@@ -61,16 +61,16 @@
   hosts: ovn_chosen
   gather_facts: false
   tasks:
-    - name: Apply the NICs and update BGP
+    - name: Apply the NICs and update optional features
       block:
         - name: Create and attach instance NICs
           ansible.builtin.import_role:
             name: overlay.ovn.instance_nic
       # The host is a gateway again even if a NIC could not be attached.
       always:
-        - name: Update the prefixes that the gateway hosts announce by BGP
-          ansible.builtin.include_role:
-            name: overlay.ovn.bgp
-            tasks_from: refresh
-          when: __common_bgp_hosts | length > 0
-          run_once: true
+        - name: Update the optional features that depend on networks and gateways
+          ansible.builtin.import_role:
+            name: overlay.ovn.common
+            tasks_from: feature_event
+          vars:
+            common_event: networks_changed

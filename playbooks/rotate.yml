@@ -30,11 +30,12 @@
         name: overlay.ovn.central
         tasks_from: whole
 
-    - name: Require all interconnection database hosts to be reachable
-      ansible.builtin.include_role:
-        name: overlay.ovn.interconnect
-        tasks_from: require_reachable
-      when: ovn_interconnect_site | default('') | overlay.ovn._is_enabled
+    - name: Verify that optional features are ready for the rotation
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: before_rotation
 
 - name: Rotate TLS certificates
   hosts: *certified
@@ -46,15 +47,17 @@
         name: overlay.ovn.pki
         tasks_from: rotate
 
-# Before the database servers restart, because Incus would try to reconnect with its previous certificate.
-- name: Load the new certificates into LXD and Incus
+# Before the database servers restart, because a client would try to reconnect with its previous certificate.
+- name: Load the new certificates into database clients
   hosts: *certified
   gather_facts: false
   tasks:
-    - name: Update the connection from LXD or Incus to OVN
-      ansible.builtin.include_role:
-        name: overlay.ovn.lxd
-      when: inventory_hostname in groups[ovn_lxd_group | default('ovn_lxd')] | default([])
+    - name: Update the optional features that connect to the databases
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: certificates_rotated
 
 # A server never forgets an authority that it has trusted.
 - name: Restart central services after a CA rotation
@@ -72,8 +75,9 @@
         name: overlay.ovn.central
         tasks_from: restart
 
-    - name: Update the certificates of the interconnection with other sites
-      ansible.builtin.include_role:
-        name: overlay.ovn.interconnect
-        tasks_from: rotate
-      when: ovn_interconnect_site | default('') | overlay.ovn._is_enabled
+    - name: Rotate the certificates of optional features
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: after_rotation

@@ -26,9 +26,10 @@
         name: overlay.ovn.network
         tasks_from: undo
 
-    - name: Update the prefixes that the gateway hosts announce by BGP
-      ansible.builtin.include_role:
-        name: overlay.ovn.bgp
-        tasks_from: refresh
-      when: __common_bgp_hosts | length > 0 and not __network_undo_shown
-      run_once: true
+    - name: Update the optional features that depend on networks and gateways
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: networks_changed
+      when: not ansible_check_mode and ovn_undo_confirm | default(false) | overlay.ovn._bool('ovn_undo_confirm')

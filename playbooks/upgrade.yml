@@ -19,7 +19,7 @@
 - name: Plan the upgrade
   hosts: >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
-       + groups[ovn_interconnect_group | default('ovn_interconnect')] | default([]) }}
+       + lookup('overlay.ovn._settings', 'features.hooks:Hooks.upgraded_hosts') }}
   gather_facts: true
   gather_subset: ["!all", min, network]
   any_errors_fatal: true
@@ -27,7 +27,7 @@
     - role: overlay.ovn.upgrade
 
 - name: Prepare the upgrade
-  hosts: "{{ '!all' if ansible_check_mode else hostvars.localhost.__upgrade_planned.hosts | default('!all', true) }}"
+  hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.hosts') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -37,12 +37,11 @@
         tasks_from: start
 
 # The order of the next six phases depends on the procedure, so the plan assigns a phase to each play.
-- name: Upgrade phase 1 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
+- name: Upgrade phase 1 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
     __upgrade_position: 0
-  hosts: &hosts >-
-    {{ '!all' if ansible_check_mode else hostvars.localhost.__upgrade_planned.phases[__upgrade_position].hosts | default('!all', true) }}
-  serial: &serial "{{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].serial | default(1) }}"
+  hosts: &hosts "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').hosts }}"
+  serial: &serial "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').serial }}"
   gather_facts: false
   any_errors_fatal: true
   tasks: &phase
@@ -51,7 +50,7 @@
         name: overlay.ovn.upgrade
         tasks_from: phase
 
-- name: Upgrade phase 2 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
+- name: Upgrade phase 2 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
     __upgrade_position: 1
   hosts: *hosts
@@ -60,7 +59,7 @@
   any_errors_fatal: true
   tasks: *phase
 
-- name: Upgrade phase 3 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
+- name: Upgrade phase 3 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
     __upgrade_position: 2
   hosts: *hosts
@@ -69,7 +68,7 @@
   any_errors_fatal: true
   tasks: *phase
 
-- name: Upgrade phase 4 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
+- name: Upgrade phase 4 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
     __upgrade_position: 3
   hosts: *hosts
@@ -78,7 +77,7 @@
   any_errors_fatal: true
   tasks: *phase
 
-- name: Upgrade phase 5 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
+- name: Upgrade phase 5 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
     __upgrade_position: 4
   hosts: *hosts
@@ -87,7 +86,7 @@
   any_errors_fatal: true
   tasks: *phase
 
-- name: Upgrade phase 6 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
+- name: Upgrade phase 6 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
     __upgrade_position: 5
   hosts: *hosts
@@ -96,7 +95,7 @@
   any_errors_fatal: true
   tasks: *phase
 
-- name: Upgrade phase 7 of 7 {{ hostvars.localhost.__upgrade_planned.phases[__upgrade_position].label | default('') }}
+- name: Upgrade phase 7 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
     __upgrade_position: 6
   hosts: *hosts
@@ -109,21 +108,20 @@
         name: overlay.ovn.upgrade
         tasks_from: host
 
-- name: Upgrade OVN interconnection
-  hosts: >-
-    {{ ovn_central_group | default('ovn_central')
-       if not ansible_check_mode and hostvars.localhost.__upgrade_planned.finish | default([]) else '!all' }}
+- name: Upgrade optional features
+  hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.finishing_central') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Restart the interconnection services and convert their databases
-      ansible.builtin.include_role:
-        name: overlay.ovn.interconnect
-        tasks_from: upgrade
-      when: ovn_interconnect_site | default('') | overlay.ovn._is_enabled
+    - name: Restart the services of optional features and convert their databases
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: upgraded
 
 - name: Finish the upgrade
-  hosts: "{{ '!all' if ansible_check_mode else hostvars.localhost.__upgrade_planned.finish | default('!all', true) }}"
+  hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.finishing') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -132,10 +130,10 @@
         name: overlay.ovn.upgrade
         tasks_from: finish
 
-    # While an upgrade is interrupted, other playbooks withdraw the prefixes of the host that is still evacuated.
-    - name: Update the prefixes that the gateway hosts announce by BGP
-      ansible.builtin.include_role:
-        name: overlay.ovn.bgp
-        tasks_from: refresh
-      when: __common_bgp_hosts | length > 0
-      run_once: true
+    # While an upgrade is interrupted, other playbooks treat the host that was in maintenance as evacuated.
+    - name: Update the optional features that depend on networks and gateways
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: networks_changed

@@ -6,8 +6,8 @@
   vars:
     __upgrade_verified: "{{ __upgrade_plan.chassis }}"
 
-- name: Finish the upgrade
-  ansible.builtin.import_tasks: step.yml
-  vars:
-    __upgrade_step: finish
-    __upgrade_title: Record that the upgrade is complete
+- name: Record that the upgrade is complete
+  overlay.ovn.upgrade_step:
+    step: finish
+  module_defaults:
+    overlay.ovn.upgrade_step: "{{ __upgrade_settings.arguments }}"

@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Begin the maintenance of the host
-  ansible.builtin.import_tasks: step.yml
-  vars:
-    __upgrade_step: begin_maintenance
-    __upgrade_title: Record the start of the host's maintenance
-    __upgrade_options:
-      evacuate: "{{ inventory_hostname in __upgrade_plan.evacuate }}"
+- name: Record the start of the host's maintenance
+  overlay.ovn.upgrade_step:
+    step: begin_maintenance
+    evacuate: "{{ __upgrade_settings.evacuates }}"
+  module_defaults:
+    overlay.ovn.upgrade_step: "{{ __upgrade_settings.arguments }}"
+  register: __upgrade_result
 
 - name: Move the gateways to other hosts
   overlay.ovn.chassis_membership:
@@ -19,19 +19,20 @@
     wait_timeout: "{{ ovn_upgrade_timeout }}"
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.southbound }}"
-  when: __upgrade_result.maintenance and inventory_hostname in __upgrade_plan.evacuate
+  when: __upgrade_result.maintenance and __upgrade_settings.evacuates
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 
 - name: Run the custom task file set in ovn_upgrade_tasks
-  ansible.builtin.include_tasks: "{{ __upgrade_tasks_file }}"
-  when: __upgrade_result.maintenance and __upgrade_has_tasks
+  ansible.builtin.include_tasks: "{{ __upgrade_settings.tasks_file }}"
+  when: __upgrade_result.maintenance and __upgrade_settings.tasks_file is truthy
 
-- name: Restart Open vSwitch
-  ansible.builtin.import_tasks: step.yml
-  vars:
-    __upgrade_step: switch
-    __upgrade_title: Restart Open vSwitch if it is outdated, keeping its flows
+- name: Restart Open vSwitch if it is outdated, keeping its flows
+  overlay.ovn.upgrade_step:
+    step: switch
+  module_defaults:
+    overlay.ovn.upgrade_step: "{{ __upgrade_settings.arguments }}"
+  register: __upgrade_result
 
 - name: Check the health of OVN before the host becomes a gateway again
   ansible.builtin.import_tasks: verify.yml
@@ -45,12 +46,12 @@
     wait_timeout: "{{ ovn_upgrade_timeout }}"
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.southbound }}"
-  when: __upgrade_result.maintenance and inventory_hostname in __upgrade_plan.evacuate
+  when: __upgrade_result.maintenance and __upgrade_settings.evacuates
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 
-- name: End the maintenance of the host
-  ansible.builtin.import_tasks: step.yml
-  vars:
-    __upgrade_step: end_maintenance
-    __upgrade_title: Record the end of the host's maintenance
+- name: Record the end of the host's maintenance
+  overlay.ovn.upgrade_step:
+    step: end_maintenance
+  module_defaults:
+    overlay.ovn.upgrade_step: "{{ __upgrade_settings.arguments }}"

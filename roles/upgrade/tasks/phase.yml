@@ -1,14 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Apply the current upgrade phase to the host
-  ansible.builtin.import_tasks: step.yml
-  vars:
-    __upgrade_step: "{{ __upgrade_phase.step }}"
-    __upgrade_title: "{{ __upgrade_phase.title }}"
-    __upgrade_options:
-      packages: "{{ __upgrade_host.state.changes }}"
-      settings: "{{ __upgrade_plan.overrides[inventory_hostname] }}"
+- name: "{{ __upgrade_phase.title }}"
+  overlay.ovn.upgrade_step:
+    step: "{{ __upgrade_phase.step }}"
+    packages: "{{ __upgrade_host.state.changes }}"
+    settings: "{{ __upgrade_plan.overrides[inventory_hostname] }}"
+  module_defaults:
+    overlay.ovn.upgrade_step: "{{ __upgrade_settings.arguments }}"
 
 - name: Check the health of the site after this batch
   ansible.builtin.import_tasks: verify.yml

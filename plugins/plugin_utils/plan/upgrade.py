@@ -1,0 +1,56 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The planning steps of the upgrade role."""
+
+from __future__ import annotations
+
+import time
+from pathlib import Path
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
+
+from .. import run_state
+from ..settings.upgrade import PLAN, Upgrade
+from ..summary import journal
+from ..upgrade import upgrade_plan
+from .step import Context, PlanError, Result
+
+
+def validate(context: Context) -> None:
+    """Fail unless the collection manages the host's services and the user's task file exists."""
+    if not context.site.host.manages_services:
+        raise PlanError(f"ovn_manage_services is false on this host. Upgrade OVN with the tool that manages it. {UNTOUCHED}")
+    if (file := Upgrade(context.site).tasks_file) and not Path(file).is_file():
+        raise InvalidInput([Fault("ovn_upgrade_tasks", f"the file {file} does not exist on the controller. Correct the path.")])
+
+
+def plan(context: Context) -> Result:
+    """Print and record the remaining steps. The task is delegated to the northbound host, and the option `tasks` is the user's task file."""
+    site, variables = context.site, context.site.variables
+    results = {host: site.hostvars[host].value("__upgrade_host", {}) for host in site.hosts.selected}
+    # The plan reports a failure, after the health problems that may have caused it.
+    membership = context.try_module("chassis_membership_info", site.db.connections)
+    planned = upgrade_plan(
+        {host: result["state"] for host, result in results.items() if "state" in result}, membership, time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()),
+        rollback=Upgrade(site).rollback,
+        procedure=variables["ovn_upgrade_procedure"],
+        batch_size=int(float(variables["ovn_upgrade_batch_size"] or 0)),
+        stop_after=variables["ovn_upgrade_stop_after"],
+        tasks=variables["ovn_upgrade_tasks"],
+        tasks_content=str(context.options.get("tasks", "[]")),
+        ignore_chassis=names(variables["ovn_upgrade_ignore_chassis"]),
+        ha_chassis_groups=names(variables.value("ovn_evacuate_ha_chassis_groups")),
+        router_ports=names(variables.value("ovn_evacuate_router_ports")),
+        tls=not variables.is_set("ovn_tls") or site.db.tls,
+    )
+    if planned["errors"]:
+        raise PlanError([*planned["errors"], "No upgrade step was started."])
+    context.lines += planned["summary"]
+    run_state.save(PLAN, {} if site.run.check_mode else planned)
+    predicted = planned["hosts"] if site.run.check_mode else []
+    for host in predicted:
+        phases = [phase["step"] for phase in planned["phases"] if host in phase["hosts"]]
+        journal.predict(host, f"run the upgrade phases {', '.join(phases)}" if phases else "record the progress of the upgrade")
+    return {"changed": bool(predicted)}
