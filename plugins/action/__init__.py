@@ -9,6 +9,7 @@ host, and its collection loader caches no bytecode, so every worker would compil
 
 from __future__ import annotations
 
+import atexit
 import gc
 import os
 import pkgutil
@@ -19,6 +20,7 @@ from pathlib import Path
 from ansible.plugins.loader import lookup_loader
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.launcher import packed_module_utils
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.aborted import print_unreported
 
 PLUGINS = "ansible_collections.overlay.ovn.plugins"
 
@@ -39,6 +41,8 @@ def _preload() -> None:
     # A worker that packs a module parses hundreds of files, and frequent collections would take a third of that time.
     os.register_at_fork(after_in_child=lambda: gc.set_threshold(100_000))
 
+
+atexit.register(print_unreported)
 
 # Preloading is only an optimisation. The task that needs a file reports why it cannot be imported.
 with suppress(Exception):

@@ -11,7 +11,6 @@ from functools import partial
 from importlib import import_module
 from typing import Any
 
-from ansible.executor import module_common
 from ansible.plugins.action import ActionBase
 from jinja2 import UndefinedError
 
@@ -20,6 +19,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.run import failure
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context, PlanError, Result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain, require_resolved
+from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder
 from ansible_collections.overlay.ovn.plugins.plugin_utils.survey import without_nulls
 
 STEPS = "ansible_collections.overlay.ovn.plugins.plugin_utils"
@@ -41,32 +42,19 @@ class ActionModule(ActionBase):
             result.update(failure(exc), failed=True)
         except UndefinedError as exc:
             result.update(msg=str(exc), failed=True)
-        if context.lines and not result.get("failed"):
+        if result.get("failed"):
+            Recorder(self._task, task_vars).failed(result.get("msg", ""))
+        elif context.lines:
             result.update(msg=context.lines, _ansible_verbose_always=True)
         return result
 
     def _run_module(self, task_vars: dict[str, Any], own_result: Result, name: str, arguments: Mapping[str, Any]) -> Result:
         """Run a module in check mode, and pass its warnings and the discovered Python interpreter on to `own_result`."""
-        task = self._task.copy()
-        task.action = f"overlay.ovn.{name}"
-        task.args = self._with_defaults(task.action, require_resolved(without_nulls(arguments)))
-        task.check_mode, task.diff, task.changed_when = True, False, [False]
-        loaders = self._shared_loader_obj
-        result = loaders.action_loader.get(
-            loaders.module_loader.find_plugin_with_context(task.action).action_plugin, task=task, connection=self._connection,
-            play_context=self._play_context, loader=self._loader, templar=self._templar, shared_loader_obj=loaders,
-        ).run(task_vars=task_vars)
+        task = subtask(self, f"overlay.ovn.{name}", require_resolved(without_nulls(arguments)))
+        task.check_mode, task.diff, task.changed_when, task.ignore_errors = True, False, [False], True
+        result = run_subtask(self, task, task_vars)
         if warnings := result.pop("warnings", None):
             own_result.setdefault("warnings", []).extend(warnings)
         if facts := result.get("ansible_facts"):
             own_result.setdefault("ansible_facts", {}).update(facts)
         return plain({key: value for key, value in result.items() if key not in ("invocation", "exception", "deprecations")})
-
-    def _with_defaults(self, module: str, arguments: dict[str, Any]) -> dict[str, Any]:
-        """Add the play's module_defaults, as Ansible's package action does."""
-        if not any(self._task.module_defaults or ()):
-            return arguments
-        if hasattr(module_common, "_apply_action_arg_defaults"):
-            return module_common._apply_action_arg_defaults(module, self._task, arguments, self._templar)
-        groups = self._task.get_play()._action_groups
-        return module_common.get_action_args_with_defaults(module, arguments, self._task.module_defaults, self._templar, action_groups=groups)

@@ -38,7 +38,7 @@ try:
     from ansible_collections.overlay.ovn.plugins.module_utils.normalize import normalize
     from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.pool import Pool
     from ansible_collections.overlay.ovn.plugins.module_utils.progress import PROGRESS
-    from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, failure, perform
+    from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNINGS, Task, failure, perform
 except ImportError:
     # These stand in other places in an ansible-core yet to come.
     HAS_ALL = False
@@ -57,7 +57,7 @@ INCOMPATIBLE = "this ansible-core version is newer than the collection supports"
 class ActionModule(LauncherAction):
     """The action of all modules that meta/runtime.yml routes here."""
 
-    def run(self, tmp: str | None = None, task_vars: dict | None = None) -> dict:
+    def _perform(self, tmp: str | None, task_vars: dict | None) -> dict:
         try:
             obstacle = self._obstacle()
             task = None if obstacle else self._task_for_here()
@@ -73,7 +73,7 @@ class ActionModule(LauncherAction):
                 obstacle = f"ovs or ovsdbapp is not installed for the controller's Python ({sys.executable})"
         if self._connection.transport == "local" and obstacle:
             self._display.v(f"{self._task.action} runs as a module in a separate process, which takes longer, because {obstacle}.")
-        return super().run(tmp, task_vars)
+        return super()._perform(tmp, task_vars)
 
     def _obstacle(self) -> str:
         """Why this process is not the place to run the task; nothing where it is."""
@@ -121,7 +121,7 @@ class ActionModule(LauncherAction):
         def run_here() -> dict:
             with surroundings():
                 result = refusal or self._work(task, params)
-            return _from_module({**result, "invocation": {"module_args": params}})
+            return _from_module({**result, OWN_WARNINGS: result.get("warnings", []), "invocation": {"module_args": params}})
 
         return run_here
 

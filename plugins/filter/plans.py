@@ -6,8 +6,20 @@
 
 from __future__ import annotations
 
-from ansible_collections.overlay.ovn.plugins.module_utils.run_plan import run_plan
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.report import summarize
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
+
+
+def run_plan(hostvars: Mapping[str, Any], hosts: Iterable[str], networks_unchanged: bool = False) -> dict[str, Any]:
+    """Return the summary of what the collection's roles have changed in the networks and on some hosts."""
+    recorded, known = journal.read(), {host for host in hosts if host in hostvars}
+    recorded.changes = [each for each in recorded.changes if each.host in known or each.host in (journal.NETWORKS, journal.GATEWAYS)]
+    recorded.networks_checked |= bool(networks_unchanged)
+    return summarize(recorded, known)
 
 
 class FilterModule:

@@ -40,7 +40,6 @@ RETURN:
   _value:
     description:
       - C(changed) is true if anything changed. C(add), C(change) and C(destroy) count the affected network and host resources.
-      - C(lines) is the printable summary, with one line for the networks, one for each of up to 20 changed hosts, and a count of the other
-        hosts.
+      - C(lines) is the printable summary, with the changes to networks and hosts, and the warnings.
       - If resources remain that the inventory does not list, C(orphans) contains them in the format of M(overlay.ovn.networks).
     type: dict

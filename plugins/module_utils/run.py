@@ -27,6 +27,8 @@ VERSION = "0.1.0"
 # An environment variable with which an exception that was not foreseen goes on as it is: for tests.
 RAISE = "OVN_TEST_RAISE"
 BECOME = "This task requires root privileges: use --become (-b), become: true or ansible_become: true."
+# A private argument, and the result key that it requests: the module's warnings for the summary, without those that Ansible adds.
+OWN_WARNINGS = "_ovn_warnings"
 OURS = "/module_utils/"
 # How many faults a result lists; its message says how many there are.
 MOST_FAULTS = 100
@@ -55,6 +57,7 @@ class Module(AnsibleModule):
         super()._load_params()
         self.params: dict
         self.params.pop("_ovn_sources", None)  # the argument of the module _launcher
+        self.returns_warnings = self.params.pop(OWN_WARNINGS, False)
         try:
             self.params = normalize(self.argument_spec, self.params)
         except InvalidInput as exc:
@@ -72,6 +75,8 @@ def run_module(task: Task) -> None:
         result = perform(task, module.params, module.check_mode, module._diff)
     except OvnError as exc:
         module.fail_json(**failure(exc))
+    if module.returns_warnings:
+        result[OWN_WARNINGS] = result.get("warnings", [])
     for warning in result.pop("warnings", []):
         module.warn(warning)
     module.exit_json(**result)

@@ -18,6 +18,9 @@ from ansible.plugins.action import normal
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
+from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNINGS
+
+from .summary.recorder import Recorder, Result
 
 PLUGINS = Path(__file__).parents[1]
 SWITCH = "ovn_module_launcher"
@@ -36,10 +39,25 @@ def packed_module_utils() -> str:
 class LauncherAction(normal.ActionModule):
     """Runs a module like Ansible's default action, but with the launcher as its payload."""
 
+    _is_recorded = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
+        recorder = Recorder(self._task, task_vars)
+        self._is_recorded = recorder.active
+        result = recorder.run(lambda: self._perform(tmp, task_vars))
+        recorder.module_finished(result, result.pop(OWN_WARNINGS, []))
+        return result
+
+    def _perform(self, tmp: str | None, task_vars: dict[str, Any] | None) -> Result:
+        """Run the module and return its result."""
+        return super().run(tmp, task_vars)
+
     def _configure_module(self, module_name: str, module_args: dict[str, Any], task_vars: dict[str, Any], **options: Any) -> Any:
         """Replace the payload. If a later ansible-core stops calling this private method, it packs the module itself."""
         name = module_name.removeprefix("overlay.ovn.")
         file = PLUGINS / "modules" / f"{name}.py"
+        if self._is_recorded and file.is_file():
+            module_args = {**module_args, OWN_WARNINGS: True}
         if name != "_launcher" and file.is_file() and self._uses_launcher(task_vars):
             sources = {"name": name, "module": file.read_text(encoding="utf-8"), "module_utils": packed_module_utils()}
             module_name, module_args = "overlay.ovn._launcher", {**module_args, "_ovn_sources": sources}

@@ -60,6 +60,11 @@ def items(key: str) -> list[Any]:
         return []
 
 
+def discard(key: str) -> None:
+    """Delete a value or list, if it exists."""
+    _path(key).unlink(missing_ok=True)
+
+
 def start_playbook() -> None:
     """Discard what an earlier playbook of this process recorded."""
     shutil.rmtree(_path("run/"), ignore_errors=True)

@@ -43,7 +43,7 @@ def diff(plan: Plan, have: Have, most: int | None = None) -> list[dict]:
 def summed(plan: Plan) -> dict:
     """So many rows of each table, as many as the diff has entries."""
     rows = [(VERBS[change.action], change.table, change.who) for change in plan.changes]
-    return summary(rows + [("change", hole.table, hole.label) for hole in _unplanned(plan)])
+    return summary(rows + [("change", hole.table, hole.label) for hole in _unplanned(plan)], all_deletions=False)
 
 
 def _unplanned(plan: Plan) -> list[Hole]:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 VERBS = {"create": "add", "update": "change", "delete": "destroy"}
 # How many names of each verb a summary holds, how many of them its text tells, and how long each may be there: characters.
@@ -17,7 +17,7 @@ LONGEST_NAME = 80
 Item = tuple[str, str, object]
 
 
-def summary(items: Iterable[Item]) -> dict:
+def summary(items: Iterable[Item], all_deletions: bool = True) -> dict:
     """The key C(plan) of a result: numbers, by kind too, the first names, and all of it as a line of text."""
     counts = dict.fromkeys(VERBS.values(), 0)
     kinds: dict[str, dict[str, int]] = {}
@@ -26,9 +26,9 @@ def summary(items: Iterable[Item]) -> dict:
         counts[verb] += 1
         of_kind = kinds.setdefault(kind, {})
         of_kind[verb] = of_kind.get(verb, 0) + 1
-        if len(names[verb]) < MOST_NAMES:
+        if len(names[verb]) < MOST_NAMES or all_deletions and verb == "destroy":
             names[verb].append(str(name))
-    return _told({**counts, "kinds": dict(sorted(kinds.items())), "names": names})
+    return _told({**counts, "kinds": dict(sorted(kinds.items())), **_limited(names)})
 
 
 def together(*plans: dict) -> dict:
@@ -40,8 +40,8 @@ def together(*plans: dict) -> dict:
             of_kind = kinds.setdefault(kind, {})
             of_kind.update({verb: of_kind.get(verb, 0) + number for verb, number in counts.items()})
     counts = {verb: sum(plan[verb] for plan in plans) for verb in verbs}
-    names = {verb: [name for plan in plans for name in plan["names"][verb]][:MOST_NAMES] for verb in verbs}
-    return _told({**counts, "kinds": dict(sorted(kinds.items())), "names": names})
+    names = {verb: [name for plan in plans for name in (destroyed(plan) if verb == "destroy" else plan["names"][verb])] for verb in verbs}
+    return _told({**counts, "kinds": dict(sorted(kinds.items())), **_limited(names)})
 
 
 def with_entries(plan: dict, entries: Iterable[Item]) -> dict:
@@ -51,6 +51,17 @@ def with_entries(plan: dict, entries: Iterable[Item]) -> dict:
     told = of_entries["text"].rstrip(".") if of_entries["text"] != NOTHING["text"] else nothing
     rows = f". Rows: {_numbers(plan)}." if plan["text"] != NOTHING["text"] else "."
     return {**plan, "entries": of_entries, "text": f"{told}{rows}"}
+
+
+def destroyed(plan: Mapping) -> list[str]:
+    """Return all names of deleted objects that a summary contains."""
+    return [*plan["names"]["destroy"], *plan.get("more_destroyed", ())]
+
+
+def _limited(names: dict[str, list[str]]) -> dict:
+    """Return the key C(names), and C(more_destroyed) if there are more deletions than it lists."""
+    more = names["destroy"][MOST_NAMES:]
+    return {"names": {verb: each[:MOST_NAMES] for verb, each in names.items()}, **({"more_destroyed": more} if more else {})}
 
 
 def _told(plan: dict) -> dict:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The record of what the current playbook changed. It contains names and messages, but never arguments, file contents or column values."""
+"""The record of what the current playbook changed. It contains names and messages, but never module arguments or file contents."""
 
 from __future__ import annotations
 
@@ -11,8 +11,11 @@ from typing import Any
 
 from .. import run_state
 
-# Stands for the host of a change to the logical networks. No inventory host has this name.
+# These replace the host in a change that concerns the whole site.
 NETWORKS = ""
+GATEWAYS = "<gateways>"
+# The key that is set while one of the collection's playbooks has made changes that no summary has shown.
+UNREPORTED = "run/journal.unreported"
 
 
 @dataclass
@@ -35,6 +38,8 @@ class Journal:
 
     changes: list[Change] = field(default_factory=list)
     notices: list[str] = field(default_factory=list)
+    # Pairs of host and text.
+    warnings: list[tuple[str, str]] = field(default_factory=list)
     # The last error of each host.
     failures: dict[str, str] = field(default_factory=dict)
     unreachable: list[str] = field(default_factory=list)
@@ -49,6 +54,7 @@ def read() -> Journal:
     return Journal(
         changes=[Change(**each) for each in run_state.items("run/journal.changes")],
         notices=list(dict.fromkeys(run_state.items("run/journal.notices"))),
+        warnings=run_state.items("run/journal.warnings"),
         failures=dict(run_state.items("run/journal.failures")),
         unreachable=sorted(set(run_state.items(run_state.UNREACHABLE))),
         networks_checked=run_state.load("run/journal.networks", False),
@@ -70,6 +76,11 @@ def predict(host: str, text: str) -> None:
 def notice(text: str) -> None:
     """Record a line that the operator must act on. Duplicates are dropped."""
     run_state.append("run/journal.notices", text)
+
+
+def warning(host: str, text: str) -> None:
+    """Record the warning of a module."""
+    run_state.append("run/journal.warnings", [host, text])
 
 
 def failure(host: str, text: str) -> None:

@@ -5,14 +5,18 @@
 
 from __future__ import annotations
 
+from .. import run_state
 from ..plan.step import Context, Result
 from . import journal
+from .report import summarize
 
 
 def publish(context: Context) -> Result:
     """Return the summary as the custom statistic ovn_plan, which AWX stores as a job artifact."""
-    recorded = journal.read()
-    plan = {"changed": bool(recorded.changes), "lines": [*recorded.orphan_lines, *recorded.notices]}
+    site = context.site
+    hosts = [host for host in site.hosts.active if host != "localhost" or host in site.hosts.certified]
+    plan = summarize(journal.read(), hosts, site.hosts.lost, site.run.check_mode)
+    run_state.discard(journal.UNREPORTED)
     return {"ansible_stats": {"data": {"ovn_plan": plan}, "per_host": False, "aggregate": False}}
 
 

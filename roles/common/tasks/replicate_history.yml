@@ -1,7 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Copy the history of network changes to the other central hosts, if any
-  ansible.builtin.include_tasks: copy_history.yml
-  when: __common_hosts.central | length > 1 and __common_db.host in __common_hosts.central
+- name: Copy the history of network changes to all central hosts
+  overlay.ovn._copy_history:
+    path: "{{ __common_run.undo_dir }}"
+    keep: "{{ __common_run.undo_keep }}"
+  loop: "{{ query('overlay.ovn._settings', 'settings.history:History.route') | flatten }}"
+  delegate_to: "{{ item }}"
   run_once: true

@@ -1,0 +1,28 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Run a built-in module and record its outcome for the summary. The module of the same name has the documentation."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+
+from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder, Result
+
+
+class ActionModule(ActionBase):
+    """Passes the task on to the module's own action."""
+
+    _VALID_ARGS = frozenset({"module", "args", "change"})
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
+        super().run(tmp, task_vars)
+        options, recorder = self._task.args, Recorder(self._task, task_vars)
+        task = subtask(self, f"ansible.builtin.{options['module']}", dict(options.get("args") or {}))
+        result = recorder.run(lambda: run_subtask(self, task, task_vars or {}))
+        recorder.builtin_finished(result, options.get("change", ""))
+        return result

@@ -1,0 +1,122 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Turn the journal into the summary of a run."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import VERBS
+
+from .journal import GATEWAYS, NETWORKS, Change, Journal
+
+# These limits apply to added and changed resources. Deletions and actions such as restarts are always listed.
+MAX_NAMES = 20
+MAX_HOST_LINES = 20
+
+
+def summarize(journal: Journal, hosts: Collection[str], lost: Collection[str] = (), check_mode: bool = False) -> dict[str, Any]:
+    """Return the value of ovn_plan. `hosts` took part in the run, and `lost` left it because of an error."""
+    totals = _totals(journal.changes)
+    counts = {verb: sum(each.counts.get(verb, 0) for each in totals.values()) for verb in VERBS.values()}
+    networks = totals.pop(NETWORKS, None)
+    unchanged = set(hosts).difference(totals, lost, journal.unreachable)
+    lines = [
+        *_network_lines(networks, journal.networks_checked),
+        *_resource_lines(totals.values()),
+        *_action_lines(each for each in journal.changes if each.host != NETWORKS),
+        *([f"Hosts without changes: {len(unchanged)}."] if unchanged else []),
+        *journal.orphan_lines,
+        *_warning_lines(journal),
+        *_failure_lines(journal, lost),
+    ]
+    if check_mode and journal.changes:
+        lines.append("This was a dry run. Nothing was changed.")
+    if check_mode and journal.plan_id:
+        lines.append(f"Plan ID: {journal.plan_id}. To apply only this plan, replace --check with -e ovn_plan_id={journal.plan_id}")
+    optional = {"orphans": journal.orphans, "id": journal.plan_id, "failed_hosts": sorted({*lost, *journal.unreachable})}
+    return {"changed": bool(journal.changes), **counts, "lines": lines, **{key: value for key, value in optional.items() if value}}
+
+
+def _totals(changes: Iterable[Change]) -> dict[str, Change]:
+    """Merge the changes of each host. A resource that several steps change counts once."""
+    totals: dict[str, Change] = {}
+    for change in sorted(changes, key=lambda each: each.host):
+        total = totals.setdefault(change.host, Change(change.host))
+        total.actions += change.actions
+        total.rows = Counter(total.rows) + Counter(change.rows)
+        for verb, count in change.counts.items():
+            names = [*total.names.get(verb, ()), *change.names[verb]]
+            total.names[verb] = list(dict.fromkeys(names))
+            total.counts[verb] = total.counts.get(verb, 0) + count - (len(names) - len(total.names[verb]))
+    return totals
+
+
+def _network_lines(total: Change | None, checked: bool) -> Iterator[str]:
+    if not total:
+        yield f"Networks: {'No changes' if checked else 'not checked'}."
+        return
+    if total.counts:
+        resources = _resources(total) if any(total.counts.values()) else "The configuration is unchanged"
+        yield f"Networks: {resources}." + (f" Rows: {_numbers(total.rows)}." if total.rows else "")
+    if total.actions:
+        yield f"Networks: {'; '.join(dict.fromkeys(total.actions))}."
+
+
+def _resource_lines(totals: Iterable[Change]) -> Iterator[str]:
+    changed = [each for each in totals if each.counts]
+    deleting = {each.host for each in changed if each.counts["destroy"]}
+    omitted = 0
+    for index, (text, hosts) in enumerate(_by_text((each.host, _resources(each)) for each in changed).items()):
+        if index < MAX_HOST_LINES or hosts[0] in deleting:
+            yield f"{', '.join(hosts)}: {text}."
+        else:
+            omitted += len(hosts)
+    if omitted:
+        yield f"... and {omitted} more hosts with changes."
+
+
+def _action_lines(changes: Iterable[Change]) -> Iterator[str]:
+    for text, hosts in _by_text((each.host, "; ".join(dict.fromkeys(each.actions))) for each in changes if each.actions).items():
+        yield f"{'Gateways' if hosts == [GATEWAYS] else ', '.join(hosts)}: {text}."
+
+
+def _warning_lines(journal: Journal) -> Iterator[str]:
+    for text, hosts in _by_text(journal.warnings).items():
+        if not any(text in notice for notice in journal.notices):
+            names = first_few(filter(None, hosts), MAX_NAMES)
+            yield f"Warning for {names}: {text}" if names else f"Warning: {text}"
+    yield from journal.notices
+
+
+def _failure_lines(journal: Journal, lost: Collection[str]) -> Iterator[str]:
+    if journal.unreachable:
+        yield f"Not updated: {', '.join(journal.unreachable)} (unreachable)."
+    reasons = ((host, journal.failures.get(host, "See the error above.")) for host in sorted(set(lost).difference(journal.unreachable)))
+    for text, hosts in _by_text(reasons).items():
+        yield f"Failed: {', '.join(hosts)}. {text}"
+
+
+def _by_text(pairs: Iterable[tuple[str, str]]) -> dict[str, list[str]]:
+    """Group pairs of host and text by their text, in order of appearance."""
+    groups: dict[str, set[str]] = {}
+    for host, text in pairs:
+        groups.setdefault(text, set()).add(host)
+    return {text: sorted(hosts) for text, hosts in groups.items()}
+
+
+def _resources(total: Change) -> str:
+    parts = []
+    for verb, count in total.counts.items():
+        names = total.names[verb][:None if verb == "destroy" else MAX_NAMES]
+        if count:
+            parts.append(f"{verb} {', '.join(names)}" + (f" and {count - len(names)} more" if count > len(names) else ""))
+    return f"{_numbers(total.counts)} ({'; '.join(parts)})"
+
+
+def _numbers(counts: dict[str, int]) -> str:
+    return ", ".join(f"{counts.get(verb, 0)} to {verb}" for verb in VERBS.values())

@@ -1,0 +1,87 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Describe a module result for the journal."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import VERBS, destroyed
+
+from .journal import GATEWAYS, NETWORKS, Change
+
+Json = Mapping[str, Any]
+# The columns whose values the summary shows. Any other column may contain a secret.
+PUBLIC_COLUMNS = frozenset({"role", "inactivity_probe", "ipsec", "mtu"})
+MEMBERSHIP = {"present": "added to", "evacuated": "evacuated from", "absent": "removed from"}
+
+
+def describe(host: str, module: str, arguments: Json, result: Json) -> list[Change]:
+    """Return the changes in the result of one of the collection's modules, or nothing if the result has no details."""
+    if module == "chassis_membership":
+        return [Change(GATEWAYS, [_membership(arguments, result)])]
+    plan = result.get("plan") or {}
+    if "entries" in plan:
+        return [Change(NETWORKS, [], _counts(plan["entries"]), _names(plan["entries"]), _counts(plan)),
+                *(Change(GATEWAYS, [f"move network {each['network']} from {each['from']} to {each['to']}"]) for each in result.get("gateway_moves", ()))]
+    diff = result.get("diff") or []
+    diff = [diff] if isinstance(diff, Mapping) else diff
+    change = Change(host, list(result.get("changes") or _actions(diff)))
+    if plan and any(_counts(plan).values()):
+        columns = {each.get("after_header"): first_few(_columns(each.get("before"), each.get("after"))) for each in diff}
+        change.counts, change.names = _counts(plan), _names(plan)
+        change.names["change"] = [f"{name} [{columns[name]}]" if columns.get(name) else name for name in change.names["change"]]
+    return [change] if change.actions or change.counts else []
+
+
+def phrase(sentence: str) -> str:
+    """Return a sentence such as a task name in the form of a list item."""
+    text = sentence.strip().removesuffix(".")
+    return text[0].lower() + text[1:] if text[1:2].islower() else text
+
+
+def _counts(plan: Json) -> dict[str, int]:
+    return {verb: plan[verb] for verb in VERBS.values()}
+
+
+def _names(plan: Json) -> dict[str, list[str]]:
+    return {**plan["names"], "destroy": destroyed(plan)}
+
+
+def _membership(arguments: Json, result: Json) -> str:
+    places = ", ".join(dict.fromkeys(each["name"] for each in result.get("gateways", ())))
+    return f"{arguments['name']} {MEMBERSHIP[arguments.get('state') or 'present']} {places or 'its HA chassis groups'}"
+
+
+def _actions(diff: list[Json]) -> Iterator[str]:
+    """Yield the announced actions, written files and restarted services of a diff."""
+    stopped = set()
+    for each in diff:
+        name, after = each.get("after_header", ""), each.get("after")
+        if "prepared" in each:
+            yield from (phrase(line) for line in each["prepared"].splitlines() if line and not line.startswith("..."))
+        elif name.startswith("/"):
+            yield f"{'write' if after else 'delete'} {name}"
+        elif after == {"running": False}:
+            stopped.add(name)
+        elif after == {"running": True}:
+            yield f"{'restart' if name in stopped else 'start'} {name}"
+
+
+def _columns(before: Any, after: Any) -> Iterator[str]:
+    """Yield the names of the columns and map keys that differ."""
+    if not (isinstance(before, Mapping) and isinstance(after, Mapping)):
+        return
+    for name in sorted({*before, *after} - {"text", "running"}):
+        old, new = before.get(name), after.get(name)
+        if isinstance(old, Mapping) and isinstance(new, Mapping):
+            yield from (key for key in sorted({*old, *new}) if old.get(key) != new.get(key))
+        elif old != new:
+            yield f"{name}: {_value(old)} -> {_value(new)}" if name in PUBLIC_COLUMNS else name
+
+
+def _value(value: Any) -> str:
+    return "none" if value in (None, "", []) else str(value).lower()
