@@ -176,6 +176,9 @@ plugin_routing:
     topology_graph: {action_plugin: overlay.ovn.northbound}
     topology_info: {action_plugin: overlay.ovn.northbound}
     # The other modules only use the launcher: plugins/plugin_utils/launcher.py
+    _certificates: {action_plugin: overlay.ovn._launcher}
+    _host_config: {action_plugin: overlay.ovn._launcher}
+    _listeners: {action_plugin: overlay.ovn._launcher}
     acl_log_info: {action_plugin: overlay.ovn._launcher}
     backup_timer: {action_plugin: overlay.ovn._launcher}
     bgp_speaker: {action_plugin: overlay.ovn._launcher}

@@ -55,4 +55,4 @@ class Host:
 
 def read(path: Path) -> str:
     """Return the content of a file, or an empty string if it does not exist."""
-    return path.read_text(encoding="utf-8") if path.exists() else ""
+    return path.read_text(encoding="utf-8", errors="replace") if path.exists() else ""

@@ -42,16 +42,18 @@ def bracketed(place: str) -> str:
     return f"[{place}]" if ":" in place else place
 
 
-def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost: Collection[str] = (), configured: str | None = None) -> dict:
+def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost: Collection[str] = (), configured: str | None = None, *,
+                     unusable: Collection[str] = ()) -> dict:
     """Return the central hosts in order of preference for database tasks (C(hosts)).
 
     C(missing) means that no reachable host has a database yet, and C(found) that one is known to have OVN. C(lost) lists the hosts that
-    failed or became unreachable in this run, and C(configured) is a host that is known to have the databases.
+    failed or became unreachable in this run, and C(configured) is a host that is known to have the databases. C(unusable) lists the
+    hosts that lack a listener or certificate which check mode only predicted.
     """
     known = {host: hostvars[host] for host in hosts}
     answering = [host for host in sorted(known, key=lambda host: host != configured)
                  if host not in lost and (host == configured or {"default_ipv4", PACKAGES} & facts_of(known[host]).keys())]
-    ready = [host for host in answering if not _is_empty(known[host])]
+    ready = [host for host in answering if host not in unusable and not _is_empty(known[host])]
     found = bool(ready) and (ready[0] == configured or PACKAGES in facts_of(known[ready[0]]))
     return {"hosts": list(dict.fromkeys([*ready, *answering, *known])), "missing": bool(answering) and not ready, "found": found}
 

@@ -60,7 +60,7 @@ def _chassis() -> dict[str, Task]:
 
 
 LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
-    **dict.fromkeys(("packages", "services", "file", "port", "host_integration"), _system),
+    **dict.fromkeys(("packages", "services", "file", "port", "host_config", "host_integration"), _system),
     **dict.fromkeys(("pki_info", "pki_certificate"), _certificates),
     "cluster_info": _cluster,
     "health_info": _health,

@@ -8,11 +8,8 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-
 from ..errors import OvnError
-from ..normalize import normalize
-from ..run import perform
+from ..nested import perform_nested
 from .registry import LOADERS
 
 # Written by roles/common/tasks/optional_role.yml.
@@ -60,9 +57,6 @@ def _run_check(name: str, args: dict[str, Any], timeout: int) -> dict[str, Any]:
     task = LOADERS[name]()[name]
     overrides = {option: value for option, value in (("timeout", timeout), ("report_rows", 0)) if option in task.argument_spec}
     try:
-        validation = ArgumentSpecValidator(task.argument_spec, **task.rules).validate(normalize(task.argument_spec, {**args, **overrides}))
-        if validation.error_messages:
-            return {"failed": True, "msg": validation.error_messages[0]}
-        return perform(task, validation.validated_parameters, check_mode=True)
+        return perform_nested(task, {**args, **overrides}, check_mode=True)
     except OvnError as exc:
         return {"failed": True, "msg": str(exc)}

@@ -10,7 +10,7 @@ import stat
 from pathlib import Path
 from typing import Any
 
-from .. import host_integration
+from .. import host_config, host_integration
 from ..run import Task
 from ..system.commands import CommandError
 from ..system.units import Systemd
@@ -70,6 +70,7 @@ TASKS = {
     "file": Task(
         {"path": {"type": "path", "required": True}, "content": {"type": "raw"}, "mode": {"type": "str"}, "owner": {"type": "str"}}, _file,
     ),
+    "host_config": Task(host_config.ARGUMENTS, host_config.run_host_config),
     "host_integration": Task(host_integration.ARGUMENTS, host_integration.run_host_integration),
     "port": Task({"host": {"type": "str", "required": True}, "port": {"type": "int", "required": True}, **TIMEOUT}, _port),
 }

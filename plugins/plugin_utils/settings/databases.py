@@ -19,6 +19,8 @@ from .hosts import Hosts
 from .run import PKI_DIR, Run
 from .variables import Variables
 
+# The hosts whose listeners or client certificate only check mode predicted. They stay unusable in later playbooks of the process.
+UNUSABLE = "detected/unusable"
 CENTRAL_FILES = f"{PKI_DIR}/central/current/"
 CREDENTIAL_FILES = {"OVN_CA_CERT": "authority.pem", "OVN_CERTIFICATE": "cert.pem", "OVN_PRIVATE_KEY": "key.pem"}
 
@@ -79,7 +81,8 @@ class Databases:
 
     @cached_property
     def candidates(self) -> dict[str, Any]:
-        return northbound_hosts(self._variables.hostvars, self._hosts.central, self._hosts.lost, self.detected.get("host"))
+        return northbound_hosts(self._variables.hostvars, self._hosts.central, self._hosts.lost, self.detected.get("host"),
+                                unusable=run_state.items(UNUSABLE) if self._run.check_mode else ())
 
     @exported
     def central_host(self) -> str:

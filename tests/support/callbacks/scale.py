@@ -43,6 +43,7 @@ ANSWERS = {
     "setup": {"ansible_facts": FACTS},
     "package_facts": {"ansible_facts": {"ovn_installed_packages": PACKAGES}},
     "stat": {"stat": {"exists": True, "isdir": False, "checksum": "0", "path": "", "mode": "0644"}},
+    "_host_config": {"files": []},
     "find": {"files": []},
     "undo_history": {"files": [], "records": {}},
     "cluster_info": {"databases": [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")],
@@ -69,6 +70,8 @@ def answer(module: str, arguments: dict) -> dict:
     same = {"changed": False, "invocation": {"module_args": {}}}
     if name == "command" and (arguments.get("argv") or [""])[:2] == ["systemctl", "show"]:
         return {**same, "rc": 0, "stdout_lines": ["ActiveState=active", "UnitFileState=enabled"] * len(arguments["argv"][3:])}
+    if name == "_certificates":
+        return {**same, "certificates": dict.fromkeys(arguments["certificates"], ANSWERS["pki_certificate"])}
     if name == "database_backup":
         return {**same, "path": f"{arguments['folder']}/{arguments['name']}"}
     if name == "nics":

@@ -75,8 +75,10 @@ ALLOWED = {
     "zipped": "",
     # The common module entry point and error handling
     "run": "normalize errors sendable report zipped",
+    # Execution of one module inside another
+    "nested": "errors normalize run",
     # Execution of many read-only host checks in one module run
-    "survey": "host_integration errors firewall normalize run cluster health pki tasks tasks/host",
+    "survey": "nested host_config host_integration errors firewall normalize run cluster health pki tasks tasks/host",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
     # Code that writes the desired rows to the northbound database
@@ -117,6 +119,8 @@ ALLOWED = {
     "upgrade": "pinning errors ovsdb cluster pki health",
     # Keys, certificates and CAs
     "pki": "errors ovsdb",
+    # All certificates of a host in one module run
+    "pki/batch": "nested run pki",
     # The interconnection databases, ovn-ic, and peerings between sites
     "interconnect": "errors firewall ovsdb model reconcile arguments table_arguments connect cluster pki network/base "
                     "network/state network/gateway host_changes host_integration",
@@ -136,6 +140,8 @@ ALLOWED = {
     "host_changes": "errors",
     # The needrestart exemptions, and the cleanup after a component is removed
     "host_integration": "host_changes",
+    # The files, units and firewall of a service in one module run
+    "host_config": "errors cluster/firewall host_changes host_integration",
     # Detection of chassis that ignore changes during an upgrade
     "pinning": "errors ovsdb connect",
     # The systemd timers for metrics and backups, and the packaging of their programs
@@ -158,7 +164,7 @@ ALLOWED = {
     "tasks/host": "firewall normalize errors ovsdb model reconcile arguments connect run host network/base network/state "
                   "tasks/options",
     # The remaining modules that manage more than one table
-    "tasks": "normalize errors ovsdb model reconcile arguments table_arguments connect run progress report apply drift "
+    "tasks": "nested normalize errors ovsdb model reconcile arguments table_arguments connect run progress report apply drift "
              "network host/links reach picture tasks/options tasks/document tasks/gateway",
 }
 WITHOUT_IO = ("errors", "model", "network")
