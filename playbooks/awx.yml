@@ -143,6 +143,7 @@
         lookup_organization: "{{ organization }}"
         job_type: "{{ item.job_type | default(omit) }}"
         diff_mode: "{{ item.diff_mode | default(omit) }}"
+        extra_data: "{{ item.extra_data | default(omit) }}"
         success_nodes: "{{ item.success_nodes | default(omit) }}"
       loop: "{{ ovn_awx_workflow }}"
       loop_control:

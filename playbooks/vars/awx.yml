@@ -365,8 +365,18 @@ ovn_awx_job_templates:
 # Each node starts the next on success. Nodes are listed in reverse order, because a link needs an existing target.
 ovn_awx_workflow:
   - {identifier: verify, unified_job_template: OVN drift}
-  - {identifier: apply, unified_job_template: OVN site, job_type: run, success_nodes: [verify]}
+  - identifier: apply
+    unified_job_template: OVN site
+    job_type: run
+    # The artifact of the check job overrides this value. Without that artifact, no plan matches.
+    extra_data: {ovn_plan_id: not-published}
+    success_nodes: [verify]
   - identifier: approve
     approval_node: {name: "Make these changes?", description: Review the summary at the end of the check job before approving.}
     success_nodes: [apply]
-  - {identifier: check, unified_job_template: OVN site, job_type: check, diff_mode: true, success_nodes: [approve]}
+  - identifier: check
+    unified_job_template: OVN site
+    job_type: check
+    diff_mode: true
+    extra_data: {ovn_plan_publish_id: true}
+    success_nodes: [approve]

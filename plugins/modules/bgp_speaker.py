@@ -142,6 +142,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+changes:
+  description: Whether the service is started, restarted or deleted, as phrases for the summary of a playbook.
+  returned: success
+  type: list
+  elements: str
 diff:
   description: The FRR configuration before and after the change, without passwords.
   returned: success

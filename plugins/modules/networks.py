@@ -333,6 +333,7 @@ plan:
     - The key C(kinds) counts the changes by type. The key C(names) lists up to 20 names for each of the three actions. The key C(text) is a
       one-line summary.
     - C(plan.entries) has the same keys, but counts resources, such as networks and NICs, instead of database rows.
+      If more than 20 resources are deleted, its key C(more_destroyed) lists the remaining names.
   returned: success
   type: dict
   sample:
@@ -346,6 +347,12 @@ previous:
   description: The configuration from before the change. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
+gateway_moves:
+  description: The existing networks in which another chassis gets the highest gateway priority.
+  returned: if the preferred gateway of a network changes
+  type: list
+  elements: dict
+  sample: [{"network": "net1", "from": "host1", "to": "host2"}]
 orphans:
   description:
     - The networks, NICs and other resources that exist in OVN but are not listed in the task. Resources that have a different

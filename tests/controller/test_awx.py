@@ -55,6 +55,8 @@ def test_the_playbook_configures_awx_and_is_idempotent(awx):
     }
     assert workflow == {"check": ("OVN site", "check", ["approve"]), "approve": ("Make these changes?", None, ["apply"]),
                         "apply": ("OVN site", "run", ["verify"]), "verify": ("OVN drift", None, [])}
+    assert {node["identifier"]: list(node["extra_data"]) for node in awx.find("workflow_job_template_nodes") if node.get("extra_data")} == {
+        "check": ["ovn_plan_publish_id"], "apply": ["ovn_plan_id"]}
 
     before = copy.deepcopy(awx.objects)
     assert "changed=0" in configure(awx)

@@ -104,6 +104,7 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
     edits = list(commands(current, Config(current.route_maps) if new_asn else desired))
     restart = new_asn or not routes_only and (not running or UNIT_FILE in outdated or RULES_FILE in outdated)
     enable = not routes_only and not state.enabled
+    actions = [f"{'restart' if running else 'start'} {SERVICE}"] if restart else []
     changed = bool(edits or outdated or restart or enable)
     if changed:
         daemon.validate([desired.text(), *edits])
@@ -122,7 +123,7 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
         running = running or restart
     result = _result(current, desired, [("change", "service", f"service {SERVICE}")] if changed else [])
     peers = (current if check_mode else desired).views if running else ()
-    return {**result, "running": running, "sessions": [daemon.session(address) for address in peers]}
+    return {**result, "changes": actions, "running": running, "sessions": [daemon.session(address) for address in peers]}
 
 
 def _verify(daemon: Daemon, desired: Config) -> None:
@@ -144,7 +145,7 @@ def _remove(daemon: Daemon, check_mode: bool) -> dict[str, Any]:
             # If the daemon only stopped, its peers would keep the routes and wait for a graceful restart.
             daemon.load(commands(Config(views=current.views), Config()))
         daemon.delete()
-    return _result(current, Config(), [("destroy", "service", f"service {SERVICE}")])
+    return {**_result(current, Config(), [("destroy", "service", f"service {SERVICE}")]), "changes": [f"stop and delete {SERVICE}"]}
 
 
 def _result(current: Config, desired: Config, other_changes: Sequence[Item] = ()) -> dict[str, Any]:
@@ -154,6 +155,7 @@ def _result(current: Config, desired: Config, other_changes: Sequence[Item] = ()
     return {
         "changed": bool(items),
         "plan": summary(items),
+        "changes": [],
         "diff": [{**diff, "before": redact(current.text()), "after": redact(desired.text())}] if items else [],
         "running": False,
         "sessions": [],

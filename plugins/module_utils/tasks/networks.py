@@ -24,6 +24,7 @@ from ..run import uncollected
 from . import backup, network, nic
 from .backup import is_wanted, recalled, require_folder, way_back
 from .document.change import run_change
+from .gateway_moves import gateway_moves
 from .options.checked import Checker
 from .options.entries import DOCUMENT, ENTRIES
 from .reachability import EXPECTATIONS
@@ -81,6 +82,8 @@ def run_networks(params: dict, check_mode: bool) -> dict:
     warnings = [*result.get("warnings", ()), *foreseen.get("warnings", ())]
     if params.get("return_bgp_routes"):
         result["bgp_routes"] = announcements(compiled.document)
+    if result["changed"] and (moves := gateway_moves(compiled)):
+        result["gateway_moves"] = moves
     if params["prune"] is not None:
         result["orphans"] = [orphan.result() for orphan in compiled.orphans]
     return {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),

@@ -91,6 +91,11 @@ class Run:
         return f"by {self._variables.value('awx_user_name', os.environ.get('USER', 'an unknown user'))}" + ("" if job is None else f", job {job}")
 
     @cached_property
+    def publishes_plan_id(self) -> bool:
+        """Whether a dry run passes its ID to the later jobs of an AWX workflow."""
+        return self.check_mode and self._variables.flag("ovn_plan_publish_id")
+
+    @cached_property
     def simulation(self) -> str:
         """Whether changes are simulated against ovn_expectations: never, warn or required."""
         return "never" if self.removing or not self._variables.value("ovn_expectations") else str(self._aliased("ovn_simulate", "ovn_rehearse", "warn"))

@@ -23,13 +23,15 @@ def describe(host: str, module: str, arguments: Json, result: Json) -> list[Chan
     """Return the changes in the result of one of the collection's modules, or nothing if the result has no details."""
     if module == "chassis_membership":
         return [Change(GATEWAYS, [_membership(arguments, result)])]
+    if module == "lxd_connection" and result.get("restarted"):
+        return [Change(host, ["change the OVN connection of Incus", "restart incus.service"])]
     plan = result.get("plan") or {}
     if "entries" in plan:
         return [Change(NETWORKS, [], _counts(plan["entries"]), _names(plan["entries"]), _counts(plan)),
                 *(Change(GATEWAYS, [f"move network {each['network']} from {each['from']} to {each['to']}"]) for each in result.get("gateway_moves", ()))]
     diff = result.get("diff") or []
     diff = [diff] if isinstance(diff, Mapping) else diff
-    change = Change(host, list(result.get("changes") or _actions(diff)))
+    change = Change(host, list(result["changes"] if "changes" in result else _actions(diff)))
     if plan and any(_counts(plan).values()):
         columns = {each.get("after_header"): first_few(_columns(each.get("before"), each.get("after"))) for each in diff}
         change.counts, change.names = _counts(plan), _names(plan)

@@ -17,7 +17,8 @@ def publish(context: Context) -> Result:
     hosts = [host for host in site.hosts.active if host != "localhost" or host in site.hosts.certified]
     plan = summarize(journal.read(), hosts, site.hosts.lost, site.run.check_mode)
     run_state.discard(journal.UNREPORTED)
-    return {"ansible_stats": {"data": {"ovn_plan": plan}, "per_host": False, "aggregate": False}}
+    approval = {"ovn_plan_id": plan["id"]} if "id" in plan and site.run.publishes_plan_id else {}
+    return {"ansible_stats": {"data": {"ovn_plan": plan, **approval}, "per_host": False, "aggregate": False}}
 
 
 def predict(context: Context) -> Result:

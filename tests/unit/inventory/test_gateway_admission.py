@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import network_entries
-from ansible_collections.overlay.ovn.plugins.module_utils.run_plan import run_plan
 from ansible_collections.overlay.ovn.plugins.plugin_utils.gateway_admission import tunnel_test_plan, tunnel_test_verdict
 from ansible_collections.overlay.ovn.plugins.plugin_utils.required_ports import required_ports
 
@@ -85,8 +84,3 @@ def test_ports_are_required_only_between_different_hosts() -> None:
     assert not required_ports(hostvars, ["a"], {"a": "198.18.0.1"}, True)
     assert required_ports(hostvars, ["a", "n"], {"a": "198.18.0.1"}, True) == {
         "a": {"198.18.0.2": ["6642/tcp"], "198.19.0.2": ["6081/udp"]}, "n": {"198.19.0.1": ["6081/udp"]}}
-
-
-def test_summary_names_a_removed_gateway() -> None:
-    summary = run_plan({"a": {"__network_gateways_removed": {"results": [{"item": "n", "changed": True, "gateways": [{"name": "network net"}]}]}}}, ["a"])
-    assert summary["changed"] and "Gateways: n removed from network net." in summary["lines"]

@@ -102,7 +102,7 @@ def job(folder: Path, cloud: Cloud, credentials: dict[str, dict], step: dict, to
     script.chmod(0o700)
     environment, variables = injected(folder / "env", credentials)
     (folder / "env" / "credentials").write_text(yaml.dump({name: Answer(text) for name, text in variables.items()}, Dumper=Dumper))
-    (folder / "env" / "extravars").write_text(yaml.dump({"ovn_serial": Answer("50%"), **told}, Dumper=Dumper))
+    (folder / "env" / "extravars").write_text(yaml.dump({"ovn_serial": Answer("50%"), **step.get("extra_data", {}), **told}, Dumper=Dumper))
     # One for all jobs: from the second on it has what was true before.
     (folder / "env" / "settings").write_text(yaml.safe_dump({"fact_cache": str(folder.parent / "facts")}))
     (folder / "env" / "envvars").write_text(yaml.safe_dump({**cloud.environment(), **environment}))
@@ -132,6 +132,7 @@ def test_the_workflow_checks_applies_and_verifies(tmp_path, cloud, credentials):
     for step in reversed(DATA["ovn_awx_workflow"]):
         if "approval_node" in step:
             assert told["ovn_plan"]["changed"] and told["ovn_plan"]["destroy"] == 0 and not has_networks(cloud)
+            assert told["ovn_plan_id"] == told["ovn_plan"]["id"]
             continue
         told |= job(tmp_path / step["identifier"], cloud, credentials, step, told)
         if step["identifier"] == "apply":

@@ -1,0 +1,91 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The summary of module results."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary, together
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.journal import Change, Journal
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.report import summarize
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.results import describe
+
+from ....support.cloud import UPLINK
+from ....support.tasks import as_action
+from ....support.servers import Server
+from ...modules.test_role_network import ROLE, Site
+
+pytestmark = pytest.mark.once
+Module = Callable[..., dict[str, Any]]
+
+
+def lines(result: dict[str, Any], module: str = "", **arguments: Any) -> list[str]:
+    return summarize(Journal(describe("h1", module, arguments, result)), ["h1"])["lines"]
+
+
+@pytest.fixture
+def run(northbound: Server) -> Module:
+    return lambda module, check=False, **options: as_action(module, {"nb_connection": [northbound.endpoint], **options}, check)
+
+
+def test_every_deleted_resource_is_named(run: Module) -> None:
+    acls = [{"name": f"acl{number:03}"} for number in range(120)]
+    assert "and 100 more" in lines(run("networks", network_acls=acls))[0]
+    deleted = lines(run("networks", network_acls=acls, state="absent", report_rows=0))[0]
+    assert all(each["name"] in deleted for each in acls) and "120 to destroy" in deleted
+
+
+def test_a_new_preferred_gateway_is_named(run: Module) -> None:
+    def apply(order: str, check: bool = False) -> dict[str, Any]:
+        network = {"name": "net1", "network": "UPLINK", "chassis": list(order), "chassis_order": list(order)}
+        return run("networks", check, uplinks=[UPLINK], networks=[network])
+
+    assert "gateway_moves" not in apply("ab") and "gateway_moves" not in apply("abc")
+    for check in (True, False):
+        assert "Gateways: move network net1 from a to c." in lines(apply("cab", check))
+
+
+def test_a_removed_gateway_is_named() -> None:
+    assert "Gateways: n removed from network net." in lines({"gateways": [{"name": "network net"}]}, "chassis_membership", name="n", state="absent")
+
+
+def test_only_public_columns_show_their_values(run: Module) -> None:
+    listener = partial(run, "nb_connection", target="tcp:198.18.0.1:6641")
+    listener(inactivity_probe=5000, other_config={"key": "secret1"})
+    line = lines(listener(inactivity_probe=6000, other_config={"key": "secret2"}))[1]
+    assert "[inactivity_probe: 5000 -> 6000, key]" in line and "secret" not in line
+
+
+def test_a_restarted_service_counts_once() -> None:
+    diff = [{"after_header": "service x", "before": {"running": not running}, "after": {"running": running}} for running in (False, True)]
+    assert lines({"plan": summary([("change", "service", "service x")] * 2), "diff": diff})[1:] == [
+        "h1: 0 to add, 1 to change, 0 to destroy (change service x).", "h1: restart service x."]
+
+
+def test_many_hosts_fit_a_page_without_hiding_deletions_or_restarts() -> None:
+    hosts = [f"h{number:02}" for number in range(100)]
+    changes = [change for host in hosts for change in describe(host, "", {}, {"plan": summary([("add", "link", f"link {host}")])})]
+    prefixes = together(*(summary(("destroy", "prefix", f"10.{part}.{number}.0/24") for number in range(30)) for part in (0, 1)))
+    plan = summarize(Journal([*changes, *describe("h99", "", {}, {"plan": prefixes}), *(Change(host, ["restart x"]) for host in hosts)]), hosts)
+    *first, deletions, omitted, restarts = plan["lines"]
+    assert (len(first), plan["add"], plan["destroy"], deletions.count("/24")) == (21, 100, 60, 60)
+    assert "79 more hosts" in omitted and restarts == f"{', '.join(hosts)}: restart x."
+
+
+def test_warnings_are_grouped_and_are_no_change() -> None:
+    journal = Journal(warnings=[("b", "Open it."), ("a", "Open it."), ("a", "Fix it.")], notices=["Fix it."], failures={"a": "Rescued."}, plan_id="1f")
+    plan = summarize(journal, ["a", "b"], check_mode=True)
+    assert not plan["changed"] and plan["id"] == "1f" and plan["lines"][-1].endswith("-e ovn_plan_id=1f")
+    assert plan["lines"][1:-1] == ["Hosts without changes: 2.", "Warning for a, b: Open it.", "Fix it."]
+
+
+def test_the_filter_summarizes_a_role_in_the_play_of_a_user(northbound: Server, tmp_path: Path) -> None:
+    show = {"ansible.builtin.debug": {"msg": "{{ (hostvars | overlay.ovn.run_plan(ansible_play_hosts_all)).lines }}"}}
+    assert "(add uplink UPLINK, network net1, " in Site(northbound, tmp_path).play([ROLE, show], "--check")
