@@ -14,56 +14,26 @@
         name: overlay.ovn.common
         tasks_from: selected
 
-- name: Find the addresses of the central hosts
+- name: Find the hosts of the selected instances
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   tasks:
-    - name: Gather facts from central hosts whose addresses are not in the inventory
-      ansible.builtin.import_role:
-        name: overlay.ovn.common
-        tasks_from: central_facts
-
-- name: Validate the playbook variables
-  hosts: "{{ ovn_central_group | default('ovn_central') }}"
-  gather_facts: false
-  any_errors_fatal: true
-  tasks:
-    - name: Validate references between uplinks, networks, instances and hosts
-      ansible.builtin.import_role:
-        name: overlay.ovn.preflight
-      run_once: true
-
-    - name: Limit the run to the instances named in the variable ovn_only
+    - name: Validate the inventory and look up the instances named in the variable ovn_only
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: only
-      run_once: true
 
 - name: Configure instance NICs
-  vars:
-    __common_origin: "{{ ovn_origin | default('inventory', true) }}"
-    __common_document_is_current: true
-  hosts: ovn_touched
+  vars: {__common_play: instances}
+  hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
   gather_facts: false
   tasks:
-    - name: Report the evacuated hosts that this run skips
-      ansible.builtin.debug:
-        msg: "Skipping evacuated host {{ item }}. To end its evacuation, run overlay.ovn.return_to_service with -e ovn_hosts={{ item }}."
-      loop: "{{ __common_evacuated | select('in', ansible_play_hosts) | list }}"
-      run_once: true
-
-    - name: Skip evacuated hosts
-      ansible.builtin.meta: end_host
-      when: inventory_hostname in __common_evacuated
-
-    - name: Apply the NICs and update BGP
+    - name: Apply the NICs and the changes that depend on them
       block:
         - name: Create and attach instance NICs
           ansible.builtin.import_role:
             name: overlay.ovn.instance_nic
-            rolespec_validate: false
-          vars:
-            __instance_nic_history_later: true
+            tasks_from: apply
       # The database has changed even if a NIC could not be attached.
       always:
         - name: Update the prefixes that the gateway hosts announce by BGP
@@ -73,10 +43,12 @@
           when: __common_bgp_hosts | length > 0
           run_once: true
 
-        # This comes last so that the instances do not wait for it.
-        - name: Copy the history of network changes to all central hosts
-          ansible.builtin.include_role:
-            name: overlay.ovn.common
-            tasks_from: replicate_history
-          when: __instance_nic_made.backup_file is defined
-          run_once: true
+- name: Summarize the changes
+  vars: {__common_play: summary}
+  hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary

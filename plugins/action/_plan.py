@@ -33,7 +33,8 @@ class ActionModule(ActionBase):
         result = {**super().run(tmp, task_vars), "changed": False}
         options = plain(self._task.args)
         file, _dot, function = options.pop("step").rpartition(".")
-        context = Context(Site(Variables(task_vars or {}, self._templar)), partial(self._run_module, task_vars or {}, result), options)
+        context = Context(Site(Variables(task_vars or {}, self._templar)), partial(self._run_module, task_vars or {}, result), options,
+                          tags=list(self._task.tags), with_defaults=lambda name, arguments: self._subtask(name, arguments).args)
         try:
             result.update(require_resolved(getattr(import_module(f"{STEPS}.{file}"), function)(context) or {}))
         except PlanError as exc:
@@ -50,7 +51,7 @@ class ActionModule(ActionBase):
 
     def _run_module(self, task_vars: dict[str, Any], own_result: Result, name: str, arguments: Mapping[str, Any]) -> Result:
         """Run a module in check mode, and pass its warnings and the discovered Python interpreter on to `own_result`."""
-        task = subtask(self, f"overlay.ovn.{name}", require_resolved(without_nulls(arguments)))
+        task = self._subtask(name, arguments)
         task.check_mode, task.diff, task.changed_when, task.ignore_errors = True, False, [False], True
         result = run_subtask(self, task, task_vars)
         if warnings := result.pop("warnings", None):
@@ -58,3 +59,6 @@ class ActionModule(ActionBase):
         if facts := result.get("ansible_facts"):
             own_result.setdefault("ansible_facts", {}).update(facts)
         return plain({key: value for key, value in result.items() if key not in ("invocation", "exception", "deprecations")})
+
+    def _subtask(self, name: str, arguments: Mapping[str, Any]) -> Any:
+        return subtask(self, f"overlay.ovn.{name}", require_resolved(without_nulls(arguments)))

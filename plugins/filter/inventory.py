@@ -29,6 +29,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import
     with_extra,
     without_key,
 )
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.nics import selected_nics
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.work import with_surveyed
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
@@ -37,14 +39,18 @@ def host_nics(
     remembered: dict | None = None, leave: bool = True,
 ) -> dict:
     """All NICs, or those of some instances C(only), and for each host those of its own."""
-    meant = [each for each in instances if each["name"] in only] if only else instances
-    every = nics.instance_nics(meant, networks, system_ids, state, remembered or {})
-    every += nics.nics_left(every, networks, system_ids, remembered or {}) if leave else []
+    every = selected_nics(instances, networks, system_ids, state, only, remembered or {}, leave)
     return {"nics": every, "hosts": nics.host_halves(every), "present": any(each["state"] == nics.PRESENT for each in every)}
 
 
 def nics_that_moved(every: list[dict], hostvars: Mapping[str, Mapping], running: Iterable[str], places: dict[str, str]) -> dict:
-    return nics.nics_that_moved(every, nics.attached_nics(hostvars, running), places)
+    variables = with_surveyed(hostvars, running)
+    return nics.nics_that_moved(every, nics.attached_nics(variables, variables), places)
+
+
+def wired_gateways(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict[str, list[str]]:  # pylint: disable=redefined-outer-name
+    variables = with_surveyed(hostvars, hosts)
+    return uplinks.wired_gateways(variables, variables)
 
 
 def told(found: list[faults.Fault]) -> str:
@@ -111,6 +117,6 @@ class FilterModule:
             "unwired_gateways": uplinks.unwired_gateways,
             "uplink_lessons": uplinks.uplink_lessons,
             "uplink_wishes": uplinks.uplink_wishes,
-            "wired_gateways": uplinks.wired_gateways,
+            "wired_gateways": wired_gateways,
             "without_key": without_key,
         }, returning_templates=("extra_lists",))

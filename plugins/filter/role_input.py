@@ -5,16 +5,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from ansible import plugins
 from ansible.errors import AnsibleFilterError
-from ansible.utils.display import Display
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import is_enabled, to_bool
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import corrected_settings, resource_list, variable_warnings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import corrected_settings, resource_list
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 # From ansible-core 2.19 on, an undefined variable inside a list only fails the tasks that use that value.
@@ -30,13 +29,6 @@ def _resource_list(value: Any, variable: str) -> list[Any]:
     return resources
 
 
-@keep_undefined
-def _resource_errors(lists: Mapping[str, Any]) -> str:
-    """Return one message with the validation errors of several resource lists, or an empty string."""
-    faults = [fault for variable, value in lists.items() for fault in resource_list(value, variable)[1]]
-    return str(InvalidInput(faults)) if faults else ""
-
-
 def _bool(value: Any, variable: str) -> bool:
     """Return the meaning of a boolean variable, or fail with the variable's name."""
     try:
@@ -45,20 +37,16 @@ def _bool(value: Any, variable: str) -> bool:
         raise AnsibleFilterError(exc.reason) from None
 
 
-def _review_variables(hostvars: Any, hosts: Iterable[str], other_names: Iterable[str] = ()) -> list[dict[str, Any]]:
-    """Warn about misspelt and empty variables, and return the settings that have to be replaced by their canonical form."""
+def _review_variables(hostvars: Any, hosts: Iterable[str]) -> list[dict[str, Any]]:
+    """Return the settings that have to be replaced by their canonical form."""
     corrections = []
-    warnings: set[str] = set()
     for host in hosts:
         variables = hostvars.raw_get(host)
-        warnings.update(variable_warnings(variables, other_names))
         corrected = corrected_settings(variables)
         # A list without a value becomes [] to pass argument validation, but is no request to delete.
         if empty := [name for name in corrected if variables[name] is None]:
             corrected["__common_empty_variables"] = empty
         corrections += [{"host": host, "name": name, "value": value} for name, value in corrected.items()]
-    for warning in sorted(warnings):
-        Display().warning(warning)
     return corrections
 
 
@@ -68,5 +56,5 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         return text_filters({
             "_bool": _bool, "_is_enabled": is_enabled, "_resource_list": _resource_list,
-            "_resource_errors": _resource_errors, "_review_variables": _review_variables,
+            "_review_variables": _review_variables,
         })

@@ -45,12 +45,13 @@ options:
             Each item of the argument C(uplinks) has the options of M(overlay.ovn.uplink).
           - V(ufw) warns if ufw blocks ports. The argument C(ports) maps each source address to a list of ports such as V(6081/udp).
           - V(host_config) is internal to the roles of this collection.
+          - V(addresses) returns the addresses and MTUs of the host in C(facts).
           - You can also use the name of a module in this collection. The check then runs that module in check mode.
         type: str
         required: true
         choices: [packages, services, file, port, host_config, host_integration,
                   pki_info, pki_certificate, cluster_info, health_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
-                  ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw]
+                  ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw, addresses]
       args:
         description:
           - The arguments of the check, such as the package names for a V(packages) check. If O(checks[].type) is a module name, pass the

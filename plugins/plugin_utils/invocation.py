@@ -5,14 +5,29 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import chain
 from typing import Any
 
+from ansible import context
+
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 
 from .role_input import boolean_errors
+
+OURS = "overlay.ovn."
+
+
+def is_imported(playbook_dir: str) -> bool:
+    """Return whether none of the playbooks on the command line belongs to this collection or to `playbook_dir`."""
+    started = context.CLIARGS.get("args") or ()
+    return not any(name.startswith(OURS) or _folder(name) == os.path.realpath(playbook_dir) for name in started)
+
+
+def _folder(playbook: str) -> str:
+    return os.path.dirname(os.path.realpath(playbook))
 
 
 @dataclass(frozen=True)
@@ -34,9 +49,8 @@ class Invocation:
     strings: Sequence[str]
 
 
-def invocation_error(fields: Mapping[str, Any], hostvars: Any) -> str:
+def invocation_error(run: Invocation, hostvars: Any) -> str:
     """Return the message for the first error, or an empty string."""
-    run = Invocation(**fields)
     errors = (error for check in (_tag_errors, _inventory_errors, _limit_errors) for error in check(run))
     booleans = (error for host in run.hosts for error in boolean_errors(hostvars.raw_get(host)))
     return next((f"{error} {UNTOUCHED}" for error in chain(errors, booleans)), "")

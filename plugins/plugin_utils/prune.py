@@ -47,8 +47,7 @@ def with_extra_origin(resources: list[dict[str, Any]], kind: str, extra: str | M
 def prune_scope(hostvars: Mapping[str, Mapping[str, Any]], run: Mapping[str, Any]) -> dict[str, Any]:
     """Return the options C(prune) and C(ignore) for the networks module, and in C(skipped) why a requested prune is not safe.
 
-    C(undefined) maps the resource types that are kept because of a missing variable to that variable. The keys of C(run) are
-    described in the documentation of the filter.
+    C(undefined) maps the resource types that are kept because of a missing variable to that variable. Networks.prune_scope builds C(run).
     """
     differing = _differing_variable(hostvars, run["host"], run["chassis"])
     if differing and run["host"] not in run["chassis"]:

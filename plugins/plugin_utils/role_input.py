@@ -35,7 +35,7 @@ GATEWAY_OPTIONS = {name: {"type": "list", "elements": "str"} for name in ("chass
 # Setting one of these variables to its documented default is not the same as leaving it unset.
 UNSET_HAS_MEANING = ("ovn_ipsec", "ovn_state", "ovn_tls")
 # The boolean variables that no role declares.
-PLAYBOOK_BOOLEANS = ("ovn_module_launcher", "ovn_teardown_central", "ovn_undo_since")
+PLAYBOOK_BOOLEANS = ("ovn_gather_network_facts", "ovn_module_launcher", "ovn_teardown_central", "ovn_undo_since")
 
 
 @cache

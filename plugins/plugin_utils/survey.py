@@ -3,7 +3,7 @@
 
 """Build the input of the survey module from the roles' desired state, and interpret its reports.
 
-A stage is the name of a role. Each role lists its desired state on a host in the variable __ROLE_checks.
+A stage is the name of a role. Each role lists its desired state on a host in the method checks() of its settings.
 """
 
 from __future__ import annotations
@@ -31,23 +31,6 @@ def checks(items: Iterable[Any], kind: str, /, **shared: Any) -> list[Check]:
     # An invalid item fails its check. The role then runs and reports the error with the name of the variable.
     arguments = [without_nulls({**shared, **item}) if isinstance(item, Mapping) else {"invalid": item} for item in items]
     return [{"type": kind, "args": args, "item": {key: args[key] for key in ("name", "state") if key in args}} for args in arguments]
-
-
-def staged_checks(lists: Iterable[Iterable[Check]], stages: Iterable[str]) -> list[Check]:
-    """Concatenate the check lists of several roles, labelling each check with its stage."""
-    return [{**check, "stage": stage} for stage, of_stage in zip(stages, lists) for check in of_stage]
-
-
-def central_results(hostvars: HostVars, hosts: Iterable[str], kind: str) -> list[dict[str, Any]]:
-    """Return the results of one type of check in the form of a loop over C(hosts), or an empty list if a host has none."""
-    results = []
-    for host in hosts:
-        reports = (hostvars[host].get("__survey_central") or {}).get("checks", ()) if host in hostvars else ()
-        result = next((report["result"] for report in reports if report["type"] == kind and report["converged"]), None)
-        if result is None:
-            return []
-        results.append({**result, "item": host})
-    return results
 
 
 def host_state(survey: Mapping[str, Any], stages: Sequence[str]) -> dict[str, Any]:

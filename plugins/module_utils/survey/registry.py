@@ -67,4 +67,5 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     **dict.fromkeys(("ovs_ssl", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"), _chassis),
     "managed_bridges": _chassis,
     "ufw": _firewall,
+    "addresses": _system,
 }

@@ -16,6 +16,7 @@ from ..system.commands import CommandError
 from ..system.units import Systemd
 from ..tasks.packages import ARGUMENTS as PACKAGE_ARGUMENTS
 from ..tasks.packages import run_package_facts
+from .addresses import run_addresses
 
 TIMEOUT = {"timeout": {"type": "int", "default": 30}}
 
@@ -65,6 +66,7 @@ def _port(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
 
 
 TASKS = {
+    "addresses": Task(TIMEOUT, run_addresses),
     "packages": Task(PACKAGE_ARGUMENTS, _packages),
     "services": Task({"units": {"type": "list", "elements": "dict", "required": True}, **TIMEOUT}, _services),
     "file": Task(

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -33,6 +33,10 @@ class Context:
     options: Mapping[str, Any] = field(default_factory=dict)
     # Lines to print below the name of the task.
     lines: list[str] = field(default_factory=list)
+    # The tags of the task, including inherited ones.
+    tags: Sequence[str] = ()
+    # Returns the arguments for a module without null values, and with the module_defaults of the play.
+    with_defaults: Callable[[str, Mapping[str, Any]], Result] = field(default=lambda _module, arguments: dict(arguments))
 
     def module(self, name: str, arguments: Mapping[str, Any]) -> Result:
         """Run a module in check mode and return its result, or fail the task with its error. Null arguments are omitted."""

@@ -32,6 +32,11 @@ class Host:
     def facts(self) -> Mapping[str, Any]:
         return self._variables.get("ansible_facts", {})
 
+    @property
+    def fact_subsets(self) -> list[str]:
+        """The facts that the site playbook gathers. Ansible's network facts take longer with every instance on the host."""
+        return ["!all", "min", *(["network"] if self._variables.flag("ovn_gather_network_facts", True) else [])]
+
     @exported
     def system_id(self) -> str:
         return str(self._variables.value("ovn_system_id", self.name))

@@ -78,6 +78,12 @@ class Hosts:
         return list(self._variables.get("ansible_play_hosts", ()))
 
     @exported
+    def some_chassis(self) -> str:
+        """A host of this play that has the resource lists."""
+        chassis = set(self.chassis)
+        return next((host for host in self.selected if host in chassis), self._variables.get("inventory_hostname", ""))
+
+    @exported
     def lost(self) -> list[str]:
         """The hosts that failed or were unreachable."""
         return sorted({*(set(self.selected) - set(self.active)), *run_state.items(run_state.UNREACHABLE), *self._variables.value("__common_lost", ())})

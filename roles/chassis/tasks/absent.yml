@@ -23,15 +23,15 @@
     - name: Remove the OVN chassis settings from the local Open vSwitch database
       overlay.ovn.chassis:
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
-        bridge_mappings: "{{ __chassis_settings.bridge_mappings | default(omit) }}"
-        chassis_mac_mappings: "{{ __chassis_settings.chassis_mac_mappings | default(omit) }}"
-        cms_options: "{{ __chassis_settings.cms_options | default(omit) }}"
-        dynamic_routing_port_mapping: "{{ __chassis_settings.dynamic_routing_port_mapping | default(omit) }}"
-        external_ids: "{{ __chassis_settings.external_ids | default(omit) }}"
+        bridge_mappings: "{{ ovn_chassis_settings.bridge_mappings | default(omit) }}"
+        chassis_mac_mappings: "{{ ovn_chassis_settings.chassis_mac_mappings | default(omit) }}"
+        cms_options: "{{ ovn_chassis_settings.cms_options | default(omit) }}"
+        dynamic_routing_port_mapping: "{{ ovn_chassis_settings.dynamic_routing_port_mapping | default(omit) }}"
+        external_ids: "{{ ovn_chassis_settings.external_ids | default(omit) }}"
         # It takes its own rows out of the southbound database, with its own certificate.
-        ca_cert: "{{ __chassis_ssl_files.ca_cert | default(omit) }}"
-        certificate: "{{ __chassis_ssl_files.certificate | default(omit) }}"
-        private_key: "{{ __chassis_ssl_files.private_key | default(omit) }}"
+        ca_cert: "{{ __chassis_settings.ssl.ca_cert | default(omit) }}"
+        certificate: "{{ __chassis_settings.ssl.certificate | default(omit) }}"
+        private_key: "{{ __chassis_settings.ssl.private_key | default(omit) }}"
         verify_host: "{{ ovn_verify_host | default(omit) }}"
         state: absent
 
@@ -70,7 +70,7 @@
       overlay.ovn.ovs_ssl:
         ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
         state: absent
-      when: __chassis_ssl_files | length > 0
+      when: __chassis_settings.ssl | length > 0
 
 - name: Delete the chassis private key and certificate
   ansible.builtin.file:

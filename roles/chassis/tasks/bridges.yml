@@ -18,7 +18,6 @@
   loop: "{{ ovn_ovs_bridges | default([]) }}"
   loop_control:
     label: "{{ item.name }}"
-  register: __chassis_bridges
 
 - name: Configure Open vSwitch bonds
   overlay.ovn.ovs_bond:
@@ -42,7 +41,6 @@
   loop: "{{ ovn_ovs_bonds | default([]) }}"
   loop_control:
     label: "{{ item.name }}"
-  register: __chassis_bonds
 
 - name: Configure Open vSwitch patch ports
   overlay.ovn.ovs_patch:
@@ -55,7 +53,6 @@
   loop: "{{ ovn_ovs_patches | default([]) }}"
   loop_control:
     label: "{{ item.name }}"
-  register: __chassis_patches
 
 - name: Configure OVSDB manager connections
   overlay.ovn.ovs_manager:
@@ -70,4 +67,3 @@
   loop: "{{ ovn_ovs_managers | default([]) }}"
   loop_control:
     label: "{{ item.target }}"
-  register: __chassis_managers

@@ -6,31 +6,29 @@
     name: overlay.ovn.common
     tasks_from: services
   vars:
-    common_services: "{{ __chassis_services }}"
+    common_services: "{{ __chassis_settings.services }}"
   when: __common_host.manages_services
 
 # Certificates come before the packages that make this user. Later keys get the owner of the one before.
 - name: Make the chassis private key readable by ovn-controller
   ansible.builtin.file:
-    path: "{{ __chassis_certificates.private_key }}"
+    path: "{{ __chassis_settings.service_key }}"
     owner: "{{ __common_host.service_user }}"
   when:
-    - __common_db.rbac
-    - __common_host.service_user != 'root'
-    - not __chassis_unsigned
+    - __chassis_settings.service_key | length > 0
+    - not __chassis_settings.unsigned
 
 - name: Configure the Open vSwitch TLS key and certificates
   overlay.ovn.ovs_ssl:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
-    private_key: "{{ __chassis_ssl_files.private_key | default(omit) }}"
-    certificate: "{{ __chassis_ssl_files.certificate | default(omit) }}"
-    ca_cert: "{{ __chassis_ssl_files.ca_cert | default(omit) }}"
-    bootstrap_ca_cert: "{{ __chassis_ssl_files.bootstrap_ca_cert | default(omit) }}"
-    external_ids: "{{ __chassis_ssl_files.external_ids | default(omit) }}"
+    private_key: "{{ __chassis_settings.ssl.private_key | default(omit) }}"
+    certificate: "{{ __chassis_settings.ssl.certificate | default(omit) }}"
+    ca_cert: "{{ __chassis_settings.ssl.ca_cert | default(omit) }}"
+    bootstrap_ca_cert: "{{ __chassis_settings.ssl.bootstrap_ca_cert | default(omit) }}"
+    external_ids: "{{ __chassis_settings.ssl.external_ids | default(omit) }}"
   when:
-    - __chassis_ssl_files | length > 0
-    - not __chassis_unsigned
-  register: __chassis_ssl
+    - __chassis_settings.ssl | length > 0
+    - not __chassis_settings.unsigned
 
 - name: Register the chassis in the southbound database
   overlay.ovn.chassis:
@@ -39,7 +37,7 @@
     # The role "instance_nic" looks in check mode whether its bridge is among them.
     report_rows: 100
   module_defaults:
-    overlay.ovn.chassis: "{{ __chassis_arguments }}"
+    overlay.ovn.chassis: "{{ lookup('overlay.ovn._settings', 'settings.chassis:Chassis.arguments') }}"
   register: __chassis_registered
 
 - name: Remove stale chassis records
@@ -48,4 +46,4 @@
 
 - name: Configure Open vSwitch bridges, bonds, patch ports and OVSDB connections
   ansible.builtin.include_tasks: bridges.yml
-  when: (ovn_ovs_bridges | default([]) + ovn_ovs_bonds | default([]) + ovn_ovs_patches | default([]) + ovn_ovs_managers | default([])) != []
+  when: __chassis_settings.has_ovs_objects

@@ -12,7 +12,6 @@
 - name: Exempt the chassis services from needrestart
   overlay.ovn.host_integration:
     component: chassis
-  register: __chassis_exempted
   when: __common_host.manages_services
 
 - name: Install Open vSwitch and OVN
@@ -23,5 +22,4 @@
     common_packages: "{{ __common_host.chassis_packages }}"
 
 - name: Configure the chassis
-  ansible.builtin.include_tasks: configure.yml
-  when: not (ansible_check_mode and lookup('ansible.builtin.vars', '__chassis_lacking'))
+  ansible.builtin.include_tasks: "{{ 'configure.yml' if __chassis_settings.installed else 'predict.yml' }}"

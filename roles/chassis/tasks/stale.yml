@@ -36,9 +36,9 @@
   overlay.ovn.chassis_info:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     sb_connection: "{{ __common_db.southbound }}"
-    ca_cert: "{{ __chassis_ssl_files.ca_cert }}"
-    certificate: "{{ __chassis_ssl_files.certificate }}"
-    private_key: "{{ __chassis_ssl_files.private_key }}"
+    ca_cert: "{{ __chassis_settings.ssl.ca_cert }}"
+    certificate: "{{ __chassis_settings.ssl.certificate }}"
+    private_key: "{{ __chassis_settings.ssl.private_key }}"
     verify_host: "{{ ovn_verify_host | default(omit) }}"
   register: __chassis_again
   until: __chassis_again.registration.registered | default(false)

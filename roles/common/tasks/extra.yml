@@ -4,7 +4,7 @@
 # To be run by one host for all: to skip it would take each of them a turn, in every run.
 - name: Parse the additional resources defined in the variable ovn_extra
   ansible.builtin.set_fact:
-    __common_extra: "{{ hostvars | overlay.ovn.extra_lists(__common_some_chassis, ovn_extra) }}"
+    __common_extra: "{{ hostvars | overlay.ovn.extra_lists(__common_hosts.some_chassis, ovn_extra) }}"
   # Uplinks can contain BGP passwords.
   no_log: "{{ 'ovn_uplinks' in ovn_extra | string }}"
 
@@ -18,7 +18,7 @@
   ansible.builtin.set_fact:
     __common_extra_only: "{{ __common_extra_only | default([]) + [item] }}"
   loop: "{{ __common_extra.lists | default([]) | list }}"
-  when: hostvars[__common_some_chassis][item] | default(none) is none
+  when: hostvars[__common_hosts.some_chassis][item] | default(none) is none
 
 # The names are those of the roles' lists: the filter lets no others through.
 - name: Merge the resources from the variable ovn_extra into the inventory variables
@@ -37,7 +37,7 @@
 
 - name: Fail if --extra-vars overrides resources defined in the variable ovn_extra
   ansible.builtin.assert:
-    that: hostvars[__common_some_chassis][item] == __common_extra.lists[item]
+    that: hostvars[__common_hosts.some_chassis][item] == __common_extra.lists[item]
     fail_msg: >-
       The variable {{ item }} is set with -e and also in ovn_extra, so its items in ovn_extra would be ignored. Set the variable in only
       one of these places. Nothing was changed.

@@ -2,10 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Read which chassis are gateways and which are evacuated
-  overlay.ovn.chassis_membership_info:
-    nb_connection: "{{ __common_db.northbound }}"
-    sb_connection: "{{ __common_db.southbound }}"
-  register: __common_membership
+  overlay.ovn._plan:
+    step: plan.stored.membership
   run_once: true
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"

@@ -7,15 +7,15 @@
   overlay.ovn.chassis_removal:
     name: "{{ item }}"
     # Where nothing is written, it is still in its groups.
-    force: "{{ __network_dry }}"
+    force: "{{ __network_maintenance.dry_run }}"
     # Its own ovn-controller may have done it just now.
-    missing_ok: "{{ item in __network_known.chassis | map(attribute='name') }}"
+    missing_ok: "{{ item in __network_maintenance.known }}"
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.central.admin.southbound if __common_db.rbac else __common_db.southbound }}"
-  loop: "{{ __network_chosen }}"
-  check_mode: "{{ __network_dry }}"
+  loop: "{{ __network_maintenance.chassis }}"
+  check_mode: "{{ __network_maintenance.dry_run }}"
   diff: true
-  register: __network_removed
+  register: __network_result
   delegate_to: "{{ __common_db.central_host if __common_db.rbac else __common_db.host }}"
   environment: "{{ __common_db.admin_credentials if __common_db.rbac else __common_db.credentials }}"
 
@@ -23,8 +23,8 @@
   ansible.builtin.debug:
     msg:
       - "Logical ports assigned to {{ item.item }} (down until you move them): {{ item.ports | join(', ') | default('none', true) }}"
-      - "{{ 'Nothing was changed. To decommission the host, add -e ovn_decommission_confirm=true' if __network_dry
+      - "{{ 'Nothing was changed. To decommission the host, add -e ovn_decommission_confirm=true' if __network_maintenance.dry_run
         else 'Remove ' ~ item.item ~ ' from the inventory, or the next run of site.yml registers it as a chassis again.' }}"
-  loop: "{{ __network_removed.results }}"
+  loop: "{{ __network_result.results }}"
   loop_control:
     label: "{{ item.item }}"

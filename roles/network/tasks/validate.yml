@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The same as the entry point judge.
 - name: Validate the network and NIC configuration
-  ansible.builtin.import_tasks: judge.yml
+  overlay.ovn._plan:
+    step: plan.networks.validate
+  run_once: true
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"

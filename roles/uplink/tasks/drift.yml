@@ -1,14 +1,16 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Nothing is ever written here. What would be refused is a difference, too.
-- name: Compare the uplinks of the gateway with the inventory
-  ansible.builtin.include_tasks:
-    file: wire.yml
-    apply:
-      check_mode: true
-      ignore_unreachable: true
-  when: __uplink_is_gateway
-  vars:
-    __uplink_may_stay: true
-    __uplink_comparing: true
+# An uplink that cannot be configured is a difference too.
+- name: Compare the uplinks of the gateway with the inventory  # noqa: args[module]
+  overlay.ovn.uplink:
+  module_defaults:
+    overlay.ovn.uplink: "{{ item | default({}) }}"
+  loop: "{{ query('overlay.ovn._settings', 'settings.uplinks:Uplinks.arguments')[0] }}"
+  loop_control:
+    label: "{{ item.name }}"
+  register: __uplink_wired
+  check_mode: true
+  changed_when: false
+  failed_when: false
+  ignore_unreachable: true

@@ -1,0 +1,76 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plan which chassis join or leave HA chassis groups, and which uplinks are deleted."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import network_entries
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import unwired_gateways
+
+from .. import run_state
+from ..gateway_admission import tunnel_test_plan, tunnel_test_verdict
+from ..settings.networks import REJECTED_GATEWAYS, Networks
+from ..summary import journal
+from .step import Context, Result
+
+
+def plan_tunnel_test(context: Context) -> Result:
+    """Return the tunnel `test` for hosts that become gateways of working networks. It is empty if there are none."""
+    site = context.site
+    run_state.save(REJECTED_GATEWAYS, [])
+    if not site.variables.flag("ovn_gateway_tunnel_test", True):
+        return {"test": {}}
+    return {"test": tunnel_test_plan(site.hostvars, {
+        "networks": network_entries(site.resources.networks, Networks(site).attached_gateways, {}), "membership": site.stored.membership,
+        "system_ids": site.hosts.system_ids, "hosts": list(site.variables["ansible_play_batch"]), "check_mode": site.run.check_mode,
+        "returning": "network_returning" in site.variables,
+    })}
+
+
+def evaluate_tunnel_test(context: Context) -> Result:
+    """Return the error of each `rejected` chassis, and keep those chassis out of all networks."""
+    verdict = tunnel_test_verdict(context.site.hostvars, context.options["test"])
+    run_state.save(REJECTED_GATEWAYS, list(verdict["rejected"]))
+    for line in verdict["lines"]:
+        journal.notice(line)
+    return {"rejected": verdict["rejected"]}
+
+
+def leaving(networks: Networks) -> list[dict[str, Any]]:
+    """Return the `name` of each former gateway and renamed chassis, and of each gateway that loses the uplink of some `networks`."""
+    site, selected = networks.site, networks.work.selected
+    members, gateways = set(site.stored.gateway_chassis), set(site.hosts.gateways)
+    former = [name for host, name in site.hosts.system_ids.items() if host in selected and host not in gateways and name in members]
+    renamed = [name for host in site.hosts.chassis for name in networks.work.result("chassis", host).get("replaced", ())]
+    detached = unwired_gateways(site.hostvars, [host for host in site.hosts.gateways if host in selected], site.resources.uplinks,
+                                [*site.stored.document.get("networks", ()), *site.resources.networks], site.stored.membership.get("gateways", ()))
+    return [*({"name": name} for name in (*former, *renamed)), *({"name": name, "networks": left} for name, left in detached.items())]
+
+
+def deleted_uplinks(networks: Networks) -> list[dict[str, Any]]:
+    """Return the uplinks that are marked as absent and that the database still stores."""
+    return [each for each in networks.stored_uplinks if each["name"] in networks.site.resources.absent_uplinks]
+
+
+def plan_removals(context: Context) -> Result:
+    """Return the `chassis` that leave HA chassis groups and the `uplinks` to delete."""
+    networks = Networks(context.site)
+    uplinks = deleted_uplinks(networks)
+    # In check mode, the module would find the inventory's networks still on their former uplinks.
+    predicted = [each for each in uplinks if context.site.run.check_mode and each in networks.free_uplinks]
+    for each in predicted:
+        journal.add(journal.Change(journal.NETWORKS, counts={"destroy": 1}, names={"destroy": [f"uplink {each['name']}"]}))
+    return {"changed": bool(predicted), "chassis": leaving(networks), "uplinks": [each for each in uplinks if each not in predicted]}
+
+
+def plan_return(context: Context) -> Result:
+    """Return the networks that an evacuated host `joins` again, including new ones, and those that it `leaves` with their uplink."""
+    site = context.site
+    attached = {uplink for uplink, chassis in Networks(site).attached_gateways.items() if site.host.system_id in chassis}
+    existing = {each["network"] for each in site.stored.membership["gateways"]}
+    uplinks = {each["name"]: each["network"] for each in site.resources.networks if "network" in each}
+    return {"joins": [name for name, uplink in uplinks.items() if uplink in attached and name in existing],
+            "leaves": [name for name, uplink in uplinks.items() if uplink not in attached], "evacuated": site.host.name in site.stored.evacuated}

@@ -1,0 +1,69 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Validate the evacuation and the decommissioning of the hosts in ovn_hosts. The hosts themselves are not contacted."""
+
+from __future__ import annotations
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_ids
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instances_on
+
+from ..settings.exports import exported
+from ..settings.site import RoleSettings
+from . import stored
+from .step import Context, PlanError
+
+
+class Maintenance(RoleSettings):
+    """The options of the evacuate and decommission playbooks."""
+
+    @exported
+    def chassis(self) -> list[str]:
+        """The system IDs of the hosts. A name that is not in the inventory is taken as a system ID."""
+        return list(system_ids(self.site.hostvars, self.site.hosts.named).values())
+
+    @exported
+    def known(self) -> list[str]:
+        return [each["name"] for each in self.site.stored.membership.get("chassis", ())]
+
+    @exported
+    def force(self) -> bool:
+        return self.variables.flag("ovn_evacuate_force")
+
+    @exported
+    def dry_run(self) -> bool:
+        return self.site.run.check_mode or not self.variables.flag("ovn_decommission_confirm")
+
+
+def require_no_instances(context: Context) -> None:
+    """Fail if the database places instances on the hosts. The inventory may be ahead of the database."""
+    stored.networks(context)
+    if instances := instances_on(context.site.stored.document, Maintenance(context.site).chassis):
+        raise PlanError(f"Stopping ovn-controller would disconnect these instances: {', '.join(instances)}. Move them first (change their host "
+                        f"in the inventory and run site.yml), or pass -e ovn_evacuate_nics=stop. {UNTOUCHED}")
+
+
+def require_known_chassis(context: Context) -> None:
+    """Fail if a host is no chassis, or is registered under another name than its ovn_system_id."""
+    site = context.site
+    stored.membership(context)
+    known = Maintenance(site).known
+    for host, name in system_ids(site.hostvars, site.hosts.named).items():
+        if host not in site.hosts.chassis and host not in known:
+            raise PlanError(f"Chassis {host} was not found in the inventory or in the OVN databases. Check the name; it may have been removed already. "
+                            f"{UNTOUCHED}")
+        if name not in known and host in known:
+            raise PlanError(f"ovn_system_id of {host} is {name}, but the chassis is registered as {host}. Unset ovn_system_id, or set it "
+                            f"to the registered name, until the host is decommissioned. {UNTOUCHED}")
+
+
+def require_no_memberships(context: Context) -> None:
+    """Fail if a chassis is still a gateway for routers that the collection does not manage."""
+    settings = Maintenance(context.site)
+    for each in () if settings.dry_run else context.module("chassis_membership_info", context.site.db.connections)["chassis"]:
+        if each["name"] in settings.chassis and each["member_of"]:
+            raise PlanError(
+                f"Chassis {each['name']} is still a gateway in {', '.join(each['member_of'])}, which this collection did not create. Remove the "
+                "chassis from these objects yourself, or list the HA chassis groups in ovn_evacuate_ha_chassis_groups and the router ports in "
+                "ovn_evacuate_router_ports. Then run the playbook again. The chassis was removed from its other HA chassis groups; nothing else was changed.")

@@ -1,0 +1,163 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Validate and prepare changes to the logical networks. All steps run once, on the host for northbound tasks."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, dataclass, field
+from pathlib import PurePath
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import manages
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values
+
+from .. import run_state
+from ..prune import IDENTITY
+from ..settings.networks import APPLIED, Networks
+from ..settings.nics import PRUNED
+from ..settings.site import Site
+from ..summary import journal
+from . import approval, orphans, stored
+from .step import Context, Result, succeeded
+
+GRAPH_FORMATS = {".svg": "svg", ".md": "mermaid", ".mmd": "mermaid"}
+LABELS = {"networks": "network", "network_address_sets": "address set", "network_acls": "ACL", "network_forwards": "forward",
+          "network_load_balancers": "load balancer", "network_peers": "peer", "network_nics": "NIC"}
+
+
+@dataclass(frozen=True)
+class Validation:
+    """What comparing the inventory with the northbound database found. The plan is empty if the database could not be read."""
+
+    plan: dict[str, Any] = field(default_factory=dict)
+    orphans: list[dict[str, Any]] = field(default_factory=list)
+    simulated: bool = False
+    # A digest of the current values of all rows that would change.
+    digest: str = ""
+
+    @classmethod
+    def load(cls) -> Validation:
+        return cls(**run_state.load("run/validation", {}))
+
+    @property
+    def differs(self) -> bool:
+        return not self.plan or any(self.plan[verb] for verb in ("add", "change", "destroy"))
+
+    @property
+    def prunes(self) -> bool:
+        return any(orphan["status"] == "deleted" for orphan in self.orphans)
+
+
+def validate(context: Context) -> None:
+    """Fail if the resources are invalid. If the northbound database is not available, only the inventory is validated."""
+    site = context.site
+    is_new = site.db.detected.get("reachable") and not site.db.detected["host"] and not site.variables.is_set("ovn_northbound_connection")
+    read = stored.read_all(context, timeout=2 if is_new else 5)
+    networks, available = Networks(site), "document" in read
+    # A dry run simulates later, when the gateways are known.
+    simulates = site.run.simulation != "never" and available and not site.run.check_mode
+    result = context.try_module("networks", {
+        **networks.site_arguments, **(networks.simulation_arguments if simulates else {}),
+        "timeout": None if available else 1, "report_rows": -1 if approval.is_wanted(site) else 0,
+    })
+    # Errors of a database that is missing or busy are reported when the networks are applied.
+    if "faults" in result or simulates and site.run.simulation == "required":
+        succeeded(result)
+    if simulates:
+        _report_simulation(context, result)
+    if not available:
+        cause = "OVN is not set up yet" if is_new else f"The northbound database cannot be read yet ({read.get('msg', '').replace(UNTOUCHED, '').strip()})"
+        context.lines.append(f"{cause}, so only the inventory was validated.")
+    digest = approval.digest(sorted(approval.digest(row["before"]) for row in result.get("diff", ()) if row.get("before")))
+    run_state.save("run/validation", asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest)))
+    networks.nics.distribute(result.get("network_nics", ()))
+
+
+def find_pruned_nics(context: Context) -> None:
+    """Record the NICs to prune. Hosts detach them before their ports are deleted, so that an interrupted run can still find them."""
+    if context.site.db.missing:
+        return
+    networks = Networks(context.site)
+    listed = {each["lsp"] for each in networks.nics.entries}
+    found = context.module("networks", {**networks.site_arguments, "report_rows": 0}).get("orphans", ())
+    run_state.save(PRUNED, [each for each in found if each["status"] == "deleted" and each.get("chassis") and each["lsp"] not in listed])
+
+
+def prepare(context: Context) -> Result:
+    """Return the `arguments` of the task that applies the networks. They are empty if the database does not exist."""
+    site = context.site
+    networks = Networks(site)
+    networks.work.expect(APPLIED)
+    if site.db.missing:
+        context.lines.append(f"The northbound database on {site.db.central_host} is not set up yet, so this run skips the networks.")
+        return {"arguments": {}, "changed": not site.run.removing and _predict(networks)}
+    if not (networks.work.plan and networks.work.plan.stored_is_current):
+        stored.networks(context)
+    arguments = {**networks.site_arguments, **networks.write_arguments}
+    if site.run.check_mode and site.run.simulation != "never" or must_simulate(site):
+        arguments.update(networks.simulation_arguments)
+    if site.run.check_mode and (file := site.variables.value("ovn_plan_graph")):
+        arguments["graph"] = GRAPH_FORMATS.get(PurePath(str(file)).suffix, "html")
+    # Waiting needs a library that only the real run may install.
+    if site.run.check_mode and site.db.host in (*site.hosts.central, *site.hosts.chassis) and manages(site.hostvars[site.db.host], "packages"):
+        arguments["wait"] = "none"
+    return {"arguments": context.with_defaults("networks", arguments)}
+
+
+def must_simulate(site: Site) -> bool:
+    """Return whether a simulation is required and has not run yet."""
+    return site.run.simulation == "required" and not Validation.load().simulated
+
+
+def finish(context: Context) -> Result:
+    """Report on the applied change, and return the `steps` that must follow it."""
+    site = context.site
+    networks = Networks(site)
+    result = networks.applied
+    if "orphans" in result:
+        orphans.report(networks, result["orphans"])
+    if "expectations" in result:
+        _report_simulation(context, result)
+    new_member = site.run.undo_history and not site.run.check_mode and host_values(site.hostvars, site.hosts.central, "__central_joined", "changed")
+    copies = ("backup_file" in result or new_member) and len(site.hosts.central) > 1
+    needed = (("network", "graph", "graph" in result), ("common", "replicate_history", copies))
+    return {"steps": [{"role": role, "entry": entry} for role, entry, condition in needed if condition]}
+
+
+def compare(context: Context) -> Result:
+    """Return the result of the networks module for the drift report, in which unlisted resources appear as deletions."""
+    site = context.site
+    site.stored.save_networks(site.variables["__common_status"])
+    networks = Networks(site)
+    # The database stores an uplink only once a network has used it.
+    uplinks = [each for each in networks.all_uplinks
+               if each in (*networks.used_uplinks, *networks.stored_uplinks) and each["name"] not in site.resources.absent_uplinks]
+    result = context.module("networks", {
+        **networks.resources, "uplinks": uplinks, "network_nics": networks.nics.ports(site.hosts.chassis, keep_places=False),
+        "purge": True, "allow_empty": True, "force": True, "adopt": site.resources.has_base_names, "report_rows": 1000,
+        "nb_connection": site.db.northbound, "wait": "none",
+    })
+    networks.nics.distribute(result["network_nics"])
+    return {**result, "changed": False}
+
+
+def _report_simulation(context: Context, result: Result) -> None:
+    if result.get("failed"):
+        context.lines.append(f"{result['msg']} ovn_expectations will be verified after the change is applied.")
+    context.lines += [line for each in result.get("expectations", ()) for line in each["changes"]]
+
+
+def _predict(networks: Networks) -> bool:
+    """Record the resources that a real run would add, and return whether there are any. An existing database was compared before."""
+    validation = Validation.load()
+    if validation.plan:
+        changes = [validation.plan["text"].removeprefix("Plan: ").rstrip(".")] if validation.differs else []
+    else:
+        lists = {kind: networks.resources[kind] if kind == "network_nics" else networks.site.resources.canonical(f"ovn_{kind}") for kind in LABELS}
+        changes = [f"add {LABELS[kind]} {' '.join(str(each[key]) for key in IDENTITY[kind] if key in each)}"
+                   for kind, listed in lists.items() for each in listed if each.get("state") != "absent"]
+    for change in changes:
+        journal.predict(journal.NETWORKS, change)
+    return bool(changes)

@@ -1,0 +1,125 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plan the work of the instance_nic role and of the instances playbook."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import hosts_of_nics
+
+from .. import run_state
+from ..settings.networks import Networks
+from ..settings.nics import HostNics, Nics
+from ..settings.work import Play, SitePlan, Work
+from ..summary import journal
+from . import stored, validation
+from .networks import must_simulate
+from .step import Context, PlanError, Result
+
+APPLIED = "__instance_nic_made"
+
+
+def select_instances(context: Context) -> None:
+    """Plan a run on the hosts that have, or will have, the instances in ovn_only."""
+    site = context.site
+    validation.inventory(context)
+    unknown = sorted(set(site.run.only) - {each["name"] for each in site.resources.instances})
+    if unknown or not site.run.only:
+        problem = f"ovn_only: not found in ovn_instances: {', '.join(unknown)}" if unknown else "ovn_only is required"
+        raise PlanError(f"{problem}. Select instances with -e ovn_only=INSTANCE[,INSTANCE]. "
+                        f"To delete an instance's NICs, keep it in ovn_instances with state: absent. {UNTOUCHED}")
+    stored.read_all(context)
+    nics = Nics(site)
+    hosts = hosts_of_nics(nics.entries, nics.places, site.hosts.identities)
+    stored.report_evacuated(context, hosts)
+    plays = {"instances": Play(hosts, [], skips_evacuated=True), "summary": Play([*hosts, site.hosts.central_group], [])}
+    SitePlan(plays, hosts, {"instance_nic": hosts}, stored_is_current=True).save()
+
+
+def assign(context: Context) -> None:
+    """Determine which NICs each host has, for the tasks that detach them."""
+    Nics(context.site).distribute()
+
+
+def prepare(context: Context) -> Result:
+    """Validate the change, and return the `tasks` files that apply it and the `arguments` for the logical ports."""
+    site = context.site
+    networks = Networks(site)
+    # The network role writes the ports together with the networks.
+    has_ports = "network_nics" in networks.applied
+    writes = not has_ports and not site.db.missing
+    if writes and not (networks.work.plan and networks.work.plan.stored_is_current):
+        stored.networks(context)
+    if site.db.missing:
+        context.lines.append("The northbound database is not set up yet, so this run skips the affected NICs.")
+    ports = networks.nics.ports(site.hosts.active) if writes else []
+    arguments = networks.arguments({"network_nics": ports})
+    shares = networks.nics.distribute(networks.applied.get("network_nics", ()), site.run.check_mode)
+    detaches = not has_ports and any(share["absent"] for share in shares.values())
+    # Detaching a NIC cannot be rolled back, so the database must accept the change first.
+    if writes and (must_simulate(site) or detaches and not site.run.check_mode):
+        context.module("networks", {**arguments, **(networks.simulation_arguments if must_simulate(site) else {})})
+    if ports:
+        networks.work.expect(APPLIED)
+    attaches = networks.nics.any_present
+    needed = {"remove.yml": detaches, "ports.yml": ports, "predict.yml": attaches and site.run.check_mode, "attach.yml": attaches}
+    return {"tasks": [name for name, condition in needed.items() if condition],
+            "arguments": context.with_defaults("networks", {**arguments, **networks.write_arguments})}
+
+
+def assign_ports(context: Context) -> None:
+    """Determine the interfaces of each host from the ports that were just written."""
+    site = context.site
+    Nics(site).distribute(site.variables[APPLIED]["network_nics"], site.run.check_mode)
+
+
+def predict(context: Context) -> Result:
+    """Record the NICs that check mode cannot compare on a new host."""
+    nics = HostNics(context.site)
+    if not nics.obstacle:
+        return {"skipped": True}
+    context.lines.append(f"{nics.obstacle}, so this run skips the affected NICs.")
+    ports = [each["iface_id"] for each in nics.share["own"] if each not in nics.share["absent"]]
+    for port in ports:
+        journal.predict(context.site.host.name, f"attach NIC {port}")
+    return {"changed": bool(ports)}
+
+
+def settle(context: Context) -> Result:
+    """Return the ports that are `moving` or were `left` in another network, and whether any work is `unfinished`."""
+    site = context.site
+    work, moves = Work(site), Nics(site).moves(site.hosts.active)
+    busy = {port for ports in moves["busy"].values() for port in ports}
+    unfinished = failed = False
+    for host in site.hosts.active:
+        share, attached = run_state.load(f"run/nics-share-{host}"), work.result("instance_nic", host)
+        skipped = busy | {each["iface_id"] for each in attached.get("left_out", ())}
+        served = [] if site.run.check_mode else [each for each in share["here"] if each["iface_id"] not in skipped]
+        waits = site.run.wait != "none" and not share["waits"] and (attached.get("changed") or attached.get("down"))
+        remaining = served + moves["hosts"][host] if waits or moves["hosts"][host] else []
+        error = " ".join(_errors(host, attached.get("left_out", ()), len(share["here"]), moves["busy"][host], site.run.check_mode))
+        run_state.save(f"run/nics-settled-{host}", {"remaining": remaining, "error": error})
+        unfinished, failed = unfinished or bool(remaining), failed or bool(error)
+    # The site playbook reports failures after its remaining changes.
+    report = failed and work.play_name != "networks"
+    return {"moving": moves["moving"], "left": moves["left"], "report": report, "unfinished": any((unfinished, report, moves["moving"], moves["left"]))}
+
+
+def _errors(host: str, left_out: Sequence[dict[str, Any]], total: int, busy: Sequence[str], check_mode: bool) -> Iterator[str]:
+    if left_out:
+        yield (f"{len(left_out)} of {total} NICs of {host} could not be attached; the others {'would be' if check_mode else 'are'} attached. "
+               "Fix the cause and run the playbook again. If an instance no longer exists, set state: absent for it in ovn_instances.")
+        yield from (f"{each['iface_id']}: {each['message']}" for each in left_out)
+    if busy:
+        yield (f"An instance on {host} still uses the interface of {', '.join(busy)}, so the NIC was not moved. Stop the instance or migrate it "
+               f"to its new host, which {'would get' if check_mode else 'has'} a port for it. Then run the playbook again.")
+
+
+def require_attached(context: Context) -> None:
+    """Fail on a host whose NICs could not all be attached or moved."""
+    if error := HostNics(context.site).error:
+        raise PlanError(error)

@@ -1,0 +1,72 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Report the resources that remain active although the inventory does not list them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from fnmatch import fnmatchcase
+from typing import Any
+
+from ansible.utils.display import Display
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+
+from ..settings.networks import Networks
+from ..summary import journal
+
+Orphan = Mapping[str, Any]
+MAX_NAMES = 20
+# Why a resource was kept, by its status.
+KEPT = {
+    "reported": "To delete these resources, run the playbook with -e ovn_prune=true.",
+    "unknown_origin": (
+        "These resources are never pruned, because there is no record of which inventory created them. "
+        "To delete them, list them with state: absent. To hide them from this report, list them in ovn_prune_ignore."
+    ),
+    "in_use": "These resources were not pruned, because other resources depend on them.",
+    "type_excluded": (
+        "These resources were not pruned. Pruning NICs requires the tag nics. "
+        "Pruning uplinks requires the tag uplinks, and all gateway hosts must be in service."
+    ),
+    "chassis_excluded": (
+        "These resources were not pruned, because their hosts are unreachable, failed, evacuated or not in the inventory. "
+        "If a host was removed permanently, list its instances with state: absent."
+    ),
+}
+
+
+def report(networks: Networks, found: Iterable[Orphan]) -> None:
+    """Put the orphans that the networks module found into the summary, and warn about those that incomplete input protects."""
+    if not (scope := networks.prune_scope):
+        return
+    remaining = [*(each for each in found if each["status"] != "deleted"), *_host_only_uplinks(networks)]
+    journal.orphans(remaining, lines(remaining, scope))
+    for warning in lines([each for each in remaining if _reason(each, scope) != KEPT[each["status"]]], scope):
+        Display().warning(warning)
+
+
+def lines(orphans: Iterable[Orphan], scope: Mapping[str, Any]) -> Iterator[str]:
+    """Yield one line for each reason that resources were kept."""
+    by_reason: dict[str, list[str]] = {}
+    for each in orphans:
+        by_reason.setdefault(_reason(each, scope), []).append(each["label"] + (f" (used by {each['used_by']})" if "used_by" in each else ""))
+    for reason, names in by_reason.items():
+        yield f"Resources still active but not in the inventory ({len(names)}): {first_few(names, MAX_NAMES)}. {reason}"
+
+
+def _reason(orphan: Orphan, scope: Mapping[str, Any]) -> str:
+    if orphan["status"] == "type_excluded" and (variable := scope["undefined"].get(orphan["type"])):
+        return f"These resources were not pruned, because {variable} is not defined. To delete them, set {variable}: []."
+    if orphan["status"] == "reported" and scope["skipped"]:
+        return f"Pruning was skipped because {scope['skipped']}."
+    return KEPT[orphan["status"]]
+
+
+def _host_only_uplinks(networks: Networks) -> list[Orphan]:
+    """Return unlisted uplinks that exist only on hosts. The database stores an uplink and its origin only once a network has used it."""
+    attached = {name for host in networks.site.hosts.active for name in networks.work.result("chassis", host).get("uplinks", ())}
+    stored = {each["name"] for each in networks.site.stored.document.get("uplinks", ())}
+    return [{"type": "uplinks", "name": name, "label": f"uplink {name}", "status": "unknown_origin"} for name in sorted(attached - stored)
+            if not any(fnmatchcase(f"uplink {name}", pattern) for pattern in networks.prune_scope["ignore"])]

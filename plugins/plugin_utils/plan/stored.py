@@ -1,0 +1,46 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Read the stored configuration and the gateway memberships from the OVN databases."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from .step import Context, Result, succeeded
+
+EVACUATED = "Skipping evacuated host {0}. To end its evacuation, run overlay.ovn.return_to_service with -e ovn_hosts={0}."
+
+
+def networks(context: Context) -> None:
+    """Read the network configuration."""
+    site = context.site
+    site.stored.save_networks(context.module("networks_info", {"instances": site.run.only or None, "document_only": True, "nb_connection": site.db.northbound}))
+
+
+def membership(context: Context) -> None:
+    """Read which chassis are gateways and which are evacuated."""
+    context.site.stored.save_membership(context.module("chassis_membership_info", context.site.db.connections))
+
+
+def evacuated(context: Context) -> None:
+    """Read the memberships if the databases exist, and name the evacuated hosts of the play."""
+    if not context.site.db.missing:
+        membership(context)
+    report_evacuated(context, context.site.hosts.active)
+
+
+def report_evacuated(context: Context, hosts: Collection[str]) -> None:
+    context.lines += [EVACUATED.format(host) for host in context.site.stored.evacuated if host in hosts]
+
+
+def read_all(context: Context, timeout: int | None = None) -> Result:
+    """Read the configuration and the memberships with one module run. With a `timeout`, the databases need not be available."""
+    site = context.site
+    result = context.try_module("networks_info", {
+        "instances": site.run.only or None, "document_only": True, "membership": True, "timeout": timeout, **site.db.connections})
+    if timeout is None:
+        succeeded({**result, "failed": "membership" not in result})
+    site.stored.save_membership(result.pop("membership", {}))
+    site.stored.save_networks(result)
+    return result

@@ -1,0 +1,100 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Compare each host with the inventory in one module run. A stage is the name of a role."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, dataclass, field
+from typing import Any
+
+from .. import run_state
+from ..settings.central import Central
+from ..settings.chassis import Chassis
+from ..settings.nics import HostNics
+from ..settings.pki import Pki
+from ..settings.uplinks import Uplinks
+from ..settings.work import REGISTERS
+from ..survey import host_state
+from . import approval, control_plane, features
+from .networks import Validation
+from .step import Context
+
+# The settings of each stage, and the tags of the site playbook that select it, in the order in which the stages run.
+STAGES: dict[str, tuple[Any, set[str]]] = {
+    "pki": (Pki, {"central", "chassis"}),
+    "central": (Central, {"central"}),
+    "chassis": (Chassis, {"chassis"}),
+    "uplink": (Uplinks, {"uplinks"}),
+    # The networks stage detaches deleted NICs.
+    "instance_nic": (HostNics, {"nics", "networks"}),
+}
+
+
+@dataclass(frozen=True)
+class Scope:
+    """What this run applies, and what is worth comparing."""
+
+    tags: list[str]
+    # The hosts of each selected stage, and of each selected feature.
+    hosts: dict[str, list[str]]
+    features: dict[str, list[str]]
+    # The stages whose desired state is known. All hosts of the other stages have work.
+    surveyed: list[str]
+    northbound_read: bool
+
+    @classmethod
+    def load(cls) -> Scope:
+        return cls(**run_state.load("run/scope"))
+
+
+@dataclass(frozen=True)
+class HostState:
+    """The outcome of one host's survey."""
+
+    converged: list[str] = field(default_factory=list)
+    # The first difference.
+    reason: str = ""
+    optional_roles: list[str] = field(default_factory=list)
+    has_managed_bridges: bool = False
+    # A digest of the host's variables and of the difference, for the plan ID.
+    digest: str = ""
+
+    @classmethod
+    def load(cls, host: str) -> HostState:
+        return cls(**run_state.load(f"run/state-{host}", {}))
+
+
+def select(context: Context) -> None:
+    """Save the scope of the run."""
+    site = context.site
+    known = features.TAGS.union(*(tags for _settings, tags in STAGES.values()))
+    # A tag that an importing playbook puts on the import selects everything.
+    tags = known if set(site.run.tags) & ({"all", *context.tags} - known) or "always" in context.tags else known & set(site.run.tags)
+    control = control_plane.compare(site)
+    managed = any(site.hostvars[host].flag("ovn_manage_services", True) for host in site.hosts.central)
+    members = {"pki": set(site.hosts.active if control.tls else ()), "central": set(site.hosts.central if managed else ())}
+    in_service = set(site.hosts.chassis) - set(site.stored.evacuated)
+    hosts = {stage: [host for host in site.hosts.active if host in members.get(stage, in_service) and tags & selecting]
+             for stage, (_settings, selecting) in STAGES.items()}
+    settled, read = control.central_settled or not hosts["central"], bool(site.stored.membership and Validation.load().plan)
+    worthwhile = {"pki": control.pki_settled, "central": settled}
+    surveyed = [stage for stage in STAGES if worthwhile.get(stage, settled and read) and not site.run.removing]
+    run_state.save("run/scope", asdict(Scope(sorted(tags), hosts, features.enabled(context, tags), surveyed, read)))
+
+
+def compare(context: Context) -> None:
+    """Run the checks of one host, and save its state and the results that later roles need."""
+    site, scope = context.site, Scope.load()
+    host = site.host.name
+    stages = [stage for stage in scope.surveyed if host in scope.hosts[stage]]
+    survey = context.module("survey", {"checks": [{**check, "stage": stage} for stage in stages for check in STAGES[stage][0](site).checks()]})
+    state = host_state(survey, stages)
+    results = state.pop("results")
+    run_state.save(f"run/surveyed-{host}", {
+        REGISTERS["chassis"]: results.get("chassis", [{}])[0],
+        REGISTERS["uplink"]: {"results": [each for each in results.get("uplink", ()) if "state" not in each["item"]]},
+        REGISTERS["instance_nic"]: results.get("nics", [{}])[-1],
+    })
+    digest = approval.host_digest(site, survey["checks"]) if approval.is_wanted(site) else ""
+    run_state.save(f"run/state-{host}", asdict(HostState(**state, has_managed_bridges=bool(Uplinks(site).managed), digest=digest)))

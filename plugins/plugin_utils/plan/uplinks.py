@@ -1,0 +1,54 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Validate and prepare the uplinks of one host."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from ..settings.uplinks import Uplinks
+from ..settings.work import Work
+from ..summary import journal
+from ..survey import checks
+from .step import Context, PlanError, Result
+
+
+def validate(context: Context) -> None:
+    """Reject managed bridges that conflict with the host or with each other. This works without Open vSwitch."""
+    if not context.site.run.removing and (managed := Uplinks(context.site).managed):
+        result = context.module("survey", {"checks": checks([{"uplinks": managed}], "managed_bridges")})["checks"][0]["result"]
+        if result.get("failed"):
+            raise PlanError(f"ovn_uplinks: {result['msg']}")
+        for warning in result.get("firewalls", ()):
+            journal.notice(warning)
+
+
+def prepare(context: Context) -> Result:
+    """Return the `packages` that the host needs, and the `uplinks` to attach or detach."""
+    site = context.site
+    uplinks = Uplinks(site)
+    if not Work(site).plan:
+        validate(context)
+    # The networks of a decommissioned host stay, on other gateways. In check mode, all networks stay.
+    removal = {"state": "absent", "force": site.run.check_mode or site.variables.flag("__uplink_decommissioned")} if site.run.removing else {}
+    wanted = [context.with_defaults("uplink", {**each, **removal}) for each in uplinks.arguments]
+    predicted = [change for uplink in wanted for change in _changes(uplink)] if site.host.missing and not site.run.removing else []
+    for change in predicted:
+        journal.predict(site.host.name, change)
+    if site.host.missing:
+        context.lines.append(f"Open vSwitch is not installed on {site.host.name} yet, so this run skips its uplinks.")
+    return {"changed": bool(predicted), "packages": [] if site.run.removing else uplinks.packages, "uplinks": [] if site.host.missing else wanted}
+
+
+def _changes(uplink: dict[str, Any]) -> Iterator[str]:
+    """Yield what attaching an uplink does on a host that has none yet."""
+    if (bridge := uplink.get("managed_bridge")) is not None:
+        yield f"add bridge {uplink['parent']} with its nftables rules and dnsmasq service"
+        for version in (4, 6):
+            if (address := bridge.get(f"ipv{version}_address", "none")) != "none" and bridge.get(f"ipv{version}_routing", True):
+                yield f"enable IPv{version} forwarding for the whole host"
+                if bridge.get(f"ipv{version}_nat"):
+                    yield f"add NAT rule for {address}"
+    yield f"attach uplink {uplink['name']} to {uplink.get('parent', 'its parent')}"

@@ -1,0 +1,152 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The desired state of the network role: the input of the networks module. Use it only in tasks that run once."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory import uplinks
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names, without_key
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import network_entries, tunnel_underlay
+
+from .. import run_state
+from ..features import hooks
+from ..prune import VARIABLES, prune_scope, with_extra_origin
+from .nics import Nics
+from .resources import Resource
+from .site import RoleSettings
+from .work import Work
+
+# The resource types that the roles pass to the module as the user wrote them.
+UNMODIFIED = ("network_address_sets", "network_acls", "network_forwards", "network_load_balancers", "network_peers")
+APPLIED = "__network_made"
+REJECTED_GATEWAYS = "run/rejected-gateways"
+
+
+class Networks(RoleSettings):
+    """The resources of the inventory, completed with what the run knows about the hosts."""
+
+    @cached_property
+    def nics(self) -> Nics:
+        return Nics(self.site)
+
+    @cached_property
+    def work(self) -> Work:
+        return Work(self.site)
+
+    @property
+    def applied(self) -> dict[str, Any]:
+        """The result of the network role in this playbook, or an empty dictionary."""
+        return self.work.registered(APPLIED)
+
+    @cached_property
+    def origin(self) -> str | None:
+        """Only the collection's playbooks record an origin, so the resources of other playbooks that use the roles are never pruned."""
+        return self.site.run.origin if self.work.play_name or "__common_origin" in self.variables else None
+
+    @cached_property
+    def attached_gateways(self) -> dict[str, list[str]]:
+        """The chassis that attached all their uplinks in this run, by uplink."""
+        return uplinks.wired_gateways(self.work.hostvars("uplink", self.site.hosts.gateways), self.site.hosts.gateways)
+
+    @cached_property
+    def assumed_gateways(self) -> dict[str, list[str]]:
+        """The gateways that each uplink has if all registered gateway hosts of the play are attached to their uplinks."""
+        site = self.site
+        in_service = {each["name"] for each in site.stored.membership.get("chassis", ()) if each["registered"] and not each["evacuated"]}
+        active = set(site.hosts.active) if {"all", "uplinks"} & set(site.run.tags) else set()
+        gateways: dict[str, list[str]] = {}
+        for host in site.hosts.gateways:
+            if host in active and (name := site.hosts.system_ids.get(host, "")) in in_service:
+                for uplink in uplinks.uplink_wishes(site.resources.uplinks, told(site.hostvars[host], "ovn_uplink_parents"), all_go=False):
+                    gateways.setdefault(uplink["name"], []).append(name)
+        return gateways
+
+    @cached_property
+    def underlay(self) -> dict[str, Any]:
+        """The options that determine the MTU."""
+        return {**tunnel_underlay(self.site.hostvars, self.site.hosts.chassis), **hooks.network_defaults(self.site)}
+
+    @cached_property
+    def all_uplinks(self) -> list[Resource]:
+        return without_key(self.site.resources.uplinks, "state")
+
+    @cached_property
+    def used_uplinks(self) -> list[Resource]:
+        """The uplinks of the inventory's networks. Other uplinks concern only the hosts."""
+        used = {each.get("network", "none") for each in self.site.resources.networks}
+        return [each for each in self.all_uplinks if each["name"] in used]
+
+    @cached_property
+    def free_uplinks(self) -> list[Any]:
+        """The uplinks that no network outside the inventory uses."""
+        return uplinks.free_uplinks(self.all_uplinks, self.site.stored.document, self.site.resources.networks)
+
+    @cached_property
+    def stored_uplinks(self) -> list[Resource]:
+        stored = {each["name"] for each in self.site.stored.document.get("uplinks", ())}
+        return [each for each in self.all_uplinks if each["name"] in stored]
+
+    @cached_property
+    def resources(self) -> dict[str, list[Resource]]:
+        """The resource lists of the module. Networks concern all hosts, so a run with --limit creates the ports of all."""
+        site = self.site
+        gateways = self.assumed_gateways if self.work.play_name == "survey" else self.attached_gateways
+        return {
+            "uplinks": self.free_uplinks if site.run.removing else self.used_uplinks,
+            "networks": network_entries(site.resources.networks, gateways, self.underlay, run_state.load(REJECTED_GATEWAYS, [])),
+            **{kind: site.resources.given(VARIABLES[kind]) or [] for kind in UNMODIFIED},
+            "network_nics": self.nics.ports(site.hosts.chassis),
+        }
+
+    @cached_property
+    def prune_scope(self) -> dict[str, Any]:
+        """The result of prune_scope(), or an empty dictionary if the run does not look for resources that left the inventory."""
+        site, variables = self.site, self.variables
+        if not self.origin or site.run.removing:
+            return {}
+        return prune_scope(site.hostvars, {
+            "requested": variables.flag("ovn_prune"), "allow_empty": variables.flag("ovn_prune_allow_empty"),
+            "ignore": names(variables.value("ovn_prune_ignore") or []),
+            "undefined": [name for name in VARIABLES.values() if not variables.is_set(name)] + variables.value("__common_extra_only", []),
+            "only": site.run.only, "tags": site.run.tags, "host": site.host.name, "chassis": site.hosts.system_ids,
+            "known": [each["name"] for each in site.stored.membership.get("chassis", ()) if not each["remote"]],
+            "gateways": site.hosts.gateways, "selected": self.work.selected, "active": set(site.hosts.active) - set(site.stored.evacuated),
+            "uplinks": [each["name"] for each in self.all_uplinks],
+            "leaving": [each["named"] for each in self.nics.entries if each["state"] != "present"],
+        })
+
+    def arguments(self, resources: dict[str, list[Resource]]) -> dict[str, Any]:
+        """Return the module arguments that compare some resources with the database."""
+        value = self.variables.value
+        return {
+            **{kind: with_extra_origin(listed, kind, value("ovn_extra")) for kind, listed in resources.items()}, **self.site.db.connections,
+            "origin": self.origin, "state": value("ovn_state"), "adopt": self.site.resources.has_base_names,
+            "wait": "none", "wait_timeout": value("ovn_wait_timeout"),
+        }
+
+    @cached_property
+    def site_arguments(self) -> dict[str, Any]:
+        """The module arguments that compare all resources with the database."""
+        value = self.variables.value
+        return {
+            **self.arguments(self.resources), "prune": self.prune_scope.get("prune"), "ignore": self.prune_scope.get("ignore"),
+            "max_deletes": str(value("ovn_prune_max_deletes", 20)), "allow_empty": value("ovn_prune_allow_empty"), "force": value("ovn_networks_force"),
+        }
+
+    @property
+    def write_arguments(self) -> dict[str, Any]:
+        """The additional arguments of a task that applies a change."""
+        site, run = self.site, self.site.run
+        return {
+            "backup": run.undo_history, "backup_dir": run.undo_dir, "backup_keep": run.undo_keep, "backup_comment": run.author, "wait": run.wait,
+            **(hooks.network_options(site) if run.check_mode else {}),
+        }
+
+    @property
+    def simulation_arguments(self) -> dict[str, Any]:
+        return {"expectations": self.variables["ovn_expectations"], "unmet": "fail" if self.site.run.simulation == "required" else "warn"}

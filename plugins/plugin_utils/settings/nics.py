@@ -1,0 +1,144 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The instance NICs of the site, and the share of each host.
+
+Planning steps compute the shares once and save them per host, because reading all instances for each host takes quadratic time.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from functools import cached_property
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics
+
+from .. import run_state
+from ..survey import Check, checks
+from .exports import exported
+from .resources import Resource
+from .site import RoleSettings
+from .variables import require_resolved
+from .work import Work
+
+Nic = dict[str, Any]
+PRUNED = "run/nics-pruned"
+
+
+def selected_nics(
+    instances: list[Resource], networks: list[Resource], system_ids: dict[str, str], state: str | None, only: list[str] | None,
+    stored: dict[str, Any], leave: bool,
+) -> list[Nic]:
+    """Return the NICs of all instances, or of those in `only`. With `leave`, add the stored NICs that they replace in other networks."""
+    found = nics.instance_nics([each for each in instances if not only or each["name"] in only], networks, system_ids, state, stored)
+    return found + (nics.nics_left(found, networks, system_ids, stored) if leave else [])
+
+
+class Nics(RoleSettings):
+    """All NICs of the run."""
+
+    @cached_property
+    def entries(self) -> list[Nic]:
+        """The result of instance_nics(). With --tags networks alone, no NIC leaves its network, because it would not get the new one."""
+        site = self.site
+        leave = "nics" in site.run.tags or "networks" not in site.run.tags
+        return selected_nics(site.resources.instances, site.resources.networks, site.hosts.system_ids, self.variables.value("ovn_state"),
+                             site.run.only, site.stored.networks, leave)
+
+    @cached_property
+    def any_present(self) -> bool:
+        return any(each["state"] == nics.PRESENT for each in self.entries)
+
+    @cached_property
+    def places(self) -> dict[str, str]:
+        """The chassis that each stored port requests."""
+        return nics.nic_places(self.site.stored.networks, self.site.resources.networks)
+
+    def ports(self, hosts: Collection[str], keep_places: bool = True) -> list[Nic]:
+        """Return the option network_nics for the NICs of `hosts`. A port is deleted only if its host is in the play or no chassis."""
+        site = self.site
+        detaching = {*site.hosts.active, *({each["host"] for each in site.resources.instances} - set(site.hosts.chassis))}
+        return nics.nic_ports(self.entries, self.places if keep_places else {}, hosts, detaching, site.run.removing)
+
+    def moves(self, hosts: Collection[str]) -> dict[str, Any]:
+        """Return the result of nics_that_moved() after `hosts` have attached their NICs."""
+        return nics.nics_that_moved(self.entries, nics.attached_nics(Work(self.site).hostvars("instance_nic", hosts), hosts), self.places)
+
+    def distribute(self, ports: Iterable[Nic] = (), predicted: bool = False) -> dict[str, dict[str, Any]]:
+        """Save and return the share of each host. `ports` is the result network_nics, and `predicted` means that it was not written."""
+        site = self.site
+        halves, wanted = nics.host_halves(self.entries), nics.nics_to_attach(self.entries, ports, predicted)
+        all_pruned = run_state.load(PRUNED, []) if Work(site).plan else []
+        # Without moves, a run for a few instances can wait in the task that attaches them.
+        stays = bool(site.run.only) and all(
+            each["state"] != nics.LEFT and self.places.get(each["lsp"], each["chassis"]) == each["chassis"] and each["nic"].get("type") != "tap"
+            for each in self.entries)
+        shares = {}
+        for host in site.hosts.active:
+            share: dict[str, Any] = {"own": [], "absent": [], "here": [], "going": [], **halves.get(host, {}), **wanted.get(host, {})}
+            pruned = [{"iface_id": each["lsp"], "state": nics.ABSENT} for each in all_pruned if site.hosts.system_ids.get(host) in each["chassis"].split(",")]
+            # In check mode pruned NICs still exist, so the task that attaches their replacements must plan their deletion.
+            share["going" if site.run.check_mode and self.any_present else "absent"] += pruned
+            shares[host] = {**share, "any_present": self.any_present, "waits": stays and site.run.wait != "none"}
+            run_state.save(f"run/nics-share-{host}", require_resolved(shares[host]))
+        return shares
+
+
+class HostNics(RoleSettings):
+    """The NICs of one host, as input of the nics module."""
+
+    @cached_property
+    def share(self) -> dict[str, Any]:
+        return run_state.load(f"run/nics-share-{self.site.host.name}")
+
+    @cached_property
+    def _settled(self) -> dict[str, Any]:
+        return run_state.load(f"run/nics-settled-{self.site.host.name}", {})
+
+    @exported
+    def own(self) -> list[Nic]:
+        return [] if self.site.host.missing else self.share["own"]
+
+    @exported
+    def absent(self) -> list[Nic]:
+        return [] if self.site.host.missing else self.share["absent"]
+
+    @exported
+    def wanted(self) -> list[Nic]:
+        return self.share["here"] + self.share["going"]
+
+    @exported
+    def waits(self) -> bool:
+        return self.share["waits"]
+
+    @cached_property
+    def obstacle(self) -> str:
+        """Why check mode cannot compare the NICs of the host, or an empty string."""
+        site = self.site
+        if site.host.missing:
+            return f"Open vSwitch is not installed on {site.host.name} yet"
+        header = f"Bridge {self.variables.value('ovn_integration_bridge', 'br-int')}"
+        rows = Work(site).result("chassis", site.host.name).get("diff", ()) if site.run.check_mode else ()
+        return f"{site.host.name} has no integration bridge yet" if any(row.get("after_header") == header and not row["before"] for row in rows) else ""
+
+    @exported
+    def attaches(self) -> bool:
+        """Whether to run the module. A host without NICs runs it too, because it may have some that moved away."""
+        return Work(self.site).has_work("instance_nic", self.site.host.name) and not self.obstacle
+
+    @exported
+    def remaining(self) -> list[Nic]:
+        """The NICs to wait for, and those to detach because they moved to another host."""
+        return [] if self.site.host.missing else self._settled.get("remaining", [])
+
+    @property
+    def error(self) -> str:
+        return self._settled.get("error", "")
+
+    def checks(self) -> list[Check]:
+        """Return the checks that the survey runs. The site playbook attaches no NICs on a host that passes them."""
+        calls: list[dict[str, Any]] = [{"nics": self.share["absent"]}] if self.share["absent"] else []
+        if self.share["any_present"]:
+            calls.append({"nics": self.share["here"], "integration_bridge": self.variables.value("ovn_integration_bridge"), "partial": True})
+        return checks(calls, "nics", ovs_connection=self.site.host.ovs_connection)

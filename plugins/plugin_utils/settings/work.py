@@ -1,0 +1,136 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The work that the site or instances playbook planned, and the results that are available so far."""
+
+from __future__ import annotations
+
+from collections import ChainMap
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict, dataclass, field
+from functools import cached_property
+from typing import Any
+
+from .. import run_state
+from .site import RoleSettings
+
+# The variable in which each role registers its main result.
+REGISTERS = {"chassis": "__chassis_registered", "uplink": "__uplink_wired", "instance_nic": "__instance_nic_attached"}
+
+
+@dataclass(frozen=True)
+class Step:
+    """One task file of a role. Its tasks can read `options` as __common_step.options."""
+
+    role: str
+    entry: str = "main"
+    # None selects all hosts of the play.
+    hosts: list[str] | None = None
+    options: dict[str, Any] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Play:
+    """The host pattern and the steps of one play.
+
+    The pattern names whole groups, because Ansible ends the playbook when all hosts of a play fail.
+    """
+
+    pattern: list[str]
+    steps: list[Step]
+    skips_evacuated: bool = False
+
+
+@dataclass(frozen=True)
+class SitePlan:
+    """What a playbook does after its survey. Plays without work are omitted."""
+
+    plays: dict[str, Play]
+    # The hosts that --limit selects, including failed and evacuated ones.
+    selected: list[str]
+    # The hosts on which each role must run.
+    work: dict[str, list[str]]
+    # Whether the network configuration that was read for planning is still valid when the networks are applied.
+    stored_is_current: bool
+
+    def save(self) -> None:
+        run_state.save("run/plan", asdict(self))
+
+    @classmethod
+    def load(cls) -> SitePlan | None:
+        if not (saved := run_state.load("run/plan")):
+            return None
+        plays = {name: Play(**{**play, "steps": [Step(**step) for step in play["steps"]]}) for name, play in saved["plays"].items()}
+        return cls(**{**saved, "plays": plays})
+
+
+def surveyed_results(host: str) -> dict[str, Any]:
+    """Return the results that the survey found for the roles without work on a host, by the names in REGISTERS."""
+    return run_state.load(f"run/surveyed-{host}", {})
+
+
+def with_surveyed(hostvars: Mapping[str, Any], hosts: Iterable[str]) -> dict[str, Mapping[str, Any]]:
+    """Return the variables of hosts, with the survey's results for the roles that registered none."""
+    return {host: ChainMap(hostvars[host], surveyed_results(host)) for host in hosts}
+
+
+class Work(RoleSettings):
+    """The plan as the current play sees it. Only plays that set __common_play follow a plan; elsewhere, roles do all of their work."""
+
+    @cached_property
+    def play_name(self) -> str:
+        return self.variables.value("__common_play", "")
+
+    @cached_property
+    def plan(self) -> SitePlan | None:
+        return SitePlan.load() if self.play_name else None
+
+    @property
+    def pattern(self) -> list[str]:
+        """The hosts of the play. --list-hosts has no plan, and shows all OVN hosts."""
+        if not self.plan:
+            return [self.site.hosts.central_group, self.site.hosts.chassis_group]
+        if not (play := self.plan.plays.get(self.play_name)):
+            return ["!all"]
+        return [*play.pattern, *(f"!{host}" for host in self.site.stored.evacuated if play.skips_evacuated)]
+
+    @property
+    def steps(self) -> list[dict[str, Any]]:
+        """The task files that the host includes in this play."""
+        steps = self.plan.plays[self.play_name].steps if self.plan else []
+        if len(steps) == 1:
+            return [self._include(step) for step in steps if step.hosts is None or self.site.host.name in step.hosts]
+        # Ansible keeps the order of included files only if all hosts include the same ones.
+        return [self._include(step) if step.hosts is None or set(self.site.hosts.active) <= set(step.hosts)
+                else {**self._include(step), "include": {"role": "common", "entry": "step"}, "hosts": step.hosts} for step in steps]
+
+    @staticmethod
+    def _include(step: Step) -> dict[str, Any]:
+        return {"role": step.role, "entry": step.entry, "options": step.options, "include": {"role": step.role, "entry": step.entry}}
+
+    @cached_property
+    def selected(self) -> set[str]:
+        return set(self.plan.selected if self.plan else self.site.hosts.selected)
+
+    def has_work(self, role: str, host: str) -> bool:
+        return not self.play_name or bool(self.plan and host in self.plan.work.get(role, ()))
+
+    def result(self, role: str, host: str) -> dict[str, Any]:
+        """Return what a role registered on a host in this playbook, or what the survey found if the role had no work there."""
+        name = REGISTERS[role]
+        if not self.has_work(role, host):
+            return surveyed_results(host).get(name, {})
+        return self.site.hostvars[host].value(name) or ({} if self.plan else surveyed_results(host).get(name, {}))
+
+    def hostvars(self, role: str, hosts: Iterable[str]) -> dict[str, Mapping[str, Any]]:
+        """Return the variables of hosts, with result() in place of the role's registered variable."""
+        variables: Mapping[str, Any] = self.site.hostvars
+        return {host: ChainMap({REGISTERS[role]: self.result(role, host)}, variables[host]) for host in hosts}
+
+    def expect(self, register: str) -> None:
+        """Note that the next task registers a variable, so that a value from an earlier playbook is not mistaken for its result."""
+        run_state.save(f"run/registered-{register}", True)
+
+    def registered(self, register: str) -> dict[str, Any]:
+        """Return a result that expect() announced in this playbook, or an empty dictionary."""
+        return self.variables.value(register, {}) if run_state.load(f"run/registered-{register}") else {}

@@ -1,0 +1,38 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Complete the NIC migrations and verify that the NICs are attached
+  block:
+    - name: Bind the logical ports of moved NICs to their new chassis
+      overlay.ovn.networks:
+        network_nics: "{{ __instance_nic_settled.moving }}"
+        nb_connection: "{{ __common_db.northbound }}"
+        sb_connection: "{{ __common_db.southbound }}"
+        wait: "{{ __common_run.wait }}"
+        wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
+      when: __instance_nic_settled.moving | length > 0
+      run_once: true
+      delegate_to: "{{ __common_db.host }}"
+      environment: "{{ __common_db.credentials }}"
+
+    - name: Detach migrated NICs from their old host and wait for the remaining NICs to come up
+      overlay.ovn.nics:
+        ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
+        nics: "{{ __instance_nic_host.remaining }}"
+        integration_bridge: "{{ ovn_integration_bridge | default(omit) }}"
+        wait: "{{ __common_run.wait != 'none' }}"
+        wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
+      when: __instance_nic_host.remaining | length > 0
+
+    - name: Delete the old logical ports of NICs that moved to another network
+      overlay.ovn.networks:
+        network_nics: "{{ __instance_nic_settled.left }}"
+        nb_connection: "{{ __common_db.northbound }}"
+      when: __instance_nic_settled.left | length > 0
+      run_once: true
+      delegate_to: "{{ __common_db.host }}"
+      environment: "{{ __common_db.credentials }}"
+  always:
+    - name: Report NICs that could not be attached
+      ansible.builtin.import_tasks: report_unserved.yml
+      when: __instance_nic_settled.report

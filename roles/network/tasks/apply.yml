@@ -1,0 +1,36 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Plan the network configuration
+  overlay.ovn._plan:
+    step: plan.networks.prepare
+  register: __network_planned
+  run_once: true
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
+
+- name: Create, update or delete networks, ACLs, forwards, load balancers, peerings and NIC ports
+  overlay.ovn.networks:
+  module_defaults:
+    overlay.ovn.networks: "{{ __network_planned.arguments | default({}) }}"
+  when: __network_planned.arguments | length > 0
+  register: __network_made
+  run_once: true
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
+
+- name: Evaluate the network change
+  overlay.ovn._plan:
+    step: plan.networks.finish
+  register: __network_planned
+  run_once: true
+
+- name: Save the records of the network change
+  ansible.builtin.include_role:
+    name: overlay.ovn.{{ __network_next.role }}
+    tasks_from: "{{ __network_next.entry }}"
+  loop: "{{ __network_planned.steps }}"
+  loop_control:
+    loop_var: __network_next
+    label: "{{ __network_next.entry }}"
+  run_once: true

@@ -1,1 +1,0 @@
-../../../central/defaults/main.yml

@@ -1,1 +1,0 @@
-../../../chassis/defaults/main.yml

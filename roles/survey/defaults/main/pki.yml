@@ -1,1 +1,0 @@
-../../../pki/defaults/main.yml

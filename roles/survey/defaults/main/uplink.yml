@@ -1,1 +1,0 @@
-../../../uplink/defaults/main.yml

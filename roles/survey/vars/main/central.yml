@@ -1,1 +1,0 @@
-../../../central/vars/main.yml

@@ -1,1 +1,0 @@
-../../../chassis/vars/main.yml

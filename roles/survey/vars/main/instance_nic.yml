@@ -1,1 +1,0 @@
-../../../instance_nic/vars/main.yml

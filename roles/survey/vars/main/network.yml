@@ -1,1 +1,0 @@
-../../../network/vars/main.yml

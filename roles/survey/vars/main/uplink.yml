@@ -1,1 +1,0 @@
-../../../uplink/vars/main.yml
