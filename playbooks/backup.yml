@@ -31,3 +31,12 @@
         tasks_from: feature_event
       vars:
         common_event: backup
+
+- name: Summarize the changes
+  hosts: "{{ ovn_central_group | default('ovn_central') }}"
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary

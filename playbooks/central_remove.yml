@@ -69,3 +69,12 @@
         - inventory_hostname in __central_removal.answering
         - inventory_hostname in groups[ovn_chassis_group | default('ovn_chassis')] | default([])
         - ovn_metrics | default(false, true) | overlay.ovn._bool('ovn_metrics')
+
+- name: Summarize the changes
+  hosts: "{{ ovn_central_group | default('ovn_central') }}"
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary

@@ -67,3 +67,12 @@
       vars:
         common_event: networks_changed
       when: not ansible_check_mode
+
+- name: Summarize the changes
+  hosts: *certified
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary

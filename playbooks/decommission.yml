@@ -122,3 +122,12 @@
         name: overlay.ovn.network
         tasks_from: decommission
       run_once: true
+
+- name: Summarize the changes
+  hosts: "{{ ovn_central_group | default('ovn_central') }}:ovn_chosen"
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary

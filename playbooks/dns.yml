@@ -39,3 +39,12 @@
         tasks_from: issue_certificates
   roles:
     - role: overlay.ovn.dns_zone
+
+- name: Summarize the changes
+  hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_dns_group | default('ovn_dns') }}"
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary

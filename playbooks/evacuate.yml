@@ -96,3 +96,12 @@
         name: overlay.ovn.common
         tasks_from: stop_controller
       when: ovn_evacuate_services | default('keep') == 'stop'
+
+- name: Summarize the changes
+  hosts: "{{ ovn_central_group | default('ovn_central') }}:ovn_chosen"
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary

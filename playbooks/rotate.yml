@@ -81,3 +81,12 @@
         tasks_from: feature_event
       vars:
         common_event: after_rotation
+
+- name: Summarize the changes
+  hosts: *certified
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary

@@ -131,3 +131,12 @@
       ansible.builtin.include_role:
         name: overlay.ovn.central
       when: ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central')
+
+- name: Summarize the changes
+  hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary

@@ -33,3 +33,12 @@
       vars:
         common_event: networks_changed
       when: not ansible_check_mode and ovn_undo_confirm | default(false) | overlay.ovn._bool('ovn_undo_confirm')
+
+- name: Summarize the changes
+  hosts: "{{ ovn_central_group | default('ovn_central') }}"
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary

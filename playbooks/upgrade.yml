@@ -17,7 +17,7 @@
         tasks_from: selected
 
 - name: Plan the upgrade
-  hosts: >-
+  hosts: &all >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + lookup('overlay.ovn._settings', 'features.hooks:Hooks.upgraded_hosts') }}
   gather_facts: true
@@ -137,3 +137,12 @@
         tasks_from: feature_event
       vars:
         common_event: networks_changed
+
+- name: Summarize the changes
+  hosts: *all
+  gather_facts: false
+  tasks:
+    - name: Show and publish the summary
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: summary
