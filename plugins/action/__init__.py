@@ -19,7 +19,7 @@ from pathlib import Path
 
 from ansible.plugins.loader import lookup_loader
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.launcher import packed_module_utils
+from ansible_collections.overlay.ovn.plugins.plugin_utils.bytecode import cached_imports
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.aborted import print_unreported
 
 PLUGINS = "ansible_collections.overlay.ovn.plugins"
@@ -35,7 +35,7 @@ def _preload() -> None:
     import_module(f"{PLUGINS}.action.northbound")
     lookup_loader.get("overlay.ovn._settings", class_only=True)
     import_module(f"{PLUGINS}.plugin_utils.role_input").declared_variables()
-    packed_module_utils()
+    import_module(f"{PLUGINS}.plugin_utils.launcher").packed_module_utils()
     # Otherwise the garbage collector of every worker scans all of this code, and so copies its memory pages.
     gc.freeze()
     # A worker that packs a module parses hundreds of files, and frequent collections would take a third of that time.
@@ -45,5 +45,5 @@ def _preload() -> None:
 atexit.register(print_unreported)
 
 # Preloading is only an optimisation. The task that needs a file reports why it cannot be imported.
-with suppress(Exception):
+with suppress(Exception), cached_imports():
     import_module(f"{PLUGINS}.module_utils.run").uncollected(_preload)()

@@ -73,6 +73,8 @@ class Cloud:
         for name in ("nb", "sb"):
             (folder / name).mkdir()
         self.folder = folder
+        # With the default of 1 ms, waiting for workers takes a large share of a busy machine.
+        (folder / ".ansible.cfg").write_text("[defaults]\ninternal_poll_interval = 0.01\n")
         self.northbound = Server(folder / "nb", root, "OVN_Northbound")
         self.northd = Northd(self.northbound, folder / "sb", root)
         self.hosts = [f"h{number}" for number in range(hosts)]

@@ -21,7 +21,7 @@ def plan_tunnel_test(context: Context) -> Result:
     """Return the tunnel `test` for hosts that become gateways of working networks. It is empty if there are none."""
     site = context.site
     run_state.save(REJECTED_GATEWAYS, [])
-    if not site.variables.flag("ovn_gateway_tunnel_test", True):
+    if not site.variables.flag("ovn_gateway_tunnel_test"):
         return {"test": {}}
     return {"test": tunnel_test_plan(site.hostvars, {
         "networks": network_entries(site.resources.networks, Networks(site).attached_gateways, {}), "membership": site.stored.membership,

@@ -135,7 +135,7 @@ class Networks(RoleSettings):
         value = self.variables.value
         return {
             **self.arguments(self.resources), "prune": self.prune_scope.get("prune"), "ignore": self.prune_scope.get("ignore"),
-            "max_deletes": str(value("ovn_prune_max_deletes", 20)), "allow_empty": value("ovn_prune_allow_empty"), "force": value("ovn_networks_force"),
+            "max_deletes": str(value("ovn_prune_max_deletes")), "allow_empty": value("ovn_prune_allow_empty"), "force": value("ovn_networks_force"),
         }
 
     @property
