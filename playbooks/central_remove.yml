@@ -17,9 +17,14 @@
 
 - name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
   ignore_unreachable: true
+  tasks:
+    - name: Gather facts
+      overlay.ovn._builtin:
+        module: gather_facts
+        args:
+          gather_subset: ["!all", min, network]
 
 - name: Remove central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

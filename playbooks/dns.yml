@@ -17,9 +17,14 @@
 
 - name: Gather facts from central hosts and DNS servers
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_dns_group | default('ovn_dns') }}"
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
   tasks:
+    - name: Gather facts
+      overlay.ovn._builtin:
+        module: gather_facts
+        args:
+          gather_subset: ["!all", min, network]
+
     - name: Require at least one DNS server in the inventory
       ansible.builtin.assert:
         that: groups[ovn_dns_group | default('ovn_dns')] | default([]) | length > 0

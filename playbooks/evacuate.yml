@@ -44,8 +44,13 @@
 
 - name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
+  tasks:
+    - name: Gather facts
+      overlay.ovn._builtin:
+        module: gather_facts
+        args:
+          gather_subset: ["!all", min, network]
 
 - name: Fail over gateways to other hosts
   hosts: ovn_chosen

@@ -17,8 +17,13 @@
 
 - name: Gather network facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
+  tasks:
+    - name: Gather facts
+      overlay.ovn._builtin:
+        module: gather_facts
+        args:
+          gather_subset: ["!all", min, network]
 
 - name: Explain why traffic between two endpoints is allowed or blocked
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"

@@ -26,8 +26,13 @@
 
 - name: Gather host facts
   hosts: "{{ ovn_central_group | default('ovn_central') }}:ovn_chosen"
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
+  tasks:
+    - name: Gather facts
+      overlay.ovn._builtin:
+        module: gather_facts
+        args:
+          gather_subset: ["!all", min, network]
 
 # The databases may speak TLS since the host was away.
 - name: Configure TLS certificates

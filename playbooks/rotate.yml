@@ -17,8 +17,13 @@
   hosts: &certified >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
+  tasks:
+    - name: Gather facts
+      overlay.ovn._builtin:
+        module: gather_facts
+        args:
+          gather_subset: ["!all", min, network]
 
 - name: Check the health of the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

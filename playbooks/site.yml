@@ -36,10 +36,13 @@
        + groups[ovn_lxd_group | default('ovn_lxd')] | default([])
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   tags: *stages
-  gather_facts: true
-  module_defaults:
-    ansible.builtin.setup:
-      gather_subset: "{{ lookup('overlay.ovn._settings', 'host.fact_subsets') }}"
+  gather_facts: false
+  pre_tasks:
+    - name: Gather facts
+      overlay.ovn._builtin:
+        module: gather_facts
+        args:
+          gather_subset: "{{ lookup('overlay.ovn._settings', 'host.fact_subsets') }}"
   roles:
     - role: overlay.ovn.survey
 

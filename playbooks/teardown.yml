@@ -19,9 +19,14 @@
 
 - name: Gather host facts
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
   tasks:
+    - name: Gather facts
+      overlay.ovn._builtin:
+        module: gather_facts
+        args:
+          gather_subset: ["!all", min, network]
+
     - name: Require root privileges on the chassis
       ansible.builtin.import_role:
         name: overlay.ovn.common

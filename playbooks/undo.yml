@@ -18,9 +18,14 @@
 
 - name: Roll back a network change
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
   tasks:
+    - name: Gather facts
+      overlay.ovn._builtin:
+        module: gather_facts
+        args:
+          gather_subset: ["!all", min, network]
+
     - name: Roll back the network change named in the variable ovn_undo
       ansible.builtin.import_role:
         name: overlay.ovn.network

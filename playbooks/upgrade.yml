@@ -20,9 +20,14 @@
   hosts: &all >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + lookup('overlay.ovn._settings', 'features.hooks:Hooks.upgraded_hosts') }}
-  gather_facts: true
-  gather_subset: ["!all", min, network]
+  gather_facts: false
   any_errors_fatal: true
+  pre_tasks:
+    - name: Gather facts
+      overlay.ovn._builtin:
+        module: gather_facts
+        args:
+          gather_subset: ["!all", min, network]
   roles:
     - role: overlay.ovn.upgrade
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible import constants as C
 from ansible.plugins.action import ActionBase
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
@@ -22,6 +23,8 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
         super().run(tmp, task_vars)
         options, recorder = self._task.args, Recorder(self._task, task_vars)
+        if options["module"] == "gather_facts" and C.DEFAULT_GATHERING == "smart" and (task_vars or {}).get("ansible_facts", {}).get("module_setup"):
+            return {"changed": False}  # like a play's own fact gathering
         task = subtask(self, f"ansible.builtin.{options['module']}", dict(options.get("args") or {}))
         result = recorder.run(lambda: run_subtask(self, task, task_vars or {}))
         recorder.builtin_finished(result, options.get("change", ""))

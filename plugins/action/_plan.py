@@ -52,7 +52,9 @@ class ActionModule(ActionBase):
     def _run_module(self, task_vars: dict[str, Any], own_result: Result, name: str, arguments: Mapping[str, Any]) -> Result:
         """Run a module in check mode, and pass its warnings and the discovered Python interpreter on to `own_result`."""
         task = self._subtask(name, arguments)
-        task.check_mode, task.diff, task.changed_when, task.ignore_errors = True, False, [False], True
+        task.check_mode, task.diff, task.changed_when = True, False, [False]
+        # The step decides whether a failure counts, and a connection error ends the step.
+        task.ignore_errors = task.ignore_unreachable = True
         result = run_subtask(self, task, task_vars)
         if warnings := result.pop("warnings", None):
             own_result.setdefault("warnings", []).extend(warnings)

@@ -45,7 +45,7 @@ def test_changes_warnings_and_lost_hosts(tmp_path: Path) -> None:
         builtin("Read", "command", {"argv": ["true"]}, changed_when=False),
         builtin("Preview", "file", {"path": str(log), "state": "absent"}, check_mode=True),
         {"overlay.ovn.acl_log_info": {"path": str(log)}, "run_once": True},
-        builtin("Connect", "setup", {}, delegate_to="down", ignore_unreachable=True),
+        builtin("Connect", "gather_facts", {}, delegate_to="down", ignore_errors=True),
         {"overlay.ovn.undo_history": {}, "delegate_to": "down", "ignore_unreachable": True},
         {"name": "List", "overlay.ovn.undo_history": {"keep": 0}, "when": "inventory_hostname == 'c'"},
     ], SUMMARY)

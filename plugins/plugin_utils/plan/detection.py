@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 
 from .. import run_state
 from ..site_detection import detect_site
+from ..summary import journal
 from .step import Context, PlanError
 
 
@@ -29,6 +30,7 @@ def record(context: Context) -> None:
     site.db.detected = detected = detect_site(context.options["results"], site.db.new_site_tls)
     if (warning := detected.pop("warning")) and not any(each.is_set("ovn_tls") for each in (site.variables, site.hostvars[site.hosts.central[0]])):
         Display().warning(warning)
+        journal.notice(warning)
     run_state.save(site.db.detection_key, detected)
     reads_key = site.db.client_files and not any(map(site.variables.is_set, ("ovn_private_key", "ovn_northbound_host")))
     if root or root is not None and reads_key:

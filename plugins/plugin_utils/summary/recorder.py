@@ -39,11 +39,18 @@ class Recorder:
         self.active = bool(self.host) and _is_ours(task)
 
     def run(self, action: Callable[[], Result]) -> Result:
-        """Call a function that connects to the host, and record its failure."""
+        """Call a function that connects to the host, and record its failure.
+
+        In a delegated task with only ignore_errors, an unreachable host is an ordinary failure. With ignore_unreachable, Ansible would
+        print the results of all items of a loop, under the name of the healthy host that delegates.
+        """
         try:
-            with self.connecting():
+            with self._connecting():
                 result = action()
         except AnsibleError as exc:
+            task = self._task
+            if isinstance(exc, AnsibleConnectionFailure) and self.active and task.delegate_to and task.ignore_errors and not task.ignore_unreachable:
+                return {"failed": True, "msg": f"{self.host} is unreachable: {exc}"}
             self.failed(str(exc))
             raise
         if result.get("failed"):
@@ -51,7 +58,7 @@ class Recorder:
         return result
 
     @contextmanager
-    def connecting(self) -> Iterator[None]:
+    def _connecting(self) -> Iterator[None]:
         """Raise AnsibleConnectionFailure at once if the host was unreachable earlier in one of the collection's playbooks."""
         remembers = self.active and _is_ours(self._task.get_play())
         if self.active and not remembers:

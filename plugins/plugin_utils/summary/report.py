@@ -69,7 +69,7 @@ def _network_lines(total: Change | None, checked: bool) -> Iterator[str]:
 
 def _resource_lines(totals: Iterable[Change]) -> Iterator[str]:
     changed = [each for each in totals if each.counts]
-    deleting = {each.host for each in changed if each.counts["destroy"]}
+    deleting = {each.host for each in changed if each.counts.get("destroy")}
     omitted = 0
     for index, (text, hosts) in enumerate(_by_text((each.host, _resources(each)) for each in changed).items()):
         if index < MAX_HOST_LINES or hosts[0] in deleting:

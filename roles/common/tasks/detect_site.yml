@@ -16,8 +16,7 @@
   register: __common_inspected
   delegate_to: "{{ item }}"
   run_once: true
-  ignore_unreachable: true
-  # With run_once, a dead host would otherwise end the run despite ignore_unreachable.
+  # This also covers unreachable hosts: see Recorder.run() in plugins/plugin_utils/summary.
   ignore_errors: true  # noqa: ignore-errors
 
 - name: Record the detected TLS setting and a working central host
