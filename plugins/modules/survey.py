@@ -46,12 +46,14 @@ options:
           - V(ufw) warns if ufw blocks ports. The argument C(ports) maps each source address to a list of ports such as V(6081/udp).
           - V(host_config) is internal to the roles of this collection.
           - V(addresses) returns the addresses and MTUs of the host in C(facts).
+          - V(bgp_speaker) takes the options of M(overlay.ovn.bgp_speaker) without passwords, and requires O(checks[].secret_digest).
           - You can also use the name of a module in this collection. The check then runs that module in check mode.
         type: str
         required: true
         choices: [packages, services, file, port, host_config, host_integration,
                   pki_info, pki_certificate, cluster_info, health_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
-                  ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw, addresses]
+                  ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw, addresses,
+                  bgp_speaker, backup_timer, metrics_timer]
       args:
         description:
           - The arguments of the check, such as the package names for a V(packages) check. If O(checks[].type) is a module name, pass the
@@ -65,6 +67,15 @@ options:
         description:
           - A value of your choice that identifies what is checked. The module returns it unchanged with the result of the check.
         type: raw
+      independent:
+        description:
+          - Whether this check and the following ones run even if an earlier check found a difference.
+        type: bool
+        default: false
+      secret_digest:
+        description:
+          - A digest of the desired passwords, which the check compares with the host's. Unlike O(checks[].args), it is never logged.
+        type: str
   keep_going:
     description:
       - Run every check even if an earlier one fails or finds a difference. Warnings then stay in the result of their check.

@@ -59,6 +59,18 @@ def _chassis() -> dict[str, Task]:
     }
 
 
+def _bgp() -> dict[str, Task]:
+    from ..bgp import speaker
+
+    return {"bgp_speaker": Task(speaker.CHECK_ARGUMENTS, speaker.run_check, speaker.RULES)}
+
+
+def _timers() -> dict[str, Task]:
+    from ..timers import backup, metrics
+
+    return {"backup_timer": Task(backup.ARGUMENTS, backup.run_backup_timer), "metrics_timer": Task(metrics.ARGUMENTS, metrics.run_metrics_timer)}
+
+
 LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     **dict.fromkeys(("packages", "services", "file", "port", "host_config", "host_integration"), _system),
     **dict.fromkeys(("pki_info", "pki_certificate"), _certificates),
@@ -68,4 +80,6 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     "managed_bridges": _chassis,
     "ufw": _firewall,
     "addresses": _system,
+    "bgp_speaker": _bgp,
+    **dict.fromkeys(("backup_timer", "metrics_timer"), _timers),
 }

@@ -23,6 +23,8 @@ ARGUMENTS = {
             "args": {"type": "raw"},
             "stage": {"type": "str"},
             "item": {"type": "raw"},
+            "independent": {"type": "bool", "default": False},
+            "secret_digest": {"type": "str", "no_log": True},
         },
     },
     "keep_going": {"type": "bool", "default": False},
@@ -35,8 +37,8 @@ def run_survey(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     reports, converged = [], True
     warnings: list[str] = []
     for check in params["checks"]:
-        converged = converged or bool(params.get("keep_going"))
-        result: dict[str, Any] = _run_check(check["type"], check["args"] or {}, params["timeout"]) if converged else {"skipped": True}
+        converged = converged or bool(params.get("keep_going") or check.get("independent"))
+        result: dict[str, Any] = _run_check(check, params["timeout"]) if converged else {"skipped": True}
         converged = converged and not (result.get("changed") or result.get("failed"))
         # The task that repairs a difference reports its own warnings.
         own_warnings = [] if params.get("keep_going") else result.pop("warnings", [])
@@ -52,10 +54,12 @@ def _optional_roles() -> list[str]:
         return []
 
 
-def _run_check(name: str, args: dict[str, Any], timeout: int) -> dict[str, Any]:
+def _run_check(check: dict[str, Any], timeout: int) -> dict[str, Any]:
     """Return what the task reports in check mode, or its error."""
-    task = LOADERS[name]()[name]
-    overrides = {option: value for option, value in (("timeout", timeout), ("report_rows", 0)) if option in task.argument_spec}
+    task, args = LOADERS[check["type"]]()[check["type"]], check["args"] or {}
+    # A timer stores its timeout, so another value would be a difference.
+    shared = {"report_rows": 0, "secret_digest": check.get("secret_digest"), **({} if check["type"].endswith("_timer") else {"timeout": timeout})}
+    overrides = {option: value for option, value in shared.items() if option in task.argument_spec}
     try:
         return perform_nested(task, {**args, **overrides}, check_mode=True)
     except OvnError as exc:

@@ -78,7 +78,7 @@ ALLOWED = {
     # Execution of one module inside another
     "nested": "errors normalize run",
     # Execution of many read-only host checks in one module run
-    "survey": "nested host_config host_integration errors firewall normalize run cluster health pki tasks tasks/host",
+    "survey": "bgp timers nested host_config host_integration errors firewall normalize run cluster health pki tasks tasks/host",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
     # Code that writes the desired rows to the northbound database
