@@ -24,7 +24,7 @@
         name: overlay.ovn.diagnostics
         tasks_from: status
 
-- name: Inspect the daemons, tunnels and certificates of each host
+- name: Inspect the daemons, flows, interfaces and certificates of each host
   hosts: >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) + groups[ovn_dns_group | default('ovn_dns')] | default([]) }}
@@ -35,11 +35,11 @@
         name: overlay.ovn.diagnostics
         tasks_from: inspect_host
 
-- name: Test connectivity between instances
+- name: Test the tunnels
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
   tasks:
-    - name: Ping from instance to instance
+    - name: Exchange test frames with the other chassis
       ansible.builtin.import_role:
         name: overlay.ovn.diagnostics
         tasks_from: pings

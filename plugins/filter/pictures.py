@@ -6,31 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-
-from ansible.errors import AnsibleFilterError
-
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
-from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import FORMATS, HTML, drawn
-from ansible_collections.overlay.ovn.plugins.module_utils.picture.inventory import logical, physical
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory_graph import inventory_graph
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
-
-
-def inventory_graph(
-    variables: Mapping, chassis: Iterable[str] = (), gateways: Iterable[str] = (), form: str = HTML, view: str = "logical",
-) -> str:
-    for name, given, choices in (("form", form, FORMATS), ("view", view, ("logical", "physical"))):
-        if given not in choices:
-            raise AnsibleFilterError(f"{name}: must be one of {', '.join(choices)}, got {given!r}.")
-    variables = {name: resource_list(variables.get(name), name)[0] for name in LISTS}
-    try:
-        views = [logical(variables), physical(variables, chassis, gateways)]
-    except KeyError as exc:
-        raise AnsibleFilterError(
-            f"A resource in the inventory is missing the option {exc}. Run overlay.ovn.site with --check to find it."
-        ) from None
-    return drawn(form, "OVN topology from the inventory", views[1:] if view == "physical" else views, [])
 
 
 class FilterModule:

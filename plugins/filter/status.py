@@ -6,13 +6,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
+from typing import Any
+
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import drift
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.explain import explain
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, status_pings
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_ids
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.support import support
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health import observations
 from ansible_collections.overlay.ovn.plugins.plugin_utils.health.features import status_roles
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import site_status
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import build_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health.site import Result, Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
+
+
+def site_status(info: Result, hostvars: Mapping[str, Result], central: Iterable[str], chassis: Iterable[str], clients: Iterable[str] = (), *,
+                ignore: Iterable[str] = (), backup_max_age: float = 0) -> dict[str, Any]:
+    addresses, names = dict.fromkeys(central, ""), system_ids(hostvars, chassis)
+    return build_report(Site(info, observations.load_all({*addresses, *names, *clients}), addresses, names), set(ignore), backup_max_age)
 
 
 class FilterModule:
@@ -21,5 +33,5 @@ class FilterModule:
     def filters(self) -> dict:
         return text_filters({
             "drift": drift, "explain": explain, "status": site_status, "status_pings": status_pings, "support": support,
-            "_failed_ping_expectations": failed_ping_expectations, "_status_roles": status_roles,
+            "_status_roles": status_roles,
         })

@@ -19,8 +19,7 @@ DOCUMENTATION:
       required: true
     hostvars:
       description:
-        - The C(hostvars) variable, including the registered results of M(overlay.ovn.cluster_info) and of the pings from
-          P(overlay.ovn.status_pings#filter).
+        - The C(hostvars) variable.
       type: dict
       required: true
     central:
@@ -65,5 +64,5 @@ RETURN:
   _value:
     description:
       - C(lines) contains the tables of chassis, networks, NICs and pings, and C(faults) one message per problem that is not a warning.
-      - C(problems) contains one message per finding, with its severity and check ID. C(health) contains the findings as structured data.
+      - C(problems) contains the findings grouped by cause, with their check IDs. C(health) contains the findings as structured data.
     type: dict

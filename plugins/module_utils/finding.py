@@ -19,3 +19,5 @@ class Finding(NamedTuple):
     remedy: str = ""
     severity: str = ""
     host: str = ""
+    # The chassis, "port NAME" and "network NAME" whose failure can cause this finding. Without a host, the first one is its location.
+    related: tuple[str, ...] = ()

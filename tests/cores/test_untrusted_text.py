@@ -66,7 +66,7 @@ def test_the_summary_of_site_keeps_text_from_hosts(cloud):
     assert run.status == 0 and f"Bridge {TEXT}" in run.text, run.text
 
 
-@pytest.mark.parametrize(("playbook", "module"), [("status.yml", "health_info"), ("drift.yml", "nics"), ("acl_log.yml", "acl_log_info")])
+@pytest.mark.parametrize(("playbook", "module"), [("status.yml", "survey"), ("drift.yml", "nics"), ("acl_log.yml", "acl_log_info")])
 def test_reports_keep_text_from_hosts_and_databases(cloud, playbook, module):
     add_chassis(cloud, "h0", "198.18.4.1", TEXT)
     run = play(cloud, playbook, {module: {"h0": {"failed": True, "msg": TEXT, "down": [], "others": [f"#{TEXT}"]}}}, "-e", "ovn_status_wait=1")

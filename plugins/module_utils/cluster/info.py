@@ -54,6 +54,7 @@ SPOILT = (
     "the RAFT log is corrupt, so the server cannot start: if the other members have a leader, run the overlay.ovn.site playbook to rejoin this host; "
     "otherwise run the overlay.ovn.central_recover playbook"
 )
+HANGS = "the server is running but does not respond"
 OF_STATUS = ("status", "role", "term", "leader", "election_timer", "index", "log_length", "unapplied")
 UNSERVED: dict = {"schema_version": "", "remotes": [], "connections": [], "clients": None, "storage": None}
 # Less room than this, beside as much as a new snapshot takes, is a disk that is full: bytes.
@@ -162,7 +163,7 @@ def read_database(place: Places, params: dict, deadline: float) -> dict:
     except TIMEOUTS:
         running, status, served, hangs = True, None, UNSERVED, True
     file, installed = read_file(place.file), installed_version(place)
-    findings = [Finding("database-down", "the server is running but does not respond")] if hangs else list(_findings(file, running, status))
+    findings = [Finding("database-down", HANGS)] if hangs else list(_findings(file, running, status))
     findings += _of_disk(place, served["storage"])
     spoilt = not running and file.model == CLUSTERED and is_spoilt(place.file)
     findings += [Finding("database-storage", SPOILT)] if spoilt else []

@@ -9,13 +9,10 @@ import ipaddress
 from collections.abc import Iterable, Iterator, Mapping
 
 from ..finding import Finding
-from .lists import host_values
 from .nics import PRESENT
 
 # The limit of pings per host. More would take longer and rarely show anything new.
 MOST_PINGS = 20
-# The exit status of ping when it sent a request and got no reply. A local error, such as a missing route, gives 2.
-NO_REPLY = 1
 
 
 def status_pings(info: dict, instances: Iterable[dict], outside: Iterable[str] = ()) -> dict[str, list[dict]]:
@@ -23,7 +20,7 @@ def status_pings(info: dict, instances: Iterable[dict], outside: Iterable[str] =
     spaces = {(nic["network"], each["name"], nic.get("name", "eth0")): (each["host"], nic["netns"])
               for each in instances if each.get("state", PRESENT) == PRESENT for nic in each.get("nics") or () if nic.get("netns")}
     uplinks = {each["name"]: [each["uplink_ipv4_address"], each["uplink_ipv6_address"]] for each in info.get("networks", ())}
-    disabled, outside = _disabled(info), list(outside)
+    disabled, outside = disabled_nics(info), list(outside)
     found: dict[str, list[dict]] = {}
     for network, nics in _by_network(nic for nic in info.get("nics", ()) if _identity(nic) not in disabled).items():
         # A host name cannot be traced, so "outside" represents it.
@@ -56,18 +53,18 @@ def _can_send(sources: Iterable[str | None], target: str) -> bool:
     return any(_family(target) in (None, _family(source)) for source in sources if source)
 
 
-def _disabled(info: dict) -> set[tuple[str, str, str]]:
+def disabled_nics(info: dict) -> set[tuple[str, str, str]]:
     return {_identity({"name": "eth0", **each}) for each in info.get("document", {}).get("network_nics", ())
             if False in (each.get("enabled"), each.get("connected"))}
 
 
-def failed_ping_expectations(hostvars: Mapping[str, Mapping], chassis: Iterable[str]) -> list[dict]:
-    """Return a reachability expectation for each ping that got no reply."""
-    return [each["item"]["expectation"] for each in _ping_results(hostvars, chassis) if each["rc"] == NO_REPLY]
+def failed_ping_expectations(pings: Iterable[dict]) -> list[dict]:
+    """Return a reachability expectation for each ping that was sent and got no reply."""
+    return [each["expectation"] for each in pings if _is_lost(each)]
 
 
-def _ping_results(hostvars: Mapping[str, Mapping], chassis: Iterable[str]) -> list[dict]:
-    return [dict(each) for results in host_values(hostvars, chassis, "__diagnostics_pings", "results").values() for each in results if each.get("start")]
+def _is_lost(ping: dict) -> bool:
+    return not ping["answered"] and not ping["error"]
 
 
 def _diagnosis(address: str, trace: Mapping) -> dict:
@@ -77,18 +74,17 @@ def _diagnosis(address: str, trace: Mapping) -> dict:
             "reason": next((each["reason"] for each in connections), "")}
 
 
-def traced_pings(hostvars: Mapping[str, Mapping], chassis: Iterable[str], traces: Mapping) -> list[dict]:
+def traced_pings(pings: Iterable[dict], traces: Mapping) -> list[dict]:
     """Return the ping results, with the diagnosis from C(traces) added to each unanswered ping."""
-    pings = _ping_results(hostvars, chassis)
-    for ping, trace in zip((each for each in pings if each["rc"] == NO_REPLY), traces.get("expectations", ())):
-        ping["item"] = {**ping["item"], **_diagnosis(ping["item"]["address"], trace)}
-    return pings
+    traced = [dict(each) for each in pings]
+    for ping, trace in zip(filter(_is_lost, traced), traces.get("expectations", ())):
+        ping.update(_diagnosis(ping["address"], trace))
+    return traced
 
 
 def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[str, list]:
     """Return the report's C(lines), C(findings) and their messages as C(faults). C(chassis) are the expected chassis, and C(pings) the ping results."""
-    chassis = list(chassis)
-    pings = [{**each["item"], "rc": each["rc"], "stderr": each.get("stderr", "")} for each in pings if each.get("start")]
+    chassis, pings = list(chassis), list(pings)
     lines = [
         *_table("Chassis", ("name", "host", "tunnels"), [(each["name"], each["hostname"], " ".join(each["tunnels"])) for each in info["chassis"]]),
         # Unknown chassis are not an error, because they may belong to another inventory.
@@ -99,7 +95,9 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
         *_table("Address ranges", ("owner", "option", "range", "used", "free"), map(_address_range, info.get("address_ranges", ()))),
         *_table("Pings", ("from", "to", "address", "reply"), [(each["from"], each["to"], each["address"], _answer(each)) for each in pings]),
     ]
-    findings = [*(Finding("chassis-unregistered", text) for text in missing_chassis(info, chassis)), *_wrong(info), *_unanswered(pings)]
+    absent = sorted(set(chassis) - {each["name"] for each in info["chassis"]})
+    findings = [*(Finding("chassis-unregistered", text, related=(name,)) for name in absent for text in missing_chassis(info, [name])),
+                *_wrong(info), *_unanswered(info, pings)]
     return {"lines": lines, "findings": findings, "faults": [each.message for each in findings]}
 
 
@@ -138,7 +136,7 @@ def _listed(texts: Iterable[str | None]) -> str:
 def _answer(ping: dict) -> str:
     if ping.get("blocked"):
         return f"blocked by policy: {ping['reason']}"
-    return "yes" if ping["rc"] == 0 else "no"
+    return "yes" if ping["answered"] else "no"
 
 
 def _table(title: str, head: tuple, body: Iterable[tuple]) -> list[str]:
@@ -167,19 +165,35 @@ def _wrong(info: dict) -> Iterator[Finding]:
         yield Finding("configuration-drift", f"{len(info['drift'])} database row(s) differ from the stored configuration ({rows}).")
     for network in info["networks"]:
         if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:
-            yield Finding("gateway-missing", f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.")
-    disabled = _disabled(info)
+            yield Finding("gateway-missing", f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.",
+                          related=_gateways(network))
+    disabled = disabled_nics(info)
     for nic in info["nics"]:
         if not nic["up"] and _identity(nic) not in disabled:
             yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
-                                      "nothing is attached to its port, or its host is offline.")
+                                      "nothing is attached to its port, or its host is offline.", related=_location(nic))
+    locations = {nic["lsp"]: _location(nic) for nic in info["nics"]}
     for check in info["health"]:
         if check["status"] != "online":
-            yield Finding("backend-offline", f"load balancer backend {check['ip']} port {check['port']} is {check['status']}.")
+            yield Finding("backend-offline", f"load balancer backend {check['ip']} port {check['port']} is {check['status']}.",
+                          related=locations.get(check["logical_port"], ()))
 
 
-def _unanswered(pings: Iterable[dict]) -> Iterator[Finding]:
-    for ping in pings:
-        if ping["rc"] and not ping.get("blocked"):
-            why = ping["stderr"].strip() or ping.get("reason")
-            yield Finding("ping-failed", f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}.")
+def _location(nic: dict) -> tuple[str, ...]:
+    return _endpoint(nic), nic["chassis"] or nic.get("host") or ""
+
+
+def _gateways(network: dict) -> tuple[str, ...]:
+    return (f"network {network['name']}", *([network["active_chassis"]] if network["active_chassis"] else (each["name"] for each in network["chassis"])))
+
+
+def _unanswered(info: dict, pings: Iterable[dict]) -> Iterator[Finding]:
+    """Yield the failed pings. Those that could not be sent come first, because they show which instance is broken."""
+    nics, networks = {_endpoint(nic): nic for nic in info["nics"]}, {each["name"]: each for each in info["networks"]}
+    for ping in sorted(pings, key=_is_lost):
+        if not ping["answered"] and not ping.get("blocked"):
+            why = ping["error"] or ping.get("reason")
+            source, target = (nics.get(ping["expectation"][end][0]) for end in ("from", "to"))
+            related = (*_location(source), *(_location(target) if target else _gateways(networks[source["network"]]))) if source else ()
+            yield Finding("ping-failed", f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}.",
+                          related=related)

@@ -5,12 +5,19 @@
 
 from __future__ import annotations
 
+from pathlib import PurePath
+
 from .mermaid import mermaid
 from .page import page
 from .svg import svg
 from .views import View
 
 HTML, SVG, MERMAID = FORMATS = ("html", "svg", "mermaid")
+
+
+def format_of(path: str) -> str:
+    """Return the format that a file's extension selects."""
+    return {".svg": SVG, ".md": MERMAID, ".mmd": MERMAID}.get(PurePath(path).suffix, HTML)
 
 
 def drawn(form: str, title: str, views: list[View], expectations: list[dict]) -> str:

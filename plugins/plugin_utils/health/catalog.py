@@ -11,7 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, 
 
 
 class Check(NamedTuple):
-    """The default severity and remedy of a check's findings."""
+    """The default severity and remedy of a check's findings. {host} stands for the host of the finding."""
 
     severity: str
     remedy: str
@@ -24,17 +24,20 @@ FEATURE = "feature-status"
 CHECKS = {
     "disk-full": Check(ERROR, "Free disk space, then restart ovn-central on the host."),
     "certificate-expired": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
-    "raft-quorum": Check(ERROR, "Start or reconnect a majority of the central hosts. If they are permanently lost, remove them from the central group "
-                                "and run the overlay.ovn.central_recover playbook."),
+    "certificate-missing": Check(ERROR, f"Run {SITE} before a daemon restarts."),
+    "raft-quorum": Check(ERROR, f"Start or reconnect a majority of the central hosts, and run {SITE}. If they are permanently lost, "
+                                "remove them from the central group and run the overlay.ovn.central_recover playbook."),
     "host-unreachable": Check(ERROR, "Check that the host is running and that Ansible can log in and become root."),
     "database-storage": Check(ERROR, "Create a backup on a working central host before you repair this one, as described in the RAFT cluster guide."),
     "database-down": Check(ERROR, f"Read /var/log/ovn/ovsdb-server-*.log on the host, then start the server with {SITE}."),
+    "ovsdb-down": Check(ERROR, "Run 'systemctl restart ovsdb-server ovs-vswitchd' on {host}. Look for the cause in /var/log/openvswitch."),
+    "vswitchd-down": Check(ERROR, "Run 'systemctl restart ovs-vswitchd' on {host}. Look for the cause in /var/log/openvswitch."),
+    "flow-restore-wait": Check(ERROR, "Run 'ovs-vsctl remove Open_vSwitch . other_config flow-restore-wait' on {host}."),
     "raft-member": Check(ERROR, f"Check TCP ports 6643 and 6644 between the central hosts, then run {SITE}."),
     "database-unreadable": Check(ERROR, "Check that the database servers are running and reachable, and that the TLS certificates are valid."),
     "schema-mismatch": Check(ERROR, "To complete an upgrade, run the overlay.ovn.upgrade playbook."),
-    "northd-down": Check(ERROR, "Read /var/log/ovn/ovn-northd.log, then restart the ovn-northd service."),
-    "vswitchd-down": Check(ERROR, "Read /var/log/openvswitch/ovs-vswitchd.log, then restart Open vSwitch on the host."),
-    "controller-down": Check(ERROR, f"Read /var/log/ovn/ovn-controller.log, check access to the southbound database, and run {SITE}."),
+    "northd-down": Check(ERROR, "Run 'systemctl restart ovn-northd' on {host}. Look for the cause in /var/log/ovn/ovn-northd.log."),
+    "controller-down": Check(ERROR, "Run 'systemctl restart ovn-controller' on {host}. Look for the cause in /var/log/ovn/ovn-controller.log."),
     "version-pinned": Check(ERROR, "Run the overlay.ovn.upgrade playbook, or disable match_northd_version in ovn_chassis_settings."),
     "rbac-rejected": Check(ERROR, f"If the name in the chassis certificate is not the system ID, run {SITE}. If the host was renamed, "
                                   "delete its old record with ovn-sbctl chassis-del on a central host."),
@@ -42,12 +45,16 @@ CHECKS = {
     "rbac-blocks-feature": Check(ERROR, "Alternatively, remove the blocked feature from the configuration."),
     "northd-stalled": Check(ERROR, "Check the CPU load of the active ovn-northd and read /var/log/ovn/ovn-northd.log."),
     "chassis-unregistered": Check(ERROR, f"Run {SITE} to configure and start the chassis."),
+    "flows-missing": Check(ERROR, "Run 'systemctl restart ovn-controller' on {host}."),
     "chassis-lag": Check(ERROR, "Check the CPU load of ovn-controller on the host and read /var/log/ovn/ovn-controller.log."),
+    "uplink-down": Check(ERROR, f"Run {SITE} to attach the host to the uplink."),
+    "uplink-gateway": Check(ERROR, "Check the cable, the switch port and the VLAN of the uplink on {host}."),
+    "uplink-mtu": Check(ERROR, "Raise the MTU of the interface, or lower bridge_mtu of the network."),
     FEATURE: Check(ERROR, f"Run {SITE} to configure the feature."),
     "tunnel-down": Check(ERROR, "Check that the other host is running and that firewalls allow the tunnel (UDP port 6081 for Geneve, 4789 for VXLAN)."),
     "tunnel-mtu": Check(ERROR, "Raise the MTU of the interfaces and switches between the hosts, or lower bridge_mtu of the network."),
     "configuration-invalid": Check(ERROR, f"Correct the resource in the inventory and run {SITE}."),
-    "configuration-drift": Check(ERROR, f"Run the overlay.ovn.drift playbook for details, or {SITE} to repair the rows."),
+    "configuration-drift": Check(ERROR, f"Run {SITE} to repair the rows. The overlay.ovn.drift playbook shows the details."),
     "gateway-missing": Check(ERROR, "Start a gateway host, or end its evacuation with the overlay.ovn.return_to_service playbook."),
     "nic-down": Check(ERROR, "Start the instance and run the overlay.ovn.instances playbook."),
     "backend-offline": Check(ERROR, "Start the service on the backend, and check that its ACLs allow the health check."),

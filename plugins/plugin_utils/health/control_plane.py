@@ -7,9 +7,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.info import HANGS
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, UNKNOWN, WARNING, Finding
 
+from .catalog import SITE
 from .site import Result, Site, not_evaluated, reason
+
+# The site playbook starts a stopped server, but never kills one, because it may only be busy.
+HUNG = {f"{database}: {HANGS}": f"If this persists, run 'kill -KILL $(cat /var/run/ovn/ovn{short}_db.pid)' on {{host}}, and then {SITE}."
+        for database, short in (("OVN_Northbound", "nb"), ("OVN_Southbound", "sb"))}
+PORTS = {"northd": "ports 6641, 6642 and 16642", "controller": "port 6642"}
 
 
 def quorum(site: Site) -> Iterator[Finding]:
@@ -27,24 +34,26 @@ def quorum(site: Site) -> Iterator[Finding]:
 
 def databases(site: Site) -> Iterator[Finding]:
     """Yield the problems of each database server."""
-    for host, result in site.results("members").items():
+    # A member that is cut off has more findings than each of the members that miss it.
+    for host, result in sorted(site.results("members").items(), key=lambda item: -len(item[1].get("checks", ()))):
         if "databases" not in result:
             yield not_evaluated("database-down", "the database servers", reason(result), host)
         for each in result.get("checks", ()):
-            yield Finding(each["id"], f"central host {host}: {each['message']}", severity="" if each["evaluated"] else UNKNOWN, host=host)
+            yield Finding(each["id"], f"central host {host}: {each['message']}", HUNG.get(each["message"], ""), "" if each["evaluated"] else UNKNOWN, host)
     if not site.is_readable:
-        yield Finding("database-unreadable", f"cannot read the databases: {reason(site.info)}")
+        yield Finding("database-unreadable", f"cannot read the databases: {reason(site.info)}", related=(site.info.get("host", ""),))
 
 
 def daemons(site: Site) -> Iterator[Finding]:
     """Yield the daemons that are stopped, paused, disconnected or unable to write."""
-    for subset, program in (("northd", "ovn-northd"), ("controller", "ovn-controller"), ("vswitchd", "ovs-vswitchd")):
+    for subset, program in (("northd", "ovn-northd"), ("controller", "ovn-controller"), ("vswitchd", "ovs-vswitchd"), ("ovsdb", "the ovsdb-server of Open vSwitch")):
         for host, daemon in site.subsets(subset).items():
             subject = f"host {host}: {program}"
             if daemon["state"] not in ("active", "standby", "running"):
                 yield Finding(f"{subset}-down", f"{subject} is {daemon['state']}", host=host)
             elif daemon.get("disconnected"):
-                yield Finding(f"{subset}-down", f"{subject} is not connected to the {' or '.join(daemon['disconnected'])} database", host=host)
+                yield Finding(f"{subset}-down", f"{subject} is not connected to the {' or '.join(daemon['disconnected'])} database",
+                              f"Make sure that {host} can reach TCP {PORTS[subset]} of the central hosts, then run {SITE}.", host=host)
             elif "rejected" in daemon:
                 yield from _rejections(host, subject, daemon)
 

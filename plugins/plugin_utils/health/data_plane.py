@@ -5,26 +5,61 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
 
-from .site import Site, not_evaluated, reason
+from .catalog import SITE
+from .site import Result, Site, not_evaluated, reason
 
 # An address range is reported when no more than this share of it is free.
 LOW_SHARE = 0.1
 
 
 def tunnels(site: Site) -> Iterator[Finding]:
-    """Yield one finding per peer and cause, so that a dead host is not reported by every other host separately."""
-    broken: dict[tuple[str, str], list[str]] = {}
+    """Yield one finding for the host with the most broken tunnels, and so on until all are covered."""
+    broken = _broken_tunnels(site)
+    while broken:
+        counts = Counter(host for pair in broken for host in pair)
+        host = max(sorted(counts), key=lambda name: (_is_suspect(site, name), counts[name], len(_silent_peers(site, name))))
+        causes = {peer: broken.pop(pair) for pair in list(broken) if host in pair for peer in pair - {host}}
+        cause, remedy = _tunnel_diagnosis(site, host) or (min(causes.values()), "")
+        yield Finding("tunnel-down", f"host {host} has no working tunnel to {first_few(sorted(causes))}: {cause}", remedy, host=host,
+                      related=tuple(causes) if len(causes) == 1 else ())
+    for host, result in site.results("frames").items():
+        if not result.get("running"):
+            yield not_evaluated("tunnel-down", "the tunnels without BFD", reason(result), host)
+
+
+def _broken_tunnels(site: Site) -> dict[frozenset[str], str]:
+    """Return the symptom for each pair of hosts in service whose tunnel does not work."""
+    broken = {}
     for host, switch in site.subsets("switch").items():
-        for each in switch["tunnels"]:
-            if each["chassis"] in site.in_service and (each["error"] or each["bfd"] not in (None, "up")):
-                broken.setdefault((each["chassis"], each["error"] or "BFD is down"), []).append(host)
-    for (peer, cause), hosts in sorted(broken.items()):
-        yield Finding("tunnel-down", f"the tunnel from {first_few(hosts)} to chassis {peer} does not work: {cause}", host=site.in_service[peer])
+        symptoms = dict.fromkeys(_silent_peers(site, host), "test frames do not arrive")
+        symptoms.update((each["chassis"], each["error"] or "BFD is down") for each in switch["tunnels"] if each["error"] or each["bfd"] not in (None, "up"))
+        broken.update({frozenset((host, site.in_service[peer])): text for peer, text in symptoms.items() if site.in_service.get(peer, host) != host})
+    return broken
+
+
+def _silent_peers(site: Site, host: str) -> dict[str, Result]:
+    return {peer: each for peer, each in site.observed.get(host, {}).get("frames", {}).get("tunnels", {}).items() if not each["receiving"]}
+
+
+def _is_suspect(site: Site, host: str) -> bool:
+    switch = site.health.get(host, {}).get("switch")
+    return not switch or bool(switch["foreign_addresses"])
+
+
+def _tunnel_diagnosis(site: Site, host: str) -> tuple[str, str] | None:
+    """Return the cause of a host's broken tunnels and the remedy, if they are known. Behind NAT, a foreign address alone is no problem."""
+    if addresses := site.health.get(host, {}).get("switch", {}).get("foreign_addresses"):
+        return f"it does not have its tunnel address {addresses[0]}", f"Restore the address, or correct ovn_encap_ip and run {SITE}."
+    if filtered := [each for each in _silent_peers(site, host).values() if each["answers_ping"]]:
+        firewall = " ".join(dict.fromkeys(line for each in filtered for line in each["firewall"]))
+        return "pings arrive, but tunnel packets do not", firewall or f"Allow {', '.join(filtered[0]['ports'])} to {host} in all firewalls between the hosts."
+    return None
 
 
 def tunnel_mtu(site: Site) -> Iterator[Finding]:
@@ -42,13 +77,14 @@ def tunnel_mtu(site: Site) -> Iterator[Finding]:
         for path in measured:
             if failed := [(mtus[name], name) for name in shared.get(path["chassis"], ()) if mtus.get(name) in path["failed_mtus"]]:
                 narrow.setdefault((path["chassis"], min(failed)[0] + path["overhead"], min(failed)[1]), []).append(host)
-    for (peer, size, network), hosts in sorted(narrow.items()):
+    for (peer, size, network), hosts in sorted(narrow.items(), key=lambda item: (-len(item[1]), item[0])):
         yield Finding("tunnel-mtu", f"packets of {size} bytes from {first_few(hosts)} do not reach chassis {peer}, but network {network} needs this size "
-                                    f"for its MTU of {mtus[network]}", host=site.in_service[peer])
+                                    f"for its MTU of {mtus[network]}", host=site.in_service[peer], related=tuple(hosts) if len(hosts) == 1 else ())
     # Many underlays filter ICMP on purpose, so this does not fail the playbook.
     for peer, hosts in sorted(unmeasured.items()):
         yield Finding("tunnel-mtu", f"cannot check the path MTU from {first_few(hosts)} to chassis {peer}: it has no tunnel or does not answer pings",
-                      "If the chassis is running, allow ICMP echo requests between the tunnel addresses.", WARNING, site.in_service[peer])
+                      "If the chassis is running, allow ICMP echo requests between the tunnel addresses.", WARNING, site.in_service[peer],
+                      tuple(hosts) if len(hosts) == 1 else ())
 
 
 def _networks_by_chassis(site: Site) -> dict[str, set[str]]:
@@ -77,7 +113,7 @@ def address_ranges(site: Site) -> Iterator[Finding]:
 
 def reachability(site: Site) -> Iterator[Finding]:
     """Yield the unmet expectations, and the traces that could not be run."""
-    reached, traces = site.shared("reached"), site.shared("ping_traces")
+    reached, traces = site.shared.get("reached", {}), site.shared.get("ping_traces", {})
     if "msg" in reached:
         yield Finding("expectation-unmet", reached["msg"]) if "expectations" in reached else not_evaluated(
             "expectation-unmet", "ovn_expectations", reason(reached))

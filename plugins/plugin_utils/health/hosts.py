@@ -7,18 +7,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import TLS
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import info as pki
 
 from .catalog import FEATURE
-from .features import status_roles
 from .site import Result, Site, not_evaluated, reason
 
 # The main check that depends on each subset of the health_info module, and what the subset describes.
 SUBSETS = {
     "northd": ("northd-down", "ovn-northd"), "controller": ("controller-down", "ovn-controller"), "vswitchd": ("vswitchd-down", "ovs-vswitchd"),
     "disks": ("disk-low", "the disk space"), "backup": ("backup-age", "the backups"), "switch": ("tunnel-down", "the tunnels"),
-    "paths": ("tunnel-mtu", "the path MTU"),
+    "paths": ("tunnel-mtu", "the path MTU"), "ovsdb": ("ovsdb-down", "the Open vSwitch database"),
+    "forwarding": ("flows-missing", "the flows and interfaces"), "pings": ("ping-failed", "the instances with pings"),
 }
 # Disk space is low if it is below both limits.
 LOW_SHARE, LOW_BYTES = 0.1, 2 << 30
@@ -27,7 +28,7 @@ ROTATE = "Replace the CA by running the overlay.ovn.rotate playbook with -e ovn_
 
 def access(site: Site) -> Iterator[Finding]:
     """Yield the hosts, and the parts of hosts, that could not be inspected."""
-    for host, result in {**site.results("contact"), **site.health}.items():
+    for host, result in site.health.items():
         if result.get("unreachable"):
             yield Finding("host-unreachable", f"host {host} is unreachable: {reason(result)}", host=host)
         elif result.get("failed"):
@@ -37,10 +38,16 @@ def access(site: Site) -> Iterator[Finding]:
 
 
 def certificates(site: Site) -> Iterator[Finding]:
-    """Yield the certificates and CAs that have expired or expire soon."""
+    """Yield the certificates and CAs that are missing, have expired or expire soon. A running daemon hides a missing file."""
+    for host, switch in site.subsets("switch").items():
+        if switch["tls"] and switch["missing_files"] and "controller" in site.health[host]:
+            yield Finding("certificate-missing", f"host {host}: ovn-controller is configured with {switch['missing_files'][0]}, which is missing", host=host)
     for host, result in site.results("certificates").items():
         if "findings" not in result:
             yield not_evaluated("certificate-expiring", "the certificates", reason(result), host)
+        elif site.observed[host].get("members", {}).get("configuration", {}).get("transport") == TLS and not any(
+                (each["kind"], each["name"]) == ("certificate", "central") for each in result["ends"]):
+            yield Finding("certificate-missing", f"host {host}: the databases use TLS, but the central certificate is missing", host=host)
         for each in result.get("ends", ()):
             kind, remedy = ("certificate", "") if each["kind"] == "certificate" else ("CA certificate", ROTATE)
             subject = f"host {host}: the {each['name']} {kind}"
@@ -73,11 +80,9 @@ def backups(site: Site, max_hours: float) -> Iterator[Finding]:
 
 def feature_results(site: Site) -> Iterator[tuple[str, str, Result]]:
     """Yield the role, host and result of each feature that should have reported its status."""
-    for host, health in site.health.items():
-        for role in () if health.get("unreachable") else status_roles(site.hostvars, host):
-            result = site.hostvars[host].get(f"__{role}_status") or {"msg": "its tasks returned no result"}
-            if not result.get("skipped"):
-                yield role, host, result
+    for host, reports in site.results("features").items():
+        for role, result in reports.items():
+            yield role, host, result
 
 
 def features(site: Site) -> Iterator[Finding]:

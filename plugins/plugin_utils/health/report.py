@@ -5,52 +5,69 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, UNKNOWN, WARNING, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status, traced_pings
 
-from . import control_plane, data_plane, hosts
+from . import control_plane, data_plane, forwarding, hosts
 from .catalog import CHECKS, FEATURE
-from .site import Result, Site
+from .causes import root_causes
+from .site import Site
 
 EVALUATORS = (
     control_plane.quorum, control_plane.databases, control_plane.daemons, control_plane.progress, control_plane.versions,
     data_plane.tunnels, data_plane.tunnel_mtu, data_plane.address_ranges, data_plane.reachability,
-    hosts.access, hosts.certificates, hosts.disks, hosts.features,
+    forwarding.flows, forwarding.nics, forwarding.uplinks, hosts.access, hosts.certificates, hosts.disks, hosts.features,
 )
 SEVERITIES = (ERROR, UNKNOWN, WARNING)
 RETRY = "Fix the cause and run the overlay.ovn.status playbook again."
 
 
-def site_status(info: Result, hostvars: Mapping[str, Result], central: Iterable[str], chassis: Iterable[str], clients: Iterable[str] = (), *,
-                ignore: Iterable[str] = (), backup_max_age: float = 0) -> dict[str, Any]:
-    """Return the report for the results that the hosts registered in this run, as documented in plugins/filter/status.yml."""
-    site, ignore = Site(info, hostvars, central, chassis, clients), set(ignore)
-    pings = traced_pings(site.hostvars, site.system_ids, site.shared("ping_traces"))
+def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float = 0) -> dict[str, Any]:
+    """Return the report, as documented in plugins/filter/status.yml."""
+    pings = traced_pings(site.pings, site.shared.get("ping_traces", {}))
     tables = status(site.info, site.system_ids.values(), pings) if site.is_readable else {"lines": [], "findings": []}
     found = [*tables["findings"], *(each for evaluate in EVALUATORS for each in evaluate(site)), *hosts.backups(site, backup_max_age)]
-    ordered = sorted(map(_completed, found), key=_position)
+    ordered = sorted(dict.fromkeys(map(_completed, found)), key=_position)
     findings, ignored = [each for each in ordered if each.id not in ignore], [each for each in ordered if each.id in ignore]
-    not_checked = list(_not_checked(site))
+    not_checked, roots = list(_not_checked(site)), root_causes(findings, site)
     return {
         "lines": [*tables["lines"], *_backup_lines(site), *_feature_lines(site), *_section("Not checked", not_checked),
                   *_section("Ignored", [f"{each.id}: {each.message}" for each in ignored])],
         "faults": [f"{each.message} {each.remedy}" for each in findings if each.severity != WARNING],
-        "problems": [f"{each.severity.upper()} {each.id}: {each.message} {each.remedy}" for each in findings],
-        "health": {"status": findings[0].severity if findings else "ok", "findings": [each._asdict() for each in findings],
-                   "ignored": [each._asdict() for each in ignored], "not_checked": not_checked,
+        "problems": list(_problems(findings, roots)),
+        "health": {"status": findings[0].severity if findings else "ok",
+                   "findings": [_exported(each, findings[root]) for each, root in zip(findings, roots)],
+                   "ignored": [_exported(each, each) for each in ignored], "not_checked": not_checked,
                    **{key: site.info.get(key) for key in ("allocations", "address_ranges")}},
     }
+
+
+def _exported(finding: Finding, root: Finding) -> dict[str, str]:
+    return {**{key: value for key, value in finding._asdict().items() if key != "related"}, "caused_by": "" if root is finding else root.id}
+
+
+def _problems(findings: list[Finding], roots: list[int]) -> Iterator[str]:
+    """Yield each cause with its remedy, and below it one line for each check that fails as a consequence."""
+    groups: dict[int, dict[str, list[str]]] = {root: {} for root in roots}
+    for index, (each, root) in enumerate(zip(findings, roots)):
+        if index != root:
+            groups[root].setdefault(each.id, []).append(each.message)
+    for root, consequences in groups.items():
+        cause = findings[root]
+        yield f"{cause.severity.upper()} {cause.id}: {cause.message} {cause.remedy}"
+        for check, (first, *others) in consequences.items():
+            yield f"    related {check}: {first}" + (f" ({len(others)} more)" if others else "")
 
 
 def _completed(finding: Finding) -> Finding:
     """Return the finding with the defaults of its check."""
     check = CHECKS.get(finding.id, CHECKS[FEATURE])
     return finding._replace(message=f"{finding.message.rstrip('.')}.", severity=finding.severity or check.severity,
-                            remedy=finding.remedy or (RETRY if finding.severity == UNKNOWN else check.remedy))
+                            remedy=(finding.remedy or (RETRY if finding.severity == UNKNOWN else check.remedy)).replace("{host}", finding.host))
 
 
 def _position(finding: Finding) -> tuple[int, int]:

@@ -1,39 +1,51 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The results that the tasks of the status playbook registered."""
+"""The results that the status playbook collected."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
+from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import UNKNOWN, Finding
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_ids
 
 Result = Mapping[str, Any]
 
 
 class Site:
-    """The hosts of a deployment and their results. C(info) is the result of the networks_info module."""
+    """The hosts of a deployment and their results.
 
-    def __init__(self, info: Result, hostvars: Mapping[str, Result], central: Iterable[str], chassis: Iterable[str], others: Iterable[str]):
-        self.info, self.central = dict(info), list(central)
-        self.system_ids = system_ids(hostvars, chassis)
-        self.hostvars = {host: hostvars[host] for host in sorted({*self.central, *self.system_ids, *others})}
+    `info` is the result of networks_info, `observed` has the results of each host by name, and `shared` those for the whole site.
+    `central` has the address of each central host, and `system_ids` the name of each chassis host.
+    """
+
+    def __init__(self, info: Result, observed: Mapping[str, Result], central: Mapping[str, str], system_ids: Mapping[str, str],
+                 shared: Mapping[str, Result] | None = None):
+        self.info, self.observed, self.central, self.system_ids, self.shared = dict(info), observed, central, system_ids, dict(shared or {})
         self.is_readable = "networks" in info
         # The host of each chassis that is in service. The daemons of an evacuated chassis may be stopped on purpose.
         self.in_service = {name: host for host, name in self.system_ids.items() if name not in info.get("evacuated", ())}
         self.health = self.results("health")
-        self.sync = self.shared("sync")
+        self.sync = self.shared.get("sync", {})
 
     def results(self, name: str) -> dict[str, Result]:
-        """Return the variable __diagnostics_NAME of each host on which its task ran."""
-        return {host: result for host, variables in self.hostvars.items() if (result := variables.get(f"__diagnostics_{name}")) and not result.get("skipped")}
+        """Return one result of each host that has it."""
+        return {host: results[name] for host, results in sorted(self.observed.items()) if results.get(name)}
 
-    def shared(self, name: str) -> Result:
-        """Return the result of a task that ran once for the whole deployment, or an empty dictionary."""
-        return next(iter(self.results(name).values()), {})
+    @cached_property
+    def aliases(self) -> dict[str, str]:
+        """The inventory host that each chassis name, tunnel address and database address belongs to."""
+        hosts = {name: host for host, name in self.system_ids.items()}
+        tunnels = {tunnel.split()[1]: hosts[each["name"]] for each in self.info.get("chassis", ()) if each["name"] in hosts for tunnel in each["tunnels"]}
+        return {**tunnels, **{address: host for host, address in self.central.items()}, **hosts}
+
+    @cached_property
+    def pings(self) -> list[dict[str, Any]]:
+        """The planned pings whose namespace exists, with their results."""
+        return [{**planned, **result} for host, results in self.subsets("pings").items()
+                for planned, result in zip(self.observed[host]["tests"]["pings"], results) if result["answered"] is not None]
 
     def subsets(self, name: str) -> dict[str, Any]:
         """Return one return value of the health_info module by host."""

@@ -86,7 +86,7 @@ class Hosts:
     @exported
     def lost(self) -> list[str]:
         """The hosts that failed or were unreachable."""
-        return sorted({*(set(self.selected) - set(self.active)), *run_state.items(run_state.UNREACHABLE), *self._variables.value("__common_lost", ())})
+        return sorted({*(set(self.selected) - set(self.active)), *run_state.items(run_state.UNREACHABLE)})
 
     @cached_property
     def system_ids(self) -> dict[str, str]:

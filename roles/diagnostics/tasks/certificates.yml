@@ -1,8 +1,6 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Read the expiry dates of the host's certificates
-  overlay.ovn.pki_info:
-  register: __diagnostics_certificates
-  ignore_errors: true
-  ignore_unreachable: true
+# Kept for playbooks that use this entry point.
+- name: Inspect the host, including its certificates
+  ansible.builtin.import_tasks: inspect_host.yml

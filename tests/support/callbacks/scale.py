@@ -108,14 +108,18 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
             database["connections"] = [{**LISTENERS[database["name"]], "inactivity_probe": 60000, "owner": "overlay.ovn.central"}]
     if name.endswith(".survey"):
         return {**survey(given["checks"], task_vars["inventory_hostname"] in task_vars.get("scale_converged", [])),
-                "optional_roles": task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], [])}
+                "optional_roles": task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], []), **override(name, task_vars)}
     # The variable names a module, or one step of a module in one play.
     if (task_vars or {}).get("scale_failing") in (name, f"{name}:{given.get('step')}:{self._task.get_play().get_name().partition(' (')[0]}"):
         return {"failed": True, "msg": "Simulated failure."}
-    # Ansible evaluates variables, so answers that look like templates come from a file.
+    return {**answer(name, given), **override(name, task_vars or {})}
+
+
+def override(module: str, variables: dict) -> dict:
+    """Return what a test adds to a host's answer. Ansible evaluates variables, so answers that look like templates come from a file."""
     file = Path(os.environ["SCALE_LOG"]).with_name("answers.json")
-    answers = json.loads(file.read_text()) if file.exists() else (task_vars or {}).get("scale_answers", {})
-    return {**answer(name, given), **answers.get(name, {}).get((task_vars or {}).get("inventory_hostname"), {})}
+    answers = json.loads(file.read_text()) if file.exists() else variables.get("scale_answers", {})
+    return answers.get(module, {}).get(variables.get("inventory_hostname"), {})
 
 
 ActionBase._execute_module = _execute_module

@@ -14,7 +14,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import site_status
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import build_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.health.site import Site
 
 from ...support.deployment import Deployment
 from ...support.servers import Server
@@ -37,26 +38,27 @@ def inspect(folder: Path, *gather: str, **options: Any) -> dict[str, Any]:
     return run("health_info", gather=list(gather), ovs_connection=[f"unix:{folder}/db.sock"], wait_timeout=0, **folders, **options)
 
 
-def registered(**results: Any) -> dict[str, Any]:
-    """Return the variables of a host that has registered these results."""
-    return {"group_names": [], **{f"__diagnostics_{name}": result for name, result in results.items()}}
+def site_status(info: dict[str, Any], observed: dict[str, Any], central: list[str], chassis: list[str], **options: Any) -> dict[str, Any]:
+    """Return the report for the results of each host. The first central host also has the results for the whole site."""
+    shared = observed[central[0]] if central else {}
+    return build_report(Site(info, observed, dict.fromkeys(central, ""), {name: name for name in chassis}, shared), **options)
 
 
 def health(site: Deployment) -> dict[str, Any]:
     """Run the modules of the status playbook and return the JSON report."""
     databases = {"nb_connection": [site.northbound.endpoint], "sb_connection": [site.southbound.endpoint]}
-    hostvars = {each.name: registered(health=inspect(each.folder, "controller", "vswitchd", "switch")) for each in site.chassis}
-    for variables in hostvars.values():  # the dummy underlay cannot be pinged
-        variables["__diagnostics_health"].pop("paths", None)
-    hostvars["central"] = registered(health=inspect(site.folder, "northd"), sync=run("sync_info", wait_timeout=0, **databases),
-                                     members=run("cluster_info", database_folder=site.folder, run_folder=site.folder))
-    return site_status(run("networks_info", **databases), hostvars, ["central"], ["hv0", "hv1"])["health"]
+    observed = {each.name: {"health": inspect(each.folder, "controller", "vswitchd", "switch", "forwarding")} for each in site.chassis}
+    for results in observed.values():  # the dummy underlay cannot be pinged
+        results["health"].pop("paths", None)
+    observed["central"] = {"health": inspect(site.folder, "northd"), "sync": run("sync_info", wait_timeout=0, **databases),
+                           "members": run("cluster_info", database_folder=site.folder, run_folder=site.folder)}
+    return site_status(run("networks_info", **databases), observed, ["central"], ["hv0", "hv1"])["health"]
 
 
 def summary(report: dict[str, Any]) -> list[str]:
-    """Return the severity, ID and host of each finding."""
+    """Return the severity, ID and host of each finding that is not the consequence of another."""
     assert all(each["message"] and each["remedy"] for each in report["findings"])
-    return [f"{each['severity']} {each['id']} {each['host']}".strip() for each in report["findings"]]
+    return [f"{each['severity']} {each['id']} {each['host']}".strip() for each in report["findings"] if not each["caused_by"]]
 
 
 def expect(site: Deployment, *findings: str) -> None:

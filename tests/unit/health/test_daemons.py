@@ -14,21 +14,32 @@ from .conftest import UPLINK, expect, inspect, run
 
 
 @pytest.mark.each_release
-def test_paused_and_stopped_daemons_come_before_their_symptoms(site: Deployment) -> None:
+def test_paused_and_stopped_daemons_explain_their_symptoms(site: Deployment) -> None:
     appctl(site.folder, "ovn-northd", "pause")
-    expect(site, "error northd-down central", "error northd-stalled")
+    expect(site, "error northd-down central")
     appctl(site.folder, "ovn-northd", "resume")
     appctl(site.chassis[1].folder, "ovn-controller", "debug/pause")
     site.nbctl("--wait=sb sync")
-    expect(site, "error controller-down hv1", "error chassis-lag hv1")
+    expect(site, "error controller-down hv1")
     appctl(site.chassis[1].folder, "ovn-controller", "debug/resume")
     expect(site)
     site.chassis[0].vsctl(f"set Open_vSwitch . external_ids:ovn-remote=unix:{site.folder}/none")
     expect(site, "error controller-down hv0")
     appctl(site.chassis[1].folder, "ovn-controller", "exit")
-    expect(site, "error controller-down hv0", "error controller-down hv1", "error chassis-unregistered")
+    expect(site, "error controller-down hv0", "error controller-down hv1")
     appctl(site.chassis[1].folder, "ovs-vswitchd", "exit")
-    expect(site, "error vswitchd-down hv1", "error controller-down hv0", "error controller-down hv1", "error chassis-unregistered")
+    expect(site, "error vswitchd-down hv1", "error controller-down hv0")
+
+
+@pytest.mark.each_release
+def test_flushed_flows_are_reported_even_after_later_changes(site: Deployment) -> None:
+    site.chassis[1].vsctl("set-fail-mode br-int standalone")
+    site.nbctl("ls-add ls0 -- lsp-add ls0 lp0")
+    site.chassis[1].vsctl("add-port br-int lp0", "set Interface lp0 type=dummy external_ids:iface-id=lp0")
+    site.nbctl("wait-until Logical_Switch_Port lp0 up=true")
+    expect(site, "error flows-missing hv1")
+    site.chassis[1].appctl("bridge/reconnect")
+    expect(site)
 
 
 @pytest.mark.once
@@ -48,7 +59,7 @@ def test_version_skew_is_an_error_only_for_a_pinned_chassis(site: Deployment) ->
     site.chassis[0].vsctl("set Open_vSwitch . external_ids:ovn-match-northd-version=true")
     site.sbctl("set SB_Global . options:northd_internal_version=99.03.0-1.0.0-1.1 nb_cfg=1")
     site.nbctl("set NB_Global . nb_cfg=1")
-    expect(site, "error northd-down central", "error version-pinned hv0", "error northd-stalled", "error chassis-lag hv0", "warning version-skew hv1")
+    expect(site, "error northd-down central", "error version-pinned hv0", "warning version-skew hv1")
 
 
 def restrict(site: Deployment, restriction: str) -> None:
@@ -63,7 +74,7 @@ def restrict(site: Deployment, restriction: str) -> None:
 def test_rbac_rejection(site: Deployment) -> None:
     """A client without a certificate has no name, so the role denies every update of its chassis records."""
     restrict(site, "role=ovn-controller")
-    expect(site, "error rbac-rejected hv1", "error chassis-lag hv1")
+    expect(site, "error rbac-rejected hv1")
     site.chassis[1].vsctl(f"set Open_vSwitch . external_ids:ovn-remote={site.southbound.endpoint}")
     expect(site, "warning rbac-rejected hv1")
 
@@ -71,7 +82,7 @@ def test_rbac_rejection(site: Deployment) -> None:
 @pytest.mark.long
 def test_read_only_connection(site: Deployment) -> None:
     restrict(site, "read-only")
-    expect(site, "error transaction-rejected hv1", "error chassis-lag hv1")
+    expect(site, "error transaction-rejected hv1")
 
 
 @pytest.mark.once
@@ -85,7 +96,7 @@ def test_cut_underlay_takes_bfd_down(site: Deployment) -> None:
     site.chassis[0].vsctl("wait-until Interface ovn-hv1-0 bfd_status:state=up")
     expect(site)
     site.chassis[1].vsctl("del-port wire")
-    expect(site, "error tunnel-down hv0", "error tunnel-down hv1", "error gateway-missing")
+    expect(site, "error tunnel-down hv0")
 
 
 @pytest.mark.once

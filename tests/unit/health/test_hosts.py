@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import re
+import shutil
 import subprocess
 import time
 from collections.abc import Iterator
@@ -17,13 +18,13 @@ from typing import Any
 import pytest
 from pyroute2 import netns
 
+from ansible_collections.overlay.ovn.plugins.module_utils.health.probes import answers_arp, send_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.health.tunnels import probe_paths
 from ansible_collections.overlay.ovn.plugins.plugin_utils.health.catalog import CHECKS
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import site_status
 
 from ...support.servers import Server
 from ..pki.test_pki import Pki
-from .conftest import EMPTY, UPLINK, inspect, registered, run, summary
+from .conftest import EMPTY, UPLINK, inspect, run, site_status, summary
 
 pytestmark = pytest.mark.once
 FAILED = {"failed": True, "msg": "MODULE FAILURE"}
@@ -62,7 +63,7 @@ def test_path_mtu(peer: str, largest: int) -> None:
         network = {**dict.fromkeys(("ipv4_address", "ipv6_address", "uplink_ipv4_address", "uplink_ipv6_address", "active_chassis")),
                    "name": "net1", "mtu": mtu, "chassis": [{"name": name} for name in users]}
         info = {**EMPTY, "networks": [network], "chassis": [{"name": name, "hostname": name, "tunnels": []} for name in "ab"]}
-        return summary(site_status(info, {"a": registered(health={"paths": paths}), "b": {}}, [], ["a", "b"])["health"])
+        return summary(site_status(info, {"a": {"health": {"paths": paths}}, "b": {}}, [], ["a", "b"])["health"])
 
     assert check(largest) == []
     assert check(largest + 1) == ["error tunnel-mtu b"]
@@ -73,16 +74,31 @@ def test_path_mtu(peer: str, largest: int) -> None:
     assert check(largest) == ["warning tunnel-mtu b"]
 
 
+@pytest.mark.usefixtures("underlay")
+def test_an_arp_probe_needs_no_address() -> None:
+    ip(f"-n {NEAR} address flush dev eth0")
+    assert answers_arp(["eth0"], "198.18.0.2", 7)
+    assert not answers_arp(["eth0"], "198.18.0.3", None)
+
+
+@pytest.mark.usefixtures("underlay")
+@pytest.mark.skipif(not shutil.which("ping"), reason="ping is not installed")
+def test_pings_distinguish_loss_from_local_errors() -> None:
+    pings = [(NEAR, "198.18.0.2"), (NEAR, "198.18.0.3"), (NEAR, "10.0.0.1"), (f"{NEAR}x", "198.18.0.2")]
+    results = send_pings([{"netns": name, "address": address} for name, address in pings])
+    assert [(each["answered"], bool(each["error"])) for each in results] == [(True, False), (False, False), (False, True), (None, False)]
+
+
 def test_disk_space(short_path: Path) -> None:
     def check(used_kib: int) -> list[str]:
         (short_path / "filler").write_bytes(bytes(used_kib << 10))
         members = run("cluster_info", database_folder=short_path, run_folder=short_path)
-        return findings(registered(health=inspect(short_path, "disks"), members=members), ignore=["database-down", "database-storage"])
+        return findings({"health": inspect(short_path, "disks"), "members": members}, ignore=["database-down", "database-storage"])
 
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=20m", "tmpfs", short_path], check=True)
     try:
         (short_path / "ovnnb_db.db").touch()
-        assert [check(used) for used in (0, 19000, 20400)] == [[], ["warning disk-low a"], ["error disk-full a", "warning disk-low a"]]
+        assert [check(used) for used in (0, 19000, 20400)] == [[], ["warning disk-low a"], ["error disk-full a"]]
     finally:
         subprocess.run(["umount", short_path], check=True)
 
@@ -93,7 +109,7 @@ def test_certificate_expiry(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
     expiry = time.time() + 86400 * run("pki_info", **folders)["ends"][0]["days"]
     for days, expected in ((70, []), (45, ["warning certificate-expiring a"]), (10, ["error certificate-expiring a"]), (-2, ["error certificate-expired a"])):
         monkeypatch.setattr(time, "time", lambda days=days: expiry - 86400 * days)
-        assert findings(registered(certificates=run("pki_info", **folders))) == expected
+        assert findings({"certificates": run("pki_info", **folders)}) == expected
 
 
 def test_address_exhaustion(northbound: Server) -> None:
@@ -115,34 +131,32 @@ def test_only_a_complete_recent_backup_counts(tmp_path: Path) -> None:
         (tmp_path / name).mkdir(exist_ok=True)
         for letter in databases:
             (tmp_path / name / f"ovn{letter}b_db.db").touch()
-        variables = registered(health=inspect(tmp_path, "backup"))
+        variables = {"health": inspect(tmp_path, "backup")}
         assert findings(variables, backup_max_age=24) == ([] if counts else ["error backup-age a"])
         assert findings(variables) == []
 
 
-@pytest.mark.parametrize("task", ["health", "members", "certificates", "sync", "reached", "ping_traces"])
+@pytest.mark.parametrize("task", ["health", "members", "certificates", "sync", "reached", "ping_traces", "frames"])
 def test_a_failed_task_never_looks_healthy(task: str) -> None:
-    report = site_status(EMPTY, {"a": registered(**{task: FAILED})}, ["a"], [])
+    report = site_status(EMPTY, {"a": {task: FAILED}}, ["a"], [])
     assert report["health"]["status"] == "unknown" and report["faults"]
 
 
 def test_an_unreadable_subset_does_not_hide_the_others(short_path: Path) -> None:
-    assert findings(registered(health=inspect(short_path, "controller", "switch", timeout=1))) == ["error controller-down a", "unknown tunnel-down a"]
+    assert findings({"health": inspect(short_path, "northd", "switch", timeout=1)}) == ["error northd-down a", "unknown tunnel-down a"]
 
 
 def test_ignored_findings_stay_visible() -> None:
-    report = site_status(EMPTY, {"a": registered(members=FAILED)}, ["a"], [], ignore=["database-down"])
+    report = site_status(EMPTY, {"a": {"members": FAILED}}, ["a"], [], ignore=["database-down"])
     assert not report["faults"] and [each["id"] for each in report["health"]["ignored"]] == ["database-down"]
 
 
 @pytest.mark.parametrize("result, expected", [
-    ({"findings": []}, []), ({"skipped": True}, []), (None, ["unknown feature-status a"]), (FAILED, ["unknown feature-status a"]),
+    ({"findings": []}, []), ({}, ["unknown feature-status a"]), (FAILED, ["unknown feature-status a"]),
     ({"findings": [{"id": "timer-failed", "severity": "error", "message": "failed", "remedy": "Restart it."}]}, ["error timer-failed a"]),
 ])
-def test_feature_results(result: dict[str, Any] | None, expected: list[str]) -> None:
-    variables = {**registered(health={"errors": {}}), "group_names": ["ovn_central"], "__metrics_status": result}
-    assert findings({**variables, "ovn_metrics": True}) == expected
-    assert findings(variables) == []
+def test_feature_results(result: dict[str, Any], expected: list[str]) -> None:
+    assert findings({"features": {"metrics": result}}) == expected
 
 
 def test_the_manual_lists_every_check_in_order() -> None:

@@ -13,13 +13,13 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status, status_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import site_status
 
 from ...support.cloud import DOWN, Cloud
 from ...support.servers import SCHEMAS
 from ..cluster.conftest import Host
 from ..cluster.test_member import packages
-from .test_role_values import play
+from ..health.conftest import EMPTY, site_status
+from ..health.conftest import run as run_module
 
 pytestmark = pytest.mark.once
 PORT = "overlay-net0-instance-c0-eth0"
@@ -69,17 +69,13 @@ def test_a_cluster_is_shown_and_judged(cloud, monkeypatch):
     assert "h1    h1.example  geneve 198.18.4.2" in run.text and "10.10.0.1/16 fd42:10::1/64" in run.text
 
 
-@pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
 def test_packages_that_the_databases_wait_for_are_a_fault(tmp_path, schema_root):
     host = Host(tmp_path / "a", (schema_root / SCHEMAS["OVN_Northbound"]).parent)
     host.member(address=host.address, election_timer=1000)
     host.start()
     folders = {"database_folder": str(host.folder), "run_folder": str(host.folder),
                "schema_folder": str(packages(tmp_path / "newer", host.schemas, "99.0.0"))}
-    nothing = dict.fromkeys(("chassis", "evacuated", "networks", "nics", "findings", "drift", "health"), [])
-    said = play(tmp_path, {"host1": {"__diagnostics_status": {**nothing, "document": {"network_nics": []}}}}, [
-        {"module_defaults": {"overlay.ovn.cluster_info": folders},
-         "block": [{"ansible.builtin.import_role": {"name": "overlay.ovn.diagnostics", "tasks_from": name}} for name in ("members", "report_status")]}])
+    said = " ".join(site_status(EMPTY, {"host1": {"members": run_module("cluster_info", **folders)}}, ["host1"], [])["problems"])
     host.stop()
     assert "central host host1: OVN_Northbound: the cluster has the schema" in said and "ovsdb-client convert" in said, said
 
@@ -89,8 +85,8 @@ def test_instances_are_pinged_while_the_first_central_host_is_down(cloud, monkey
     assert cloud.play("site.yml", "--tags", "networks").status == 0
     monkeypatch.setattr(cloud, "centrals", {"central1": DOWN, "central2": {}})
     run = cloud.play("status.yml")
-    assert {each["host"] for each in run.modules if "Send test pings" in each["within"]} == {"h0", "h1"}, run.text
-    assert run.status == 2 and "host central1 is unreachable" in run.text, run.text
+    assert {each["host"] for each in run.modules for check in each["args"].get("checks", ()) if check["args"].get("pings")} == {"h0", "h1"}, run.text
+    assert run.status == 2 and run.text.count("host central1 is unreachable") == 1, run.text
 
 
 def test_who_pings_whom():
@@ -110,10 +106,8 @@ def test_a_host_that_was_only_deleted_from_the_inventory_is_named():
 
 def test_a_ping_without_an_answer_is_a_fault():
     nothing = dict.fromkeys(("chassis", "evacuated", "networks", "nics", "findings", "drift", "health"), [])
-    item = {"from": "c0", "to": "c1", "address": "10.10.0.1", "netns": "n0"}
-    told = status({**nothing, "document": {"network_nics": []}}, [], [
-        {"item": item, "rc": 1, "start": "now"}, {"item": {**item, "to": "c2"}, "rc": 0, "start": "now"}, {"item": {**item, "to": "c3"}, "rc": 0},
-    ])
+    item = {"from": "c0", "to": "c1", "address": "10.10.0.1", "error": "", "expectation": {"from": ["c0"], "to": ["c1"]}}
+    told = status({**nothing, "document": {"network_nics": []}}, [], [{**item, "answered": False}, {**item, "to": "c2", "answered": True}])
     assert told["faults"] == ["c0 gets no ping reply from c1 (10.10.0.1)."]
     assert told["lines"][-2:] == ["  c0    c1  10.10.0.1  no", "  c0    c2  10.10.0.1  yes"]
 
@@ -121,7 +115,7 @@ def test_a_ping_without_an_answer_is_a_fault():
 @pytest.mark.parametrize("leader", ["", "3796"])
 def test_lost_quorum_is_the_first_problem(leader):
     member = {"name": "OVN_Northbound", "model": "clustered", "running": True, "status": "cluster member", "leader": leader}
-    hostvars = {"a": {"__diagnostics_contact": {"unreachable": True}}, "b": {"__diagnostics_members": {"databases": [member]}}}
+    hostvars = {"a": {"health": {"unreachable": True}}, "b": {"members": {"databases": [member]}}}
     faults = site_status({"msg": "timeout"}, hostvars, ["a", "b"], [])["faults"]
     assert ("quorum" in faults[0] and "central_recover" in faults[0]) == (not leader)
     assert "host a" in faults[-2] and "timeout" in faults[-1]

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, status_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks_info, reachability
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import site_status
 
+from ..health.conftest import site_status
 from .conftest import params
 
 
@@ -18,10 +18,10 @@ def test_only_pings_that_policy_allows_are_problems(site):
     info = networks_info.run_networks_info(params(networks_info.ARGUMENTS, **databases), False)
     planned = status_pings(info, [{"name": name, "host": "h", "nics": [{"network": "front", "netns": name}]} for name in ("c1", "c3")])["h"]
 
-    def senders_with_problems(exit_status: int) -> set[str]:
-        host: dict = {"__diagnostics_pings": {"results": [{"item": item, "rc": exit_status, "start": "now"} for item in planned]}}
-        expectations = failed_ping_expectations({"h": host}, ["h"])
-        host["__diagnostics_ping_traces"] = reachability.run_reachability(params(reachability.ARGUMENTS, expectations=expectations, **databases), False)
+    def senders_with_problems(answered: bool, error: str) -> set[str]:
+        pings = [{**item, "answered": answered, "error": error} for item in planned]
+        traces = reachability.run_reachability(params(reachability.ARGUMENTS, expectations=failed_ping_expectations(pings), **databases), False)
+        host = {"tests": {"pings": planned}, "health": {"pings": pings}, "ping_traces": traces}
         return {fault.split()[0] for fault in site_status(info, {"h": host}, ["h"], ["h"])["faults"] if "ping" in fault}
 
-    assert [senders_with_problems(exit_status) for exit_status in (0, 1, 2)] == [set(), {"c1"}, {"c1", "c3"}]
+    assert [senders_with_problems(*each) for each in ((True, ""), (False, ""), (False, "no route"))] == [set(), {"c1"}, {"c1", "c3"}]

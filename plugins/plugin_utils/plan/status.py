@@ -1,0 +1,150 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The steps of the status playbook. They record failures for the report, so that one broken host does not hide the others."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from ansible.errors import AnsibleConnectionFailure, AnsibleError
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, status_pings
+
+from .. import run_state
+from ..health import observations
+from ..health.features import status_roles
+from ..health.forwarding import required_uplinks
+from ..health.report import build_report
+from ..health.site import Site as Observed
+from ..settings.diagnostics import OUTPUT, Diagnostics
+from ..settings.site import Site
+from ..survey import without_nulls
+from .step import Context, PlanError, Result
+
+DATABASES, SENDERS, VERDICT = "run/status-databases", "run/status-senders", "run/status-verdict"
+DAEMONS = ("northd", "controller", "vswitchd", "ovsdb")
+# The least number of seconds after which a daemon counts as unresponsive.
+TIMEOUT = 10
+
+
+def attempt(context: Context, module: str, arguments: Mapping[str, Any]) -> Result:
+    """Return the result of a module, or a failed result if it could not be started."""
+    try:
+        return context.try_module(module, arguments)
+    except AnsibleError as exc:
+        return {"failed": True, "unreachable": isinstance(exc, AnsibleConnectionFailure), "msg": str(exc)}
+
+
+def read_databases(context: Context) -> Result:
+    """Read the site's state on the host for database tasks, and decide what each chassis tests. Return `ipsec` if it is enabled."""
+    site, settings = context.site, Diagnostics(context.site)
+    settings.number("ovn_status_backup_max_age")
+    wait, instances = settings.wait, site.resources.instances
+    info = {**attempt(context, "networks_info", site.db.connections), "host": site.db.host}
+    in_service = {host: name for host, name in site.hosts.system_ids.items() if name not in info.get("evacuated", ())}
+    shared = {}
+    if "networks" in info:
+        shared["sync"] = attempt(context, "sync_info", {**site.db.connections, "chassis": list(in_service.values()), "wait_timeout": wait})
+        if expectations := site.resources.given("ovn_expectations"):
+            shared["reached"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations})
+    homes = {each["name"]: each.get("host") for each in instances}
+    for nic in info.get("nics", ()):
+        nic["host"] = homes.get(nic["instance"])
+    run_state.save(DATABASES, {"info": info, "shared": shared})
+    pings, uplinks = status_pings(info, instances, settings.names("ovn_status_outside")), required_uplinks(info)
+    mtus = sorted({each["mtu"] for each in info.get("networks", ()) if each["mtu"]})
+    for host in _hosts(site):
+        observations.reset(host, tests=host in in_service and {
+            "mtus": mtus, "pings": pings.get(host, []), "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()]})
+    return {"ipsec": True} if "ipsec" in shared.get("sync", {}) else {}
+
+
+def _hosts(site: Site) -> list[str]:
+    return sorted({*site.hosts.certified, *site.hosts.dns})
+
+
+def _uplink_test(uplink: Mapping[str, Any]) -> dict[str, Any]:
+    gateways = [str(uplink.get(f"ipv{version}_gateway")) for version in (4, 6)]
+    return {"name": uplink["name"], "vlan": uplink.get("vlan"), "gateways": [each.partition("/")[0] for each in gateways if "/" in each]}
+
+
+def inspect_host(context: Context) -> Result:
+    """Inspect the host with a single module run, and return whether it is `reachable`."""
+    site, host, wait = context.site, context.site.host, Diagnostics(context.site).wait
+    tests = observations.load(host.name).get("tests") or {}
+    subsets = [*(["northd", "backup", "disks"] if host.is_central else []), *([*DAEMONS[1:], "switch", "forwarding", "disks"] if tests else [])]
+    checks: dict[str, tuple[str, dict[str, Any]]] = {"health": ("health_info", {
+        **tests, "pings": [{"netns": each["netns"], "address": each["address"]} for each in tests.get("pings", ())],
+        "gather": [each for each in subsets if host.manages_services or each not in DAEMONS],
+        "ovs_connection": host.ovs_connection, "backup_folder": site.run.backup_dir, "wait_timeout": wait,
+    })}
+    if host.is_central and host.manages_services:
+        checks["members"] = ("cluster_info", {})
+    if site.variables.flag("ovn_tls", True):
+        checks["certificates"] = ("pki_info", {})
+    survey = attempt(context, "survey", {"keep_going": True, "timeout": max(TIMEOUT, wait), "checks": [
+        {"type": module, "item": name, "args": without_nulls(arguments)} for name, (module, arguments) in checks.items()]})
+    observations.save(host.name, **({"health": survey} if survey.get("failed") else {each["item"]: each["result"] for each in survey["checks"]}))
+    return {"reachable": not survey.get("failed")}
+
+
+def record_features(context: Context) -> None:
+    """Save the results that the status tasks of the optional roles registered."""
+    site = context.site
+    results = {role: site.variables.value(f"__{role}_status") or {"msg": "its tasks returned no result"}
+               for role in status_roles(site.hostvars, site.host.name)}
+    observations.save(site.host.name, features={role: result for role, result in results.items() if not result.get("skipped")})
+
+
+def _unproven_peers(health: Result) -> list[str]:
+    """Return the chassis to which a host has a tunnel that BFD does not show to be working."""
+    return sorted({each["chassis"] for each in health.get("switch", {}).get("tunnels", ()) if each["bfd"] != "up"}) if "forwarding" in health else []
+
+
+def send_frames(context: Context) -> None:
+    """Send test frames through the tunnels. By now, inspect_host() has read the receive counters of all hosts."""
+    host = context.site.host
+    if "health" not in observations.load(host.name):
+        inspect_host(context)
+    if peers := _unproven_peers(observations.load(host.name)["health"]):
+        result = attempt(context, "tunnel_info", {"peers": peers, "ovs_connection": host.ovs_connection, "wait_timeout": Diagnostics(context.site).wait})
+        if result.get("running"):
+            run_state.append(SENDERS, host.system_id)
+        else:
+            observations.save(host.name, frames=result)
+
+
+def count_frames(context: Context) -> None:
+    """Record from which of the sending hosts packets have arrived."""
+    host = context.site.host
+    health = observations.load(host.name)["health"]
+    if peers := sorted(set(_unproven_peers(health)) & set(run_state.items(SENDERS))):
+        observations.save(host.name, frames=attempt(context, "tunnel_info", {
+            "peers": peers, "since": health["forwarding"]["counters"], "ovs_connection": host.ovs_connection,
+            "wait_timeout": Diagnostics(context.site).wait}))
+
+
+def report(context: Context) -> None:
+    """Trace the unanswered pings on the host for database tasks, evaluate all checks and print the tables."""
+    site, settings = context.site, Diagnostics(context.site)
+    databases = run_state.load(DATABASES, {"info": {"msg": "they were not read in this run"}, "shared": {}})
+    observed = Observed(databases["info"], observations.load_all(_hosts(site)), site.db.central["addresses"], site.hosts.system_ids, databases["shared"])
+    if expectations := failed_ping_expectations(observed.pings):
+        observed.shared["ping_traces"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations})
+    result = build_report(observed, settings.names("ovn_status_ignore"), settings.number("ovn_status_backup_max_age"))
+    context.lines += result.pop("lines")
+    run_state.save(VERDICT, result)
+    run_state.save(OUTPUT, {"artifacts": {"ovn_faults": result["faults"], "ovn_health": result["health"]}, "path": settings.path("ovn_status_json"),
+                            "content": json.dumps(result["health"], indent=4, sort_keys=True) + "\n"})
+
+
+def verdict(context: Context) -> None:
+    """Print the findings, and fail unless all are warnings. Ansible prints the message of a failure twice, so it only has the IDs."""
+    result = run_state.load(VERDICT)
+    if result["faults"]:
+        causes = dict.fromkeys(each["id"] for each in result["health"]["findings"] if not each["caused_by"])
+        raise PlanError(f"The health checks found problems: {', '.join(causes)}.", problems=result["problems"], _ansible_verbose_always=True)
+    context.lines += result["problems"] or ["No problems found."]
