@@ -6,11 +6,13 @@
   overlay.ovn.ipsec_info:
     check: probe
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
+  register: __ipsec_baseline
 
 # The counters restart when a connection gets new keys. That cannot hide the packets of both rounds.
 - name: Record which encrypted test packets arrived and send a second round
   overlay.ovn.ipsec_info:
     check: probe
+    since: "{{ __ipsec_baseline.counters }}"
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
   register: __ipsec_probe
 
@@ -22,6 +24,7 @@
 - name: Check the IPsec services, certificate and tunnels
   overlay.ovn.ipsec_info:
     peers: "{{ __ipsec_probing }}"
+    since: "{{ __ipsec_baseline.counters }}"
     received_from: "{{ __ipsec_probe.received_from | default([]) }}"
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
   register: __ipsec_status
