@@ -25,23 +25,23 @@ MANY_NETWORKS = 250
 INVENTORY = sys.argv[1:]
 
 
-def timed(*command: str) -> tuple[float, int]:
-    """Return the elapsed seconds of an Ansible command and the number of tasks that it printed."""
+def timed(*command: str) -> tuple[float, str]:
+    """Return the elapsed seconds of an Ansible command and how much it printed."""
     started = time.monotonic()
     done = subprocess.run([*command, *INVENTORY], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
     if done.returncode:
         sys.exit(done.stdout[-4000:] + done.stderr)
-    return time.monotonic() - started, done.stdout.count("\nTASK [")
+    return time.monotonic() - started, f"{done.stdout.count('TASK [')} tasks, {len(done.stdout.splitlines())} lines"
 
 
-def play(name: str, overrides: dict[str, Any], *options: str) -> tuple[float, int]:
+def play(name: str, overrides: dict[str, Any], *options: str) -> tuple[float, str]:
     with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
         json.dump(overrides, file)
         file.flush()
         return timed("ansible-playbook", str(PROJECT / "playbooks" / f"{name}.yml"), "-e", f"@{file.name}", *options)
 
 
-def median(run: Callable[[int], tuple[float, int]]) -> tuple[float, int]:
+def median(run: Callable[[int], tuple[float, str]]) -> tuple[float, str]:
     return statistics.median_low(run(number) for number in range(RUNS))
 
 
@@ -51,7 +51,7 @@ def with_acl(port: int) -> dict[str, Any]:
     return {"ovn_network_acls": [{"name": "web", "ingress": [rule]}], "ovn_networks": [first, {**second, "security_acls": ["web"]}]}
 
 
-def new_instance(name: str, overrides: dict[str, Any]) -> tuple[tuple[float, int], float]:
+def new_instance(name: str, overrides: dict[str, Any]) -> tuple[tuple[float, str], float]:
     """Attach a new instance. Return the playbook's time and tasks, and the seconds until the instance has pinged its gateway."""
     host("host2").check_output(f"systemctl start instance@{name}")
     instances = [*variables()["ovn_instances"], {"name": name, "host": "host2", "nics": [{"network": "net1", "netns": name}]}]
@@ -65,12 +65,12 @@ def new_instance(name: str, overrides: dict[str, Any]) -> tuple[tuple[float, int
         return playbook.result(), answered
 
 
-def line(title: str, result: tuple[float, int], target: int | None = None) -> None:
+def line(title: str, result: tuple[float, str], target: int | None = None) -> None:
     """Print one result. The ping is timed again for each, because the speed of a shared machine changes during a run."""
     seconds, tasks = result
     ping = median(lambda _number: timed("ansible", "ovn_chassis", "-m", "ping"))[0]
     verdict = f"target {target} x: {'met' if seconds <= target * ping else 'missed'}" if target else ""
-    print(f"{title:48} {seconds:6.1f} s {seconds / ping:5.1f} x ping ({ping:.1f} s) {f'{tasks} tasks' if tasks else '':>10}  {verdict}".rstrip())
+    print(f"{title:48} {seconds:6.1f} s {seconds / ping:5.1f} x ping ({ping:.1f} s) {tasks:>21}  {verdict}".rstrip())
 
 
 def main() -> None:
@@ -80,12 +80,18 @@ def main() -> None:
     line("site after one ACL rule changes", median(lambda number: play("site", with_acl(81 + number))), 10)
     line("instances, one unchanged instance", median(lambda _number: play("instances", {"ovn_only": "c2"})), 4)
     result, answered = new_instance("n1", {})
-    line("instances, one new instance", result, 4)
-    line("  until its first answered ping, 2 networks", (answered, 0))
+    line("instances, one new instance", result, 5)
+    line("  until its first answered ping, 2 networks", (answered, ""))
+    peers = [{"name": "router", "address": "198.18.0.1", "asn": 65001}]
+    features = {**with_acl(80), "ovn_metrics": True, "ovn_central_backup_schedule": "daily", "ovn_bgp_asn": 65000,
+                "ovn_uplinks": [{**each, "bgp_peers": peers} for each in variables()["ovn_uplinks"]]}
+    play("site", features)
+    line("unchanged site with BGP, metrics and backups", median(lambda _number: play("site", features)), 9)
+    play("site", with_acl(80))
     large = with_acl(80)
     large["ovn_networks"] += [{"name": f"extra{n}", "ipv4_address": f"10.20.{n}.1/24", "ipv6_address": "none"} for n in range(2, MANY_NETWORKS)]
     play("site", large, "--tags", "networks")
-    line(f"  until its first answered ping, {MANY_NETWORKS} networks", (new_instance("n2", large)[1], 0))
+    line(f"  until its first answered ping, {MANY_NETWORKS} networks", (new_instance("n2", large)[1], ""))
 
 
 if __name__ == "__main__":

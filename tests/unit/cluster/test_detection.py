@@ -49,14 +49,14 @@ def test_configured_hosts_decide_and_tls_wins(transports, new_site_tls, expected
 
 
 def test_database_tasks_skip_a_new_host_that_is_listed_first():
-    hosts = {"new": {"ansible_facts": {"default_ipv4": {}}, "__common_detected": {"host": "member"}}, "member": {}}
-    assert northbound_hosts(hosts, hosts) == {"hosts": ["member", "new"], "missing": False, "found": True}
+    hosts = {"new": {"ansible_facts": {"default_ipv4": {}}}, "member": {}}
+    assert northbound_hosts(hosts, hosts, configured="member") == {"hosts": ["member", "new"], "missing": False, "found": True}
 
 
 @pytest.mark.parametrize("tls", [False, pytest.param(True, marks=pytest.mark.long)])
 def test_roles_detect_the_transport_of_a_central_host_outside_the_limit(tmp_path, tls):
     (tmp_path / "options").write_text(options(tls))
     hosts = {"central": {"ovn_central_options_file": str(tmp_path / "options"), "ovn_central_address": "198.18.0.11"}, "chassis": {}}
-    tasks = [{"ansible.builtin.import_role": {"name": "overlay.ovn.common"}}, {"ansible.builtin.debug": {"var": "__common_southbound"}}]
+    tasks = [{"ansible.builtin.import_role": {"name": "overlay.ovn.common"}}, {"ansible.builtin.debug": {"var": "__common_db.southbound"}}]
     output = play(tmp_path, hosts, tasks, arguments=("--limit", "chassis"))
     assert f"{'ssl' if tls else 'tcp'}:198.18.0.11:6642" in output and ("ovn_tls" in output) is not tls, output

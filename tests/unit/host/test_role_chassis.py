@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import subprocess
 import sys
 from pathlib import Path
@@ -16,6 +15,9 @@ import pytest
 
 import ansible_collections.overlay.ovn as collection
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import bonds, bridges, chassis, managers, patches
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.chassis import Chassis
+
+from ...support.planning import Inventory
 
 yaml = pytest.importorskip("yaml")
 
@@ -52,10 +54,8 @@ def plain(options: dict, *but: set[str]) -> dict:
 def test_settings_are_those_of_the_module():
     settings = plain(variables()["ovn_chassis_settings"]["options"], {"replace"})
     assert settings == plain(chassis.WISHES, OWN, RUN), "KEYS of host/chassis/keys.py has them"
-    arguments = yaml.safe_load((ROLE / "vars" / "main.yml").read_text())["__chassis_arguments"]
-    given = {*passed("chassis"), *re.findall(r"'(\w+)':", arguments)}
+    given = {*passed("chassis"), *Chassis(Inventory({"h1": {"ovn_bridge_datapath_type": "netdev"}}).site()).arguments}
     assert OWN - {"hostname"} <= given
-    given.remove("is_interconn")  # The role overrides this setting only on the gateways of ovn_interconnect_site.
     assert not settings.keys() & given, "who uses the role could not set these"
 
 

@@ -10,9 +10,10 @@ import importlib.util
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import distribution_faults, lacks_central
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.chassis import Chassis
 
 from ...support.cloud import Cloud
-from .test_role_values import values
+from ...support.planning import Inventory
 
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="templates are Ansible's")]
 
@@ -26,9 +27,11 @@ pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ans
     ({"distribution": "Other", "os_family": "Other"},
      {"ovn_distribution": "Suse", "ovn_chassis_packages": ["own"], "ovn_ovs_service": "ovs", "ovn_controller_service": "ovn"}, "own", ["ovs", "ovn", "ovn"]),
 ])
-def test_names_follow_the_distribution_or_the_inventory(tmp_path, facts, told, package, services):
-    found = values(tmp_path, {"h1": told}, "chassis", "__common_chassis_packages", "__chassis_services", facts=facts)
-    assert (found["__common_chassis_packages"][0], [each["name"] for each in found["__chassis_services"]]) == (package, services)
+def test_names_follow_the_distribution_or_the_inventory(facts, told, package, services):
+    inventory = Inventory({"h1": told})
+    inventory.manager.set_host_facts("h1", facts)
+    site = inventory.site()
+    assert (site.host.chassis_packages[0], [each["name"] for each in Chassis(site).services]) == (package, services)
 
 
 @pytest.mark.parametrize(("packages", "told", "lacks"), [

@@ -57,7 +57,7 @@ def read_elsewhere(task: dict) -> bool:
 
 
 # A skipped task must replace these results, so that those of an earlier play are never used.
-OVERWRITTEN = {"__survey_central", "__survey_host", "__common_history", "__common_history_copies", "__common_packages_seen"}
+OVERWRITTEN = {"__network_made", "__common_history", "__common_history_copies", "__common_packages_seen"}
 # The interconnect role tests these results for having been skipped.
 OVERWRITTEN |= {"__interconnect_applied", "__interconnect_info"}
 OVERWRITTEN |= {"__bgp_database", "__bgp_refreshed"}

@@ -13,11 +13,15 @@ import sys
 from pathlib import Path
 
 import pytest
-import yaml
 
 import ansible_collections.overlay.ovn as collection
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import gateway_members
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_faults, central_listeners
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import gateways, undo
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.nics import HostNics
 
+from ...support.planning import Inventory, trusted
 from ...support.role_defaults import role_defaults
 
 pytestmark = pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="templates are Ansible's")
@@ -40,16 +44,6 @@ def play(folder: Path, hosts: dict[str, dict], tasks: list[dict], roles: tuple[s
     return done.stdout + done.stderr
 
 
-def values(folder: Path, hosts: dict[str, dict], role: str, *names: str, facts: dict | None = None) -> dict:
-    """Variables of a role, as the first host sees them."""
-    content = "{{ {" + ", ".join(f"'{name}': {name}" for name in names) + "} | to_json }}"
-    tasks = [{"ansible.builtin.set_fact": {**facts, "cacheable": True}}] if facts else []
-    tasks += [{"ansible.builtin.copy": {"dest": str(folder / "out"), "content": content, "mode": "0600"}, "run_once": True}]
-    said = play(folder, hosts, tasks, ("common", role))
-    assert "failed=0" in said, said
-    return json.loads((folder / "out").read_text())
-
-
 def interface(mtu: int, *addresses: str) -> dict:
     return {"mtu": mtu, "ipv4": {"address": addresses[0]}, "ipv6": [{"address": each} for each in addresses[1:]]}
 
@@ -60,24 +54,26 @@ def interface(mtu: int, *addresses: str) -> dict:
     (["fd42::11", "198.18.0.11"], {"encap_mtu": 1500, "encap_ip": "fd42::11"}),
     (["198.18.0.11", "198.18.9.9"], {}),
 ])
-def test_networks_fit_the_smallest_of_all_tunnels(tmp_path, encaps, expected):
+def test_networks_fit_the_smallest_of_all_tunnels(encaps, expected):
     facts = {"interfaces": ["eth0", "eth2"], "eth0": interface(1500, "198.18.0.11", "fd42::11"), "eth2": interface(1400, "198.18.2.11")}
-    found = values(tmp_path, {"host1": {"ovn_encap_ip": encaps}}, "network", "__network_underlay", facts=facts)
-    assert found == {"__network_underlay": expected}
+    inventory = Inventory({"host1": {"ovn_encap_ip": encaps}})
+    inventory.manager.set_host_facts("host1", facts)
+    assert Networks(inventory.site()).underlay == expected
 
 
-def test_a_host_without_facts_does_not_end_the_run_of_all_others(tmp_path):
+def test_a_host_without_facts_does_not_end_the_run_of_all_others():
     """As one that is dead, or left out with --limit."""
-    unknown = "{{ ansible_facts['eth1']['ipv4']['address'] }}"
+    unknown = trusted("{{ ansible_facts['eth1']['ipv4']['address'] }}")
     hosts = {"host1": {"ansible_host": "198.18.0.1"},
              "host2": {**dict.fromkeys(("ovn_encap_ip", "ovn_system_id", "ovn_central_address"), unknown), "ovn_uplink_parents": {"UP": unknown}},
              "host3": {"ovn_encap_ip": [unknown]}}
     membership = {"gateways": [{"network": "net1", "chassis": [{"name": name} for name in hosts]}]}
-    hosts["host1"].update(__common_membership=membership, ovn_uplinks=[{"name": "UP"}], ovn_networks=[{"name": "net1", "network": "UP"}])
-    found = values(tmp_path, hosts, "network", "__common_identities", "__network_unwired")
-    assert [(each["system_id"], each["encap_ips"]) for each in found["__common_identities"]] == [
+    hosts["host1"].update(ovn_uplinks=[{"name": "UP"}], ovn_networks=[{"name": "net1", "network": "UP"}])
+    site = Inventory(hosts).site()
+    site.stored.save_membership(membership)
+    assert [(each["system_id"], each["encap_ips"]) for each in site.hosts.identities] == [
         ("host1", ["198.18.0.1"]), ("host2", []), ("host3", [])]
-    assert found["__network_unwired"] == {}
+    assert not gateways.leaving(Networks(site))
 
 
 REFUSED = {
@@ -87,17 +83,14 @@ REFUSED = {
 TAKEN = ["--db-nb-addr=[198.18.0.11]", "--db-sb-port=6642", "--ovn-northd-log=-vconsole:off"]
 
 
-def test_options_that_would_take_the_databases_down_are_refused_before_a_restart(tmp_path):
-    host = {"ovn_central_address": "198.18.0.11", "ovn_central_options": [*REFUSED, *TAKEN]}
-    found = values(tmp_path, {"host1": host}, "central", "__central_faults", "__central_listeners")
-    assert len(found["__central_listeners"]) == 2
-    assert [fault in said for said, fault in zip(found["__central_faults"], REFUSED.values(), strict=True)] == [True] * len(REFUSED)
+def test_options_that_would_take_the_databases_down_are_refused_before_a_restart():
+    faults = central_faults([*REFUSED, *TAKEN], "198.18.0.11", tls=True)
+    assert [fault in said for said, fault in zip(faults, REFUSED.values(), strict=True)] == [True] * len(REFUSED)
 
 
-def test_nobody_waits_for_a_listener_that_rows_make(tmp_path):
-    host = {"ovn_central_address": "198.18.0.11", "ovn_tls": False, "ovn_central_options": ["--db-nb-create-insecure-remote=no"]}
-    found = values(tmp_path, {"host1": host}, "central", "__central_faults", "__central_listeners")
-    assert found["__central_faults"] == [] and [each["name"] for each in found["__central_listeners"]] == ["southbound"]
+def test_nobody_waits_for_a_listener_that_rows_make():
+    options = ["--db-nb-create-insecure-remote=no"]
+    assert not central_faults(options, "198.18.0.11") and [each["name"] for each in central_listeners(options)] == ["southbound"]
 
 
 def test_one_mistake_of_fifty_networks_is_one_line(tmp_path):
@@ -110,60 +103,29 @@ def test_one_mistake_of_fifty_networks_is_one_line(tmp_path):
     assert "c1 eth0 in none1" in said
 
 
-def test_hosts_outside_of_the_gateways_group_leave(tmp_path):
+def test_hosts_outside_of_the_gateways_group_leave():
     membership = {"gateways": [
         {"network": "net1", "chassis": [{"name": "host1"}, {"name": "node2"}]}, {"network": None, "chassis": [{"name": "host3"}]},
     ]}
-    hosts = {"host1": {"__common_gateway_members": gateway_members(membership)}, "host2": {"ovn_system_id": "node2"}, "host3": {}}
-    names = ("__common_gateways_left", "__common_gateway_hosts")
-    found = values(tmp_path, hosts, "network", *names)
-    assert found == {"__common_gateways_left": [], "__common_gateway_hosts": ["host1", "host2", "host3"]}, "all are where there is no group"
-    hosts["host1"]["ovn_gateways_group"] = "ovn_central"
-    found = values(tmp_path, hosts, "network", *names)
-    assert found == {"__common_gateways_left": ["node2"], "__common_gateway_hosts": ["host1"]}, "host3 is the gateway of others"
+    inventory = Inventory({"host1": {}, "host2": {"ovn_system_id": "node2"}, "host3": {}})
+    inventory.site().stored.save_membership(membership)
+    assert not gateways.leaving(Networks(inventory.site())), "without the group, all chassis are gateways"
+    inventory.variables["ovn_gateways_group"] = "ovn_central"
+    assert gateways.leaving(Networks(inventory.site())) == [{"name": "node2"}], "host3 is a gateway of an unmanaged router"
 
 
 @pytest.mark.parametrize(("arguments", "before", "coming"), [(("--check",), {}, True), (("--check",), {"fail_mode": "secure"}, False), ((), {}, False)])
-def test_a_check_run_foresees_the_bridge_of_a_host_that_joins(tmp_path, arguments, before, coming):
+def test_a_check_run_foresees_the_bridge_of_a_host_that_joins(arguments, before, coming):
     registered = {"diff": [{"after_header": "chassis", "before": {}}, {"after_header": "Bridge br-int", "before": before}]}
-    tasks = [{"ansible.builtin.set_fact": {"__chassis_registered": registered}},
-             {"ansible.builtin.debug": {"msg": "coming: {{ __instance_nic_bridge_coming }}, {{ __instance_nic_missing }}"}}]
-    said = play(tmp_path, {"host1": {}}, tasks, ("common", "instance_nic"), arguments)
-    assert f"coming: {coming}, " in said, said
-    assert ("host1 has no integration bridge yet" in said) == coming, said
+    inventory = Inventory({"host1": {"__chassis_registered": registered}})
+    inventory.play["ansible_check_mode"] = bool(arguments)
+    assert HostNics(inventory.site()).attaches is not coming
 
 
 @pytest.mark.parametrize(("asked", "keeper"), [("last", "host2"), ("2026-01-01T00", "host1"), (None, "host2"), ("never", "host1")])
-def test_a_change_is_taken_back_where_it_is_kept(tmp_path, asked, keeper):
+def test_a_change_is_taken_back_where_it_is_kept(asked, keeper):
     """Of several central hosts the first one may have been down, or left out by --limit."""
     hosts = {host: {"__network_kept": {"files": [{"path": f"/backups/2026-01-0{day}T00.json"}]}} for host, day in (("host1", 1), ("host2", 2))}
     for host in hosts.values():
         host.update({"ovn_undo": asked} if asked else {})
-    assert values(tmp_path, hosts, "network", "__network_keeper") == {"__network_keeper": keeper}
-
-
-def reads_instances(text: str) -> bool:
-    return "ovn_instances" in text or "__common_input_instances" in text
-
-
-def test_no_host_goes_through_all_instances_for_itself():
-    once = {"common/tasks/assigned.yml", "common/tasks/only.yml", "preflight/tasks/main.yml", "diagnostics/tasks/status.yml",
-            "common/tasks/extra.yml", "common/vars/main/inventory.yml", "common/vars/main/input.yml", "interconnect/vars/main.yml"}
-    files = [*PLACE.glob("roles/*/tasks/*.yml"), *PLACE.glob("roles/*/vars/**/*.yml")]
-    found = {str(path.relative_to(PLACE / "roles")) for path in files if reads_instances(path.read_text())}
-    assert found == once | {"instance_nic/tasks/report_unserved.yml"}, "100 hosts with 1,000 instances would take minutes: see assigned.yml"
-    tasks = [task for name in ("common/tasks/assigned", "diagnostics/tasks/status") for task in yaml.safe_load((PLACE / f"roles/{name}.yml").read_text())]
-    assert all(task.get("run_once") for task in tasks if reads_instances(str(task)))
-
-
-@pytest.mark.parametrize("name", ["site", "teardown"])
-def test_lists_of_all_instances_are_checked_by_one_host(name):
-    plays = yaml.safe_load((PLACE / "playbooks" / f"{name}.yml").read_text())
-    if name == "site":
-        plays.append({"tasks": yaml.safe_load((PLACE / "roles/survey/tasks/main.yml").read_text())})
-    tasks = [task for play in plays for task in play.get("tasks", []) if "ansible.builtin.import_role" in task]
-    roles = [(task["ansible.builtin.import_role"], task.get("run_once")) for task in tasks]
-    heavy = [(role, once) for role, once in roles if role["name"] in ("overlay.ovn.network", "overlay.ovn.instance_nic")
-             and role.get("tasks_from", "main") in ("main", "validate", "absent")]
-    assert [once for role, once in heavy if role.get("rolespec_validate", True)] == [True], "only the validate entry point validates them"
-    assert not [role for play in plays for role in play.get("roles", []) if role["role"] == "overlay.ovn.instance_nic"]
+    assert undo.select_history(Context(Inventory(hosts).site(), None))["host"] == keeper

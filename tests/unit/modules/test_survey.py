@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import importlib.util
+import re
 
 import pytest
 
@@ -64,10 +65,12 @@ def test_the_survey_covers_every_host_task_and_only_hosts_with_work_run_them(clo
     cloud.variables["scale_converged"].append("h0")
     unchanged = site(cloud)
     assert not host_modules(unchanged) and "changed: [" not in unchanged.text and "Networks: No changes." in unchanged.text
-    assert unchanged.text.count("\nTASK [") <= 40
+    assert unchanged.text.count("\nTASK [") <= 20
 
     cloud.variables["ovn_network_acls"] = [{**ACL, "ingress": []}]
-    edited = site(cloud)
+    rejected = cloud.play("site.yml", "-e", "ovn_plan_id=plan-0")
+    assert rejected.status != 0 and "change ACL web" in rejected.text and "changed: [" not in rejected.text, rejected.text
+    edited = site(cloud, "-e", re.search(r"ovn_plan_id=plan-\w+", rejected.text)[0])
     assert not host_modules(edited) and "change ACL web" in edited.text and edited.text.count("changed: [") == 1
 
 
@@ -84,9 +87,8 @@ def test_settings_of_the_central_group_are_compared(cloud):
 def test_a_second_import_reports_only_its_own_changes(cloud):
     cloud.variables["scale_converged"] = ["central", *cloud.hosts]
     imported = {"ansible.builtin.import_playbook": "overlay.ovn.site"}
-    earlier = {"hosts": "all", "gather_facts": False, "tasks": [{"ansible.builtin.set_fact": {"__central_options": {"changed": True}}}]}
-    run = cloud.play([imported, earlier, imported])
-    assert run.status == 0 and run.text.count("Networks: No changes.") == 1 and "Databases:" not in run.text, run.text
+    run = cloud.play([imported, imported])
+    assert run.status == 0 and run.text.count("Networks: No changes.") == 1 and run.text.count("network net0") == 1, run.text
 
 
 def check(kind, **arguments):

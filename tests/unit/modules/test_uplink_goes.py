@@ -105,7 +105,7 @@ def test_a_host_that_becomes_another_chassis_leaves_under_its_old_name(cloud):
     attend(cloud)
     assert cloud.play("site.yml", *STAGES).status == 0
     cloud.variables["ovn_system_id"] = "{{ 'node1' if inventory_hostname == 'h1' else inventory_hostname }}"
-    renamed = cloud.play("site.yml", *STAGES, "-e", json.dumps({"__chassis_registered": {"replaced": ["h1"]}}))
+    renamed = cloud.play("site.yml", "-e", json.dumps({"scale_answers": {"overlay.ovn.chassis": {"h1": {"replaced": ["h1"]}}}}))
     assert renamed.status == 0 and gateways(cloud, "net0") == gateways(cloud, "net1") == {"h0", "node1"}, renamed.text
 
 
@@ -114,7 +114,8 @@ def test_the_last_gateway_keeps_its_uplink_and_instances_are_told_all_the_same(c
     assert cloud.play("site.yml", *STAGES).status == 0
     cloud.variables["ovn_uplink_parents"] = {"OTHER": "none"}
     cloud.variables["ovn_instances"] = [instance(0, 2, 1)]
-    refused = cloud.play("site.yml", "-e", json.dumps({"__instance_nic_left_out": [{"iface_id": "c0", "message": "no such namespace"}]}))
+    cloud.variables["scale_answers"] = {"overlay.ovn.nics": {"h0": {"left_out": [{"iface_id": "c0", "message": "no such namespace"}]}}}
+    refused = cloud.play("site.yml", "--tags", "uplinks,networks,nics")
     assert refused.status != 0 and "is the last gateway of network net1" in " ".join(refused.text.split()), refused.text
     assert gateways(cloud, "net1") and not taken_off(refused)
     assert "c0: no such namespace" in refused.text.partition("is the last gateway")[2]
