@@ -48,6 +48,7 @@ def invocation(context: Context) -> Result:
         # Other tags belong to an importing playbook and may select none of our plays. If they select one, its roles detect the site.
         "detect_site.yml": contacts_hosts and set(site.run.tags) & {"all", *tags},
     }
+    needed["find_central.yml"] = needed["detect_site.yml"] and len(hosts.central) > 1 and set(hosts.central) - set(hosts.selected)
     return {"tasks": [name for name, condition in needed.items() if condition]}
 
 

@@ -8,14 +8,14 @@
     tasks_from: require_root
 
 - name: Validate references between uplinks, networks, instances and hosts
-  ansible.builtin.import_role:
-    name: overlay.ovn.preflight
-    rolespec_validate: false
+  overlay.ovn._plan:
+    step: plan.validation.inventory
   run_once: true
 
 - name: Read the state of the database cluster and the CAs from the central hosts
   overlay.ovn._plan:
     step: plan.control_plane.read
+  when: ansible_run_tags is not subset(['uplinks', 'networks', 'nics'])
 
 - name: Validate the network and NIC configuration
   ansible.builtin.import_role:
