@@ -78,6 +78,9 @@ def main() -> None:
     line("unchanged site", median(lambda _number: play("site", with_acl(80))), 8)
     line("unchanged site --check", median(lambda _number: play("site", with_acl(80), "--check")), 8)
     line("site after one ACL rule changes", median(lambda number: play("site", with_acl(81 + number))), 10)
+    # The ACL blocks some pings, and status would wait for their replies.
+    play("site", {})
+    line("status", median(lambda _number: play("status", {})), 10)
     line("instances, one unchanged instance", median(lambda _number: play("instances", {"ovn_only": "c2"})), 4)
     result, answered = new_instance("n1", {})
     line("instances, one new instance", result, 5)

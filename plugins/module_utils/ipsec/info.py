@@ -142,7 +142,8 @@ def _health(switch: Switch, probing: Collection[str], received_earlier: Collecti
     if clear := [peer for peer, encrypted in switch.tunnels.items() if not encrypted]:
         report("disabled", f"OVN does not request encryption for the tunnels to {first_few(clear)}")
     if xfrm.block_policies() != len(xfrm.BLOCK_SELECTORS):
-        report("not-enforced", "The kernel policies that block unencrypted Geneve packets are missing")
+        report("not-enforced", "The kernel policies that block unencrypted Geneve packets are missing",
+               f"{SITE} If all policies were flushed, also run 'systemctl restart {services.IKE}' on the host.")
     pem = read(Path(switch.other_config["certificate"])) if switch.other_config.get("certificate") else ""
     days = int((read_certificate(pem).ends - time.time()) // 86400) if pem else -1
     if days < WARNING:

@@ -86,6 +86,12 @@ def root_causes(findings: Sequence[Finding], site: Site) -> list[int]:
     return roots
 
 
+@cache
+def is_symptom(check: str) -> bool:
+    """Return whether another check of the same feature can cause this one, which must then be reported after it."""
+    return any(other != check and other.split("-")[0] == check.split("-")[0] and _can_cause(other, check, False) for other in LOCAL)
+
+
 def _locations(finding: Finding, site: Site) -> list[str]:
     """Return the location of a finding, followed by those that it depends on. These include the hosts whose addresses it mentions."""
     names = [name for name in (*finding.related, *(each for each in ADDRESS.findall(finding.message) if each in site.aliases)) if name]

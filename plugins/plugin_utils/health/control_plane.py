@@ -39,7 +39,8 @@ def databases(site: Site) -> Iterator[Finding]:
         if "databases" not in result:
             yield not_evaluated("database-down", "the database servers", reason(result), host)
         for each in result.get("checks", ()):
-            yield Finding(each["id"], f"central host {host}: {each['message']}", HUNG.get(each["message"], ""), "" if each["evaluated"] else UNKNOWN, host)
+            yield Finding(each["id"], f"central host {host}: {each['message']}", HUNG.get(each["message"], ""),
+                          "" if each["evaluated"] else UNKNOWN, host)
     if not site.is_readable:
         yield Finding("database-unreadable", f"cannot read the databases: {reason(site.info)}", related=(site.info.get("host", ""),))
 

@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status impor
 
 from . import control_plane, data_plane, forwarding, hosts
 from .catalog import CHECKS, FEATURE
-from .causes import root_causes
+from .causes import is_symptom, root_causes
 from .site import Site
 
 EVALUATORS = (
@@ -70,8 +70,8 @@ def _completed(finding: Finding) -> Finding:
                             remedy=(finding.remedy or (RETRY if finding.severity == UNKNOWN else check.remedy)).replace("{host}", finding.host))
 
 
-def _position(finding: Finding) -> tuple[int, int]:
-    return SEVERITIES.index(finding.severity), list(CHECKS).index(finding.id if finding.id in CHECKS else FEATURE)
+def _position(finding: Finding) -> tuple[int, int, bool]:
+    return SEVERITIES.index(finding.severity), list(CHECKS).index(finding.id if finding.id in CHECKS else FEATURE), is_symptom(finding.id)
 
 
 def _not_checked(site: Site) -> Iterator[str]:

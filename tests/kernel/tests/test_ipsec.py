@@ -156,6 +156,29 @@ def test_no_clear_text_while_the_ike_daemons_are_stopped() -> None:
     assert seen == {"esp"}
 
 
+def causes(folder: Path) -> list[tuple[str, str]]:
+    """Run the status playbook, which must fail, and return the ID and host of each cause."""
+    play("status", f"-eovn_status_json={folder}/health.json", fails=True)
+    return [(each["id"], each["host"]) for each in json.loads((folder / "health.json").read_text())["findings"] if not each["caused_by"]]
+
+
+def test_status_names_esp_that_is_blocked_after_the_tunnel_has_worked(tmp_path: Path) -> None:
+    assert "No problems found." in play("status")
+    with dropping_esp("host2"):
+        assert not reachable()
+        assert causes(tmp_path) == [("ipsec-not-receiving", "host2")]
+    assert traffic() == {"esp"}
+
+
+def test_status_names_flushed_policies_and_the_remedy_restores_them(tmp_path: Path) -> None:
+    output("host2", "ip xfrm policy flush; ip xfrm state flush")
+    assert not reachable()
+    assert causes(tmp_path) == [("ipsec-not-enforced", "host2")]
+    play("site")
+    output("host2", "systemctl restart strongswan-starter")
+    assert traffic() == {"esp"}
+
+
 @pytest.mark.parametrize("command", [
     "systemctl restart openvswitch-ipsec",
     "systemctl restart strongswan-starter",
@@ -213,6 +236,17 @@ def test_enable_while_a_chassis_is_evacuated() -> None:
 def test_decommission_keeps_the_other_chassis_encrypted() -> None:
     play("decommission", NEW_CHASSIS, "-eovn_hosts=host3", "-eovn_decommission_confirm=true")
     assert (leftovers("host3"), traffic()) == ("", {"esp"})
+
+
+def test_an_upgrade_sends_no_clear_text() -> None:
+    packages = ["ovn-central", "ovn-host", "ovn-common", "openvswitch-switch", "openvswitch-common", "openvswitch-ipsec"]
+    for host in BOTH:
+        subprocess.run([HERE.parent / "tools/kernel-lab", "packages", host[-1], "sid", *packages], check=True, capture_output=True)
+    before = output("host2", "ovs-appctl version")
+    with underlay() as seen, interruption("upgrade"):
+        play("upgrade")
+    assert seen == {"esp"} and output("host2", "ovs-appctl version") != before
+    assert "No problems found." in play("status")
 
 
 def test_teardown() -> None:

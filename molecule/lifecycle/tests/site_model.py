@@ -1,0 +1,94 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The desired state of the site, from which both the inventory and the expected traffic are derived. No I/O."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+from lab import CHASSIS, underlay
+
+ROUTER, FORWARD, SECOND_FORWARD = "198.18.1.1", "198.19.0.2", "198.19.0.3"
+
+
+class Guest(NamedTuple):
+    """An instance with one NIC."""
+
+    host: str
+    network: str
+    address: str
+
+
+class Flow(NamedTuple):
+    """Full-size pings, or a TCP connection if there is a port. An empty namespace stands for the host itself."""
+
+    host: str
+    netns: str
+    address: str
+    port: int = 0
+
+
+@dataclass(frozen=True)
+class Model:
+    """The parts of the inventory that the steps change. The active gateway is host2."""
+
+    port_8080_open: bool = False
+    second_forward: bool = False
+    third_network: bool = False
+    guest_host: str = ""
+    metrics_interval: int = 300
+    standby_gateway: bool = True
+    # Besides being a central host, host3 is a "chassis", a "gateway" or only "central".
+    host3: str = "chassis"
+
+    @property
+    def chassis(self) -> tuple[str, ...]:
+        return CHASSIS[:2] if self.host3 == "central" else CHASSIS
+
+    @property
+    def gateways(self) -> tuple[str, ...]:
+        return ("host2", *(["host1"] if self.standby_gateway else []), *(["host3"] if self.host3 == "gateway" else []))
+
+    @property
+    def guests(self) -> dict[str, Guest]:
+        guests = {f"a{name[-1]}": Guest(name, "net1", f"10.10.1.1{name[-1]}") for name in self.chassis}
+        guests["web"] = Guest("host1", "net2", "10.10.2.10")
+        return {**guests, "guest": Guest(self.guest_host, "net1", "10.10.1.20")} if self.guest_host else guests
+
+    def flows(self) -> dict[Flow, bool]:
+        """Return the test traffic, and whether each flow must arrive."""
+        flows = {Flow(guest.host, name, ROUTER): True for name, guest in self.guests.items()}
+        flows.update({Flow(guest.host, name, other.address): True for name, guest in self.guests.items() for other in self.guests.values()
+                      if guest.network == other.network and guest.address < other.address})
+        return {**flows, Flow("outside", "", FORWARD, 80): True, Flow("outside", "", FORWARD, 8080): self.port_8080_open,
+                Flow("outside", "", SECOND_FORWARD, 80): self.second_forward}
+
+    def inventory(self) -> dict[str, Any]:
+        groups = {"ovn_central": CHASSIS, "ovn_chassis": self.chassis, "ovn_gateways": self.gateways}
+        return {"all": {
+            "hosts": {name: {"ansible_host": underlay(name), "ovn_encap_ip": underlay(name)} for name in CHASSIS},
+            "children": {group: {"hosts": dict.fromkeys(names)} for group, names in groups.items()},
+            "vars": {
+                "ansible_user": "deploy", "ansible_become": True, "ansible_pipelining": True, "ansible_python_interpreter": "/usr/bin/python3",
+                "ovn_bridge_datapath_type": "netdev", "ovn_prune": True, "ovn_bgp_asn": 65000, "ovn_central_backup_schedule": "daily",
+                "ovn_metrics": True, "ovn_metrics_interval": self.metrics_interval, **self._resources(),
+            },
+        }}
+
+    def _resources(self) -> dict[str, Any]:
+        return {
+            "ovn_uplinks": [{"name": "UPLINK", "parent": "eth1", "ovn_ingress_mode": "routed", "ipv4_gateway": f"{ROUTER}/24",
+                             "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"], "ipv4_routes": ["198.19.0.0/24"],
+                             "bgp_peers": [{"address": underlay("outside"), "asn": 65001, "holdtime": 15}]}],
+            "ovn_network_acls": [{"name": "www", "egress": [{"action": "allow"}], "ingress": [
+                {"action": "allow", "protocol": "tcp", "destination_port": "80,8080" if self.port_8080_open else "80"}]}],
+            "ovn_networks": [{"name": f"net{number}", "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/24", "ipv4_nat": True,
+                              "ipv6_address": "none", "chassis_order": self.gateways, "security_acls": ["www"] if number == 2 else []}
+                             for number in range(1, 3 + self.third_network)],
+            "ovn_network_forwards": [{"network": "net2", "listen_address": address, "target_address": self.guests["web"].address}
+                                     for address in (FORWARD, SECOND_FORWARD)[:1 + self.second_forward]],
+            "ovn_instances": [{"name": name, "host": guest.host, "nics": [{"network": guest.network, "netns": name, "ipv4_address": guest.address}]}
+                              for name, guest in self.guests.items()],
+        }

@@ -1,0 +1,135 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Apply one step to the site, and check the playbooks against the packets."""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+import subprocess
+import time
+from collections import Counter
+from typing import Any
+
+import controller
+import traffic
+from faults import FAULTS, POWER_OFF, POWER_ON, Fault
+from generator import edited, prepared
+from lab import LAB, comes_true, host, restart
+from site_model import Model
+
+BASELINE = os.environ.get("LIFECYCLE_BASELINE", "")
+COMMAND = re.compile(r"[Rr]un '(.+?)' on (host\d)")
+PLAYBOOK = re.compile(r"(?:overlay\.ovn\.|the )(site|instances)\b(?: playbook with (--tags \w+))?")
+Findings = list[dict[str, Any]]
+
+
+class Lifecycle:
+    """The running site. The methods edit, interrupt, reboot and fault are the kinds of steps."""
+
+    def __init__(self) -> None:
+        self.model = controller.load() or Model()
+        self.counts: Counter[str] = Counter()
+        if not controller.load():
+            controller.save(self.model)
+            controller.run("site")
+        traffic.require_working(self.model)
+
+    def edit(self, assignment: str) -> None:
+        self._apply(edited(self.model, assignment))
+
+    def interrupt(self, assignment: str, tasks: str) -> None:
+        self._apply(edited(self.model, assignment), int(tasks))
+
+    def reboot(self, name: str) -> None:
+        """A host must come back without a playbook."""
+        restart(name)
+        self.require_healthy()
+        _require_converged()
+
+    def fault(self, name: str) -> None:
+        self._apply(prepared(self.model, name))
+        self.diagnose_and_repair(FAULTS[name])
+        self.require_healthy()
+
+    def diagnose_and_repair(self, fault: Fault) -> None:
+        _execute(fault.hosts, fault.damage)
+        try:
+            time.sleep(fault.delay)
+            lost = traffic.wrong_flows(self.model, fault.hosts if fault.damage == POWER_OFF else ())
+            output, findings = controller.status()
+            self.counts.update({"injected": 1, "lost traffic": bool(lost), "detected": output.rc != 0, "named first": _names(fault, findings)})
+            if BASELINE:
+                earlier, its_findings = controller.status(BASELINE)
+                self.counts.update({"detected by the baseline": earlier.rc != 0, "named first by the baseline": _names(fault, its_findings)})
+        finally:
+            _execute(fault.hosts, fault.manual)
+        causes = [each for each in findings if not each["caused_by"]]
+        _follow([each["remedy"] for each in causes])
+        details = f"Lost traffic: {lost}\n{output.text[-5000:]}"
+        assert output.rc == 2 and _names(fault, findings), f"status did not name {fault.finding} first. {details}"
+        assert len(causes) <= len(fault.hosts) and all(_names(fault, [each]) for each in causes), f"status reported other causes. {details}"
+
+    def require_healthy(self) -> None:
+        """BGP and RAFT can take longer to reconnect than the traffic takes to return."""
+        traffic.require_working(self.model)
+        results = []
+
+        def is_clean() -> bool:
+            output, findings = controller.status()
+            results.append(output.text[-5000:])
+            return output.rc == 0 and not findings
+
+        assert is_clean() or comes_true(is_clean, 60), results[-1]
+
+    def _apply(self, model: Model, interrupt_after: int = 0) -> None:
+        if model == self.model:
+            return
+        with traffic.undisturbed(self.model, model):
+            for name in set(self.model.chassis) - set(model.chassis):
+                controller.run("decommission", "-e", f"ovn_hosts={name} ovn_decommission_confirm=true")
+            self.model = model
+            controller.save(model)
+            if interrupt_after:
+                controller.interrupt_site(interrupt_after)
+            planned, done = controller.run("site", "--check").plan, controller.run("site").plan
+        _require_converged()
+        self.require_healthy()
+        assert done["changed"] or interrupt_after
+        assert _changes(planned) == _changes(done), f"The dry run planned\n{planned}\nbut the run did\n{done}"
+
+
+def _changes(plan: dict[str, Any]) -> dict[str, Any]:
+    """Return the counts, and the lines that name the changes of networks, gateways and hosts."""
+    return {**{key: plan[key] for key in ("changed", "add", "change", "destroy")},
+            "lines": [line for line in plan["lines"] if re.match(r"Networks|Gateways|host\d", line)]}
+
+
+def _require_converged() -> None:
+    output = controller.run("site")
+    assert not output.plan["changed"] and not re.search(r"changed=[1-9]", output.text), output.text[-3000:]
+
+
+def _names(fault: Fault, findings: Findings) -> bool:
+    return bool(findings) and findings[0]["id"] == fault.finding and findings[0]["host"] in (("",) if fault.site_wide else fault.hosts)
+
+
+def _execute(hosts: tuple[str, ...], command: str) -> None:
+    for name in hosts:
+        if command == POWER_OFF:
+            subprocess.run(["podman", "kill", f"{LAB}-{name}"], check=True, capture_output=True)
+        elif command == POWER_ON:
+            restart(name)
+        else:
+            host(name).check_output("timeout 400 sh -ec %s", command)
+
+
+def _follow(remedies: list[str]) -> None:
+    """Run the commands in the remedies, and then the playbooks that they name."""
+    text = " ".join(remedies)
+    for command, name in dict.fromkeys(COMMAND.findall(text)):
+        _execute((name,), command)
+    for playbook, options in dict.fromkeys(PLAYBOOK.findall(text)):
+        controller.run(playbook, *shlex.split(options))

@@ -1,0 +1,28 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Edit, reboot and damage a site that uses RAFT, TLS, ACLs, forwards, BGP, metrics, backups and pruning together."""
+
+from __future__ import annotations
+
+import os
+
+import pytest
+from generator import choose
+from steps import Lifecycle
+
+
+def test_the_playbooks_agree_with_the_packets(capsys: pytest.CaptureFixture[str]) -> None:
+    site = Lifecycle()
+    site.require_healthy()
+    seed, steps = choose(os.environ, site.model)
+    with capsys.disabled():
+        for number, step in enumerate(steps, 1):
+            print(f"Step {number} of {len(steps)}: {step}")
+            kind, *arguments = step.split(":")
+            try:
+                getattr(site, kind)(*arguments)
+            except BaseException:
+                print(f"FAILED step {number} of seed {seed}. Replay it with LIFECYCLE_STEPS={','.join(steps[:number])}")
+                raise
+        print(f"Faults: {', '.join(f'{int(count)} {name}' for name, count in site.counts.items()) or 'none'}")
