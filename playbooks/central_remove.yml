@@ -36,44 +36,13 @@
         name: overlay.ovn.central
         tasks_from: remove
 
-    - name: Remove the backup timer from the removed hosts
-      ansible.builtin.include_role:
+    - name: Remove the optional features that served the databases of the removed hosts
+      ansible.builtin.import_role:
         name: overlay.ovn.common
-        tasks_from: optional_role
+        tasks_from: feature_event
+      vars:
+        common_event: central_removed
       when: inventory_hostname in __central_removal.answering
-      vars:
-        __common_optional_role:
-          name: backup_schedule
-          line: ""
-          apply: []
-          record: []
-          remove: "{{ __central_removal.answering }}"
-          unrecord: "{{ __central_removal.answering }}"
-
-    - name: Remove the metrics timer from the removed hosts that are not chassis
-      ansible.builtin.include_role:
-        name: overlay.ovn.common
-        tasks_from: optional_role
-      when:
-        - inventory_hostname in __central_removal.answering
-        - inventory_hostname not in groups[ovn_chassis_group | default('ovn_chassis')] | default([])
-      vars:
-        __common_optional_role:
-          name: metrics
-          line: ""
-          apply: []
-          record: []
-          remove: "{{ __central_removal.answering }}"
-          unrecord: "{{ __central_removal.answering }}"
-
-    - name: Stop collecting database metrics on the removed hosts that remain chassis
-      ansible.builtin.include_role:
-        name: overlay.ovn.metrics
-        tasks_from: chassis_only
-      when:
-        - inventory_hostname in __central_removal.answering
-        - inventory_hostname in groups[ovn_chassis_group | default('ovn_chassis')] | default([])
-        - ovn_metrics | default(false, true) | overlay.ovn._bool('ovn_metrics')
 
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

@@ -40,25 +40,22 @@
         args:
           gather_subset: ["!all", min, network]
 
-- name: Verify that LXD and Incus no longer need the hosts
+- name: Verify that optional features no longer need the hosts
   hosts: ovn_chosen
   gather_facts: false
   tasks:
     - name: Read which optional features are configured on the host
-      overlay.ovn.survey:
-        checks: []
-      register: __common_recorded
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: read_features
       ignore_unreachable: true
 
-    - name: Verify that LXD or Incus can be disconnected from OVN
-      overlay.ovn.lxd_connection:
-        force: "{{ ovn_lxd_force | default(false) }}"
-        state: absent
-      check_mode: true
-      diff: false
-      changed_when: false
-      any_errors_fatal: true
-      when: __common_recorded.optional_roles | default([]) | select('match', 'lxd(@|$)') | length > 0
+    - name: Verify that the optional features can be removed
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: before_decommission
 
 - name: Move the gateways off the hosts that are being decommissioned
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
@@ -102,7 +99,7 @@
             name: overlay.ovn.common
             tasks_from: remove_optional_roles
           vars:
-            common_keep_central: true
+            common_playbook: decommission
 
         - name: Detach the host from its uplinks
           ansible.builtin.import_role:

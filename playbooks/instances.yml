@@ -36,12 +36,12 @@
             tasks_from: apply
       # The database has changed even if a NIC could not be attached.
       always:
-        - name: Update the prefixes that the gateway hosts announce by BGP
-          ansible.builtin.include_role:
-            name: overlay.ovn.bgp
-            tasks_from: refresh
-          when: __common_bgp_hosts | length > 0
-          run_once: true
+        - name: Update the optional features that depend on NICs
+          ansible.builtin.import_role:
+            name: overlay.ovn.common
+            tasks_from: feature_event
+          vars:
+            common_event: networks_changed
 
 - name: Summarize the changes
   vars: {__common_play: summary}

@@ -25,7 +25,8 @@
         tasks_from: selected
       vars:
         common_tags: &stages
-          [central, chassis, uplinks, networks, nics, ovn_backup_schedule, ovn_bgp, ovn_interconnect, ovn_ipsec, ovn_lxd, ovn_metrics]
+          [central, chassis, uplinks, networks, nics,
+           ovn_backup_schedule, ovn_bgp, ovn_external_ports, ovn_interconnect, ovn_ipsec, ovn_lxd, ovn_metrics]
         common_limit: true
 
 # The chassis come first, so that the resource lists are read from the same host as in the plays that apply them.
@@ -33,7 +34,7 @@
   vars: {__common_play: survey}
   hosts: >-
     {{ [ovn_chassis_group | default('ovn_chassis'), ovn_central_group | default('ovn_central')]
-       + groups[ovn_lxd_group | default('ovn_lxd')] | default([])
+       + lookup('overlay.ovn._settings', 'features.hooks:Hooks.clients')
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   tags: *stages
   gather_facts: false

@@ -49,7 +49,7 @@
         tasks_from: validate
       run_once: true
 
-- name: Remove optional features such as BGP and metrics
+- name: Remove optional features
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}:{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   vars:
@@ -60,21 +60,7 @@
         name: overlay.ovn.common
         tasks_from: remove_optional_roles
       vars:
-        common_removed_later: [ipsec]
-        common_origin: >-
-          {{ '' if ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central')
-             else ovn_origin | default('inventory', true) }}
-        common_keep_central: "{{ not ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central') }}"
-
-    - name: Disconnect from other sites even though the central services are kept
-      ansible.builtin.include_role:
-        name: overlay.ovn.interconnect
-        tasks_from: absent
-      when:
-        - not ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central')
-        - >-
-          hostvars | overlay.ovn._role_removals([inventory_hostname], false, ovn_origin | default('inventory', true))
-          | selectattr('name', 'eq', 'interconnect') | selectattr('remove') | length > 0
+        common_playbook: teardown
 
 - name: Delete instance NICs, networks and uplinks
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
@@ -97,14 +83,14 @@
       ansible.builtin.import_role:
         name: overlay.ovn.uplink
 
-    - name: Remove IPsec now that the tunnels carry no instance traffic
+    - name: Remove the optional features that protected the traffic of the networks
       ansible.builtin.include_role:
         name: overlay.ovn.common
-        tasks_from: optional_role
-      loop: "{{ __common_removals | selectattr('name', 'eq', 'ipsec') }}"
+        tasks_from: step
+      loop: "{{ __common_removals.late }}"
       loop_control:
-        loop_var: __common_optional_role
-        label: "{{ __common_optional_role.name }}"
+        loop_var: __common_step
+        label: "{{ __common_step.role }}/{{ __common_step.entry }}"
 
 # An unfinished upgrade makes ovn-controller keep its chassis record when it stops, so this play comes first.
 - name: Delete the upgrade records

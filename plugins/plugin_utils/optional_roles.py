@@ -20,7 +20,7 @@ from ansible.errors import AnsibleFilterError
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import is_enabled
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
 
-from .bgp_keys import is_speaker
+from .features.bgp.keys import is_speaker
 from .survey import HostVars
 
 # The variables that enable a role. Reading a broken template in one of them as "off" would remove the role.

@@ -14,7 +14,7 @@ import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.spelling import fold
-from ansible_collections.overlay.ovn.plugins.plugin_utils.missing_input import inventory_problem
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory_sources import inventory_problem
 from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
 
 EXTRA_ORIGIN = "ovn_extra"

@@ -24,7 +24,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans imp
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
 from ansible_collections.overlay.ovn.plugins.module_utils.normalize import Normalizer, Spec
 
-from .bgp_keys import without_bgp
+from .features.bgp.keys import without_bgp
 
 ROOT = Path(__file__).parents[2]
 PREFIX = "ovn_"

@@ -12,7 +12,7 @@ from ..errors import OvnError
 from ..nested import perform_nested
 from .registry import LOADERS
 
-# Written by roles/common/tasks/optional_role.yml.
+# Written by roles/common/tasks/record_feature.yml.
 OPTIONAL_ROLES_FILE = Path("/etc/overlay-ovn/optional-roles")
 
 ARGUMENTS = {

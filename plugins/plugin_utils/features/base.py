@@ -113,8 +113,6 @@ class Feature(RoleSettings):
 
     def reason_to_keep(self) -> str:
         """Return why the feature stays on this host although it is not enabled, or an empty string."""
-        if self.resource_list and not self.variables.is_set(self.resource_list) and not self.variables.flag("ovn_prune_allow_empty"):
-            return f"{self.resource_list} is not defined. To turn it off, set {self.resource_list}: []"
         return ""
 
     def missing_input(self) -> str:
@@ -151,9 +149,12 @@ class Feature(RoleSettings):
         return is_enabled(self.variables.value(self.switch))
 
     @property
-    def planned(self) -> bool:
-        """Whether the site playbook runs this task. It validates the role's settings beforehand."""
-        return "__common_optional_role" in self.variables
+    def step_options(self) -> dict[str, Any]:
+        """The options of the planned step that runs this task, if any."""
+        return self.variables.value("__common_step", {}).get("options", {})
+
+    def is_selected(self, tags: Collection[str]) -> bool:
+        return not {f"ovn_{self.name}", *self.tags}.isdisjoint(tags)
 
     def on(self, host: str) -> Feature:
         """Return the feature with the variables of another host, which include no play variables."""

@@ -5,57 +5,134 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
-from dataclasses import dataclass
-from typing import Any
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
 
-from ..bgp_keys import is_speaker
-from ..missing_input import review_removals
-from ..optional_roles import OPTIONAL_ROLES, SWITCHES, enabled_hosts, reject_play_switches, role_runs, validation_runs
-from ..settings.networks import Networks
+from jinja2 import Undefined, UndefinedError
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
+
+from ..features.base import ROLES, Event, Feature
+from ..features.record import line_for, lines_of
+from ..features.registry import features
+from ..features.removal import removal_steps
+from ..inventory_sources import inventory_problem
 from ..settings.site import Site
 from ..settings.work import Step
-from .step import Context
-
-TAGS = {f"ovn_{name}" for name in OPTIONAL_ROLES}
+from ..survey import Check
 
 
-@dataclass(frozen=True)
-class FeatureWork:
-    """The steps that validate features, and those that apply them before and after the networks."""
-
-    validate: list[Step]
-    early: list[Step]
-    late: list[Step]
-    # The hosts with work, by feature. This is part of the plan ID, so it must not depend on check mode.
-    hosts: dict[str, list[str]]
-    warnings: list[str]
+def enabled(site: Site, tags: Collection[str]) -> dict[str, list[str]]:
+    """Return the hosts of each feature that the tags select, or raise InvalidInput."""
+    if fault := next((fault for each in features(site) if each.switch for fault in _switch_faults(each)), None):
+        raise InvalidInput([fault])
+    return {each.name: each.hosts(site.hosts.active) for each in features(site) if each.is_selected(tags)}
 
 
-def _hostvars(site: Site) -> Any:
-    extra = {"__common_stored_ipsec": site.stored.membership.get("ipsec", {}), "__network_prune": Networks(site).prune_scope,
-             "__network_has_external_ports": any(each.get("tunnels") or each.get("bridge_external_interfaces") for each in site.resources.networks)}
+def _switch_faults(feature: Feature) -> Iterator[Fault]:
+    """Yield the values that would be misread as "off" and remove the feature."""
+    site, name = feature.site, feature.switch
     for host in site.hosts.active:
-        site.hostvars[host].raw = {**site.hostvars[host].raw, **extra}
-    return site.hostvars
+        if isinstance(site.hostvars[host].get(name), Undefined) and any(map(feature.on(host).is_in, ("ovn_central", "ovn_chassis"))):
+            yield Fault(name, f"the value for {host} references an undefined variable. Define that variable in the inventory, or correct its name.")
+    if site.variables.is_set(name) and feature.switched_on != feature.on(site.host.name).switched_on:
+        yield Fault(name, (f"the value {site.variables[name]!r} is a play variable, such as one in the vars of import_playbook, and cannot enable "
+                           "or disable a feature. Set it in the inventory, in group_vars or with --extra-vars."))
 
 
-def enabled(context: Context, tags: Collection[str]) -> dict[str, list[str]]:
-    """Return the hosts of each feature that the tags select."""
-    site = context.site
-    found = enabled_hosts(_hostvars(site), site.hosts.active, tags)
-    reject_play_switches(site.hostvars[site.host.name], {name: site.variables.value(name) for name in SWITCHES})
+def survey_checks(site: Site, hosts: Mapping[str, Collection[str]]) -> dict[str, list[Check]]:
+    """Return the checks of each feature of the task's host. They run whatever the earlier checks found."""
+    found, host = {}, site.host.name
+    for each in features(site):
+        if host in hosts.get(each.name, ()) and _is_available(each, host):
+            # The role's validation reports invalid settings, and stops all hosts instead of only this one.
+            with suppress(InvalidInput, UndefinedError):
+                if (own := each.checks()) is not None:
+                    found[each.name] = [{**check, "stage": each.name, "independent": not position} for position, check in enumerate(own)]
     return found
 
 
-def plan(site: Site, tags: Collection[str], hosts: Mapping[str, list[str]], states: Mapping[str, Mapping[str, Any]], survey_is_valid: bool) -> FeatureWork:
-    """Return the work of all features."""
-    hostvars = _hostvars(site)
-    runs, warnings = review_removals(role_runs(hosts, states, site.stored.evacuated, survey_is_valid, site.run.origin), hostvars)
-    validate = [Step("common", "feature", run["apply"], {"role": run["name"], "entry": "validate", "run": run})
-                for run in (*validation_runs(hostvars, site.hosts.active, tags), *runs) if run["apply"]]
-    early, late = ([Step("common", "feature", None, {"role": "common", "entry": "optional_role", "run": run}) for run in runs if run["early"] == when]
-                   for when in (True, False))
-    if {"networks", "nics"} & set(tags) and any(is_speaker(hostvars[host]) for host in site.hosts.chassis if host not in states):
-        late.append(Step("common", "feature", None, {"role": "bgp", "entry": "refresh", "run": {}}))
-    return FeatureWork(validate, early, late, {run["name"]: run["apply"] + run["remove"] for run in runs}, warnings)
+def _is_available(feature: Feature, host: str) -> bool:
+    return feature.while_evacuated or host not in feature.site.stored.evacuated
+
+
+@dataclass
+class FeatureWork:
+    """The steps that validate features, and those that apply them before and after the networks."""
+
+    validate: list[Step] = field(default_factory=list)
+    early: list[Step] = field(default_factory=list)
+    late: list[Step] = field(default_factory=list)
+    # The hosts with work, by feature. This is part of the plan ID, so it must not depend on check mode.
+    hosts: dict[str, list[str]] = field(default_factory=dict)
+    warnings: list[str] = field(default_factory=list)
+
+
+@dataclass(frozen=True)
+class FeaturePlanner:
+    """Derives the work of the features from the survey."""
+
+    site: Site
+    tags: Collection[str]
+    # The result of enabled().
+    wanted: Mapping[str, Sequence[str]]
+    # For each host of the run, the lines of its record, and the features that match the inventory.
+    records: Mapping[str, Sequence[str]]
+    converged: Mapping[str, Collection[str]] = field(default_factory=dict)
+    networks_change: bool = False
+    # The resource lists that are undefined, and whose resources therefore stay.
+    undefined_lists: Collection[str] = ()
+
+    def plan(self) -> FeatureWork:
+        work = FeatureWork()
+        for feature in features(self.site):
+            if feature.name in self.wanted:
+                self._add(feature, work)
+            elif set(feature.validation_tags) & set(self.tags) and (hosts := feature.hosts(list(self.records))):
+                work.validate.append(Step(feature.name, "validate", hosts, {"validate_only": True}))
+        return work
+
+    def _add(self, feature: Feature, work: FeatureWork) -> None:
+        name, line, wanted = feature.name, line_for(feature), set(self.wanted[feature.name])
+        available = [host for host in self.records if _is_available(feature, host)]
+        apply = [host for host in available if host in wanted and name not in self.converged.get(host, ())]
+        unrecorded = [host for host in available if host in wanted and line not in self.records[host]]
+        leaving = self._review(feature, [host for host in available if host not in wanted and line in self.records[host]], work.warnings)
+        # The record is written first, so that a later run can remove whatever an interrupted run left.
+        steps = [Step("common", "record_feature", unrecorded, {"feature": name, "line": line}), Step(name, hosts=apply),
+                 *removal_steps(feature, {host: self.records[host] for host in leaving})]
+        (work.early if feature.early else work.late).extend(step for step in steps if step.hosts)
+        work.late += self._refresh(feature, apply, available)
+        if apply and (ROLES / name / "tasks/validate.yml").exists():
+            work.validate.append(Step(name, "validate", apply))
+        work.hosts[name] = list(dict.fromkeys([*apply, *unrecorded, *leaving]))
+
+    def _refresh(self, feature: Feature, applied: Collection[str], available: Sequence[str]) -> Iterator[Step]:
+        """Yield the step for the chassis that skip the role although the networks change, and for those that were not surveyed."""
+        event = Event.NETWORKS_CHANGED
+        current = set(applied if self.networks_change else self.records)
+        if event not in feature.events or not (others := [host for host in self.site.hosts.chassis if host not in current]):
+            return
+        users = {*self.wanted[feature.name], *(feature.hosts(self.site.hosts.chassis) if set(others) - set(self.records) else ())}
+        if (outdated := [host for host in others if host in users]) and (hosts := feature.event_hosts(event, available)):
+            yield Step(feature.name, feature.events[event], hosts, {"outdated": outdated})
+
+    def _review(self, feature: Feature, hosts: Sequence[str], warnings: list[str]) -> list[str]:
+        """Return the hosts that may lose a feature. Missing input prevents the removal, or at least adds a warning."""
+        if not hosts:
+            return []
+        obstacle = inventory_problem(self.site.hostvars)
+        if not obstacle and feature.resource_list in self.undefined_lists:
+            obstacle = f"{feature.resource_list} is not defined. To turn it off, set {feature.resource_list}: []"
+        leaving: list[str] = []
+        grouped: dict[tuple[str, str], list[str]] = {}
+        for host in hosts:
+            if reason := obstacle or feature.on(host).reason_to_keep():
+                grouped.setdefault(("stays configured on", reason), []).append(host)
+                continue
+            leaving.append(host)
+            if len(lines_of(feature.name, self.records[host])) == 1 and (missing := feature.on(host).missing_input()):
+                grouped.setdefault(("is turned off on", f"{missing}. If this is unintended, correct the inventory"), []).append(host)
+        warnings += [f"The feature {feature.name} {effect} {first_few(names)}, because {reason}." for (effect, reason), names in grouped.items()]
+        return leaving

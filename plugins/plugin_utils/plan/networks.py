@@ -14,6 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distribution
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values
 
 from .. import run_state
+from ..features import hooks
 from ..prune import IDENTITY
 from ..settings.networks import APPLIED, Networks
 from ..settings.nics import PRUNED
@@ -59,7 +60,7 @@ def validate(context: Context) -> None:
     # A dry run simulates later, when the gateways are known.
     simulates = site.run.simulation != "never" and available and not site.run.check_mode
     result = context.try_module("networks", {
-        **networks.site_arguments, **(networks.simulation_arguments if simulates else {}),
+        **networks.site_arguments, **(networks.simulation_arguments if simulates else {}), **hooks.network_options(site),
         "timeout": None if available else 1, "report_rows": -1 if approval.is_wanted(site) else 0,
     })
     # Errors of a database that is missing or busy are reported when the networks are applied.
@@ -71,6 +72,7 @@ def validate(context: Context) -> None:
         cause = "OVN is not set up yet" if is_new else f"The northbound database cannot be read yet ({read.get('msg', '').replace(UNTOUCHED, '').strip()})"
         context.lines.append(f"{cause}, so only the inventory was validated.")
     digest = approval.digest(sorted(approval.digest(row["before"]) for row in result.get("diff", ()) if row.get("before")))
+    hooks.record_prediction(site, result)
     run_state.save("run/validation", asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest)))
     networks.nics.distribute(result.get("network_nics", ()))
 
@@ -116,6 +118,7 @@ def finish(context: Context) -> Result:
     site = context.site
     networks = Networks(site)
     result = networks.applied
+    hooks.record_prediction(site, result)
     if "orphans" in result:
         orphans.report(networks, result["orphans"])
     if "expectations" in result:

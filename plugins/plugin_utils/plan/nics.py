@@ -12,6 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import hosts_of_nics
 
 from .. import run_state
+from ..features import hooks
 from ..settings.networks import Networks
 from ..settings.nics import HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
@@ -74,6 +75,7 @@ def prepare(context: Context) -> Result:
 def assign_ports(context: Context) -> None:
     """Determine the interfaces of each host from the ports that were just written."""
     site = context.site
+    hooks.record_prediction(site, site.variables[APPLIED])
     Nics(site).distribute(site.variables[APPLIED]["network_nics"], site.run.check_mode)
 
 

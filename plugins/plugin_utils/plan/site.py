@@ -9,7 +9,6 @@ Only this run's survey can exempt a host from a stage. A host that was not surve
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import asdict
 from functools import cached_property
 from typing import Any
 
@@ -20,7 +19,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import ROUTING_TABLES
 
 from .. import run_state
-from ..missing_input import inventory_problem
+from ..features import hooks
+from ..inventory_sources import inventory_problem
 from ..required_ports import required_ports
 from ..settings.networks import Networks
 from ..settings.site import Site
@@ -62,8 +62,11 @@ class Planner:
 
     @cached_property
     def features(self) -> features.FeatureWork:
-        states = {host: asdict(state) for host, state in self.states.items()}
-        return features.plan(self.site, self.tags, self.scope.features, states, survey_is_valid=not self.work["central"])
+        return features.FeaturePlanner(
+            self.site, self.tags, self.scope.features, {host: state.optional_roles for host, state in self.states.items()},
+            converged={} if self.work["central"] else {host: state.converged for host, state in self.states.items()},
+            networks_change=self.networks_change, undefined_lists=list(self.networks.prune_scope.get("undefined", {}).values()),
+        ).plan()
 
     @cached_property
     def removals(self) -> list[dict[str, Any]]:
@@ -204,3 +207,5 @@ def create(context: Context) -> None:
     for host, ports in planner.ports.items():
         run_state.save(f"run/ports-{host}", ports)
     planner.plan().save()
+    # The validation assumed all changes, including those that the tags leave out.
+    hooks.record_prediction(site, {})

@@ -9,6 +9,7 @@ from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from .. import run_state
+from ..features.registry import SITE_TAGS
 from ..settings.central import Central
 from ..settings.chassis import Chassis
 from ..settings.nics import HostNics
@@ -68,7 +69,7 @@ class HostState:
 def select(context: Context) -> None:
     """Save the scope of the run."""
     site = context.site
-    known = features.TAGS.union(*(tags for _settings, tags in STAGES.values()))
+    known = set(SITE_TAGS)
     # A tag that an importing playbook puts on the import selects everything.
     tags = known if set(site.run.tags) & ({"all", *context.tags} - known) or "always" in context.tags else known & set(site.run.tags)
     control = control_plane.compare(site)
@@ -80,7 +81,7 @@ def select(context: Context) -> None:
     settled, read = control.central_settled or not hosts["central"], bool(site.stored.membership and Validation.load().plan)
     worthwhile = {"pki": control.pki_settled, "central": settled}
     surveyed = [stage for stage in STAGES if worthwhile.get(stage, settled and read) and not site.run.removing]
-    run_state.save("run/scope", asdict(Scope(sorted(tags), hosts, features.enabled(context, tags), surveyed, read)))
+    run_state.save("run/scope", asdict(Scope(sorted(tags), hosts, features.enabled(site, tags), surveyed, read)))
 
 
 def compare(context: Context) -> None:
@@ -88,8 +89,12 @@ def compare(context: Context) -> None:
     site, scope = context.site, Scope.load()
     host = site.host.name
     stages = [stage for stage in scope.surveyed if host in scope.hosts[stage]]
-    survey = context.module("survey", {"checks": [{**check, "stage": stage} for stage in stages for check in STAGES[stage][0](site).checks()]})
+    optional = features.survey_checks(site, scope.features) if "central" in scope.surveyed else {}
+    checks = [{**check, "stage": stage} for stage in stages for check in STAGES[stage][0](site).checks()]
+    survey = context.module("survey", {"checks": [*checks, *(check for own in optional.values() for check in own)]})
     state = host_state(survey, stages)
+    for of_feature in (host_state(survey, [name]) for name in optional):
+        state.update(converged=state["converged"] + of_feature["converged"], reason=state["reason"] or of_feature["reason"])
     results = state.pop("results")
     run_state.save(f"run/surveyed-{host}", {
         REGISTERS["chassis"]: results.get("chassis", [{}])[0],

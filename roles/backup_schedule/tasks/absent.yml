@@ -4,4 +4,3 @@
 - name: Remove the backup timer
   overlay.ovn.backup_timer:
     state: absent
-  register: __backup_schedule_removed

@@ -3,10 +3,9 @@
 ---
 - name: Configure the backup timer
   overlay.ovn.backup_timer:
-    schedule: "{{ __common_backup_schedule | default(omit, true) }}"
-    folder: "{{ __common_run.backup_dir }}"
+    schedule: "{{ __backup_schedule_settings.schedule or omit }}"
+    folder: "{{ __backup_schedule_settings.folder }}"
     keep: "{{ ovn_central_backup_keep | default(omit) }}"
     state: "{{ ovn_state | default('present') }}"
   # The task may create a backup, which keeps the database servers of the host busy.
   throttle: 1
-  register: __backup_schedule_applied

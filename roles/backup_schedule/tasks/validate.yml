@@ -2,4 +2,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Validate the settings of the backup timer
-  ansible.builtin.import_tasks: status.yml
+  overlay.ovn._plan:
+    step: features.backup_schedule.validate

@@ -4,4 +4,3 @@
 - name: Withdraw all BGP prefixes and delete the BGP service
   overlay.ovn.bgp_speaker:
     state: absent
-  register: __bgp_applied

@@ -3,7 +3,7 @@
 ---
 - name: Validate the BGP settings
   ansible.builtin.import_tasks: validate.yml
-  when: __common_optional_role is not defined
+  when: __common_play is not defined
 
 - name: Read the prefixes to announce by BGP
   ansible.builtin.import_tasks: read.yml
@@ -18,9 +18,12 @@
 
 # The package enables frr.service, which would start zebra at the next boot. The package facts are from before the installation.
 - name: Disable the packaged FRR service if this role installed it
-  ansible.builtin.systemd_service:
-    name: frr.service
-    enabled: false
+  overlay.ovn._builtin:
+    module: systemd_service
+    args:
+      name: frr.service
+      enabled: false
+    change: disable frr.service
   when:
     - __common_host.manages_packages and not ansible_check_mode
     - "'frr' in ovn_bgp_packages | difference(__common_host.installed)"
@@ -32,5 +35,4 @@
     source_addresses: "{{ __bgp_settings.source_addresses }}"
     peers: "{{ __bgp_settings.peers }}"
     bridges: "{{ __bgp_settings.bridges }}"
-    routes: "{{ {} if __common_host.system_id in __bgp_evacuated else __bgp_routes }}"
-  register: __bgp_applied
+    routes: "{{ __bgp_settings.routes }}"

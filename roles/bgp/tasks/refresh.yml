@@ -6,30 +6,26 @@
   ansible.builtin.import_tasks: read.yml
 
 # With run_once or any_errors_fatal, an unreachable gateway would end the play in spite of ignore_unreachable.
-- name: Select the host that delegates the BGP updates
-  ansible.builtin.set_fact:
-    __bgp_delegator: "{{ inventory_hostname }}"
+- name: Select the gateway hosts to update, and the host that delegates the updates
+  overlay.ovn._plan:
+    step: features.bgp.feature.plan_refresh
+  register: __bgp_refresh
   run_once: true
 
 - name: Update the BGP prefixes on the gateway hosts
   overlay.ovn.bgp_speaker:
-    routes: "{{ {} if __common_system_ids[bgp_host] | default(bgp_host) in __bgp_evacuated else __bgp_routes }}"
-  loop: "{{ __common_bgp_hosts | reject('in', __bgp_already_updated | default([])) | list }}"
+    routes: "{{ __bgp_refresh.routes[bgp_host] }}"
+  loop: "{{ __bgp_refresh.routes | list if inventory_hostname == __bgp_refresh.delegator else [] }}"
   loop_control:
     loop_var: bgp_host
   delegate_to: "{{ bgp_host }}"
-  when: inventory_hostname == __bgp_delegator
   run_once: false
   any_errors_fatal: false
   ignore_unreachable: true
   register: __bgp_refreshed
 
 - name: Report the gateway hosts whose BGP prefixes could not be updated
-  ansible.builtin.debug:
-    msg: >-
-      Cannot reach {{ __bgp_unreachable | join(', ') }}, which may announce outdated BGP prefixes.
-      Once the connection works again, run the site playbook with --tags ovn_bgp.
-  vars:
-    __bgp_unreachable: "{{ __bgp_refreshed.results | selectattr('unreachable', 'defined') | map(attribute='bgp_host') | list }}"
-  when: __bgp_unreachable | length > 0
+  overlay.ovn._plan:
+    step: features.bgp.feature.report_unreachable
+    hosts: "{{ __bgp_refreshed.results | default([]) | selectattr('unreachable', 'defined') | map(attribute='bgp_host') }}"
   run_once: true

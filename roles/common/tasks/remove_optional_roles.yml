@@ -1,22 +1,20 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# common_keep_central: whether the central hosts continue to run the databases.
-# common_origin: the ovn_origin whose roles are removed. By default, the roles of all inventories are removed.
-# common_removed_later: the roles that the caller removes itself.
+# common_playbook: decommission or teardown. A teardown must run __common_removals.late after it has deleted the networks.
 - name: Read which optional features are configured on the host
-  overlay.ovn.survey:
-    checks: []
-  register: __common_recorded
+  ansible.builtin.import_tasks: read_features.yml
 
 - name: Select the optional features to remove from each host
-  ansible.builtin.set_fact:
-    __common_removals: "{{ hostvars | overlay.ovn._role_removals(ansible_play_hosts, common_keep_central, common_origin | default('')) }}"
+  overlay.ovn._plan:
+    step: features.removal.plan
+    playbook: "{{ common_playbook }}"
+  register: __common_removals
   run_once: true
 
-- name: Remove optional features such as BGP and metrics
-  ansible.builtin.include_tasks: optional_role.yml
-  loop: "{{ __common_removals | rejectattr('name', 'in', common_removed_later | default([])) }}"
+- name: Remove the optional features
+  ansible.builtin.include_tasks: step.yml
+  loop: "{{ __common_removals.steps }}"
   loop_control:
-    loop_var: __common_optional_role
-    label: "{{ __common_optional_role.name }}"
+    loop_var: __common_step
+    label: "{{ __common_step.role }}/{{ __common_step.entry }}"

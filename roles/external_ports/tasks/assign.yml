@@ -1,9 +1,16 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Read the OVN names of renamed networks
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: read_document
+  when: lookup('overlay.ovn._settings', 'resources.has_base_names') and not __common_db.missing
+
 - name: Assign the external interfaces and tunnels to hosts
-  ansible.builtin.set_fact:
-    __external_ports_all: >-
-      {{ __common_input_networks | overlay.ovn._external_ports(
-           __common_remembered | default(__common_status) | default({}), __common_system_ids, __common_hosts.gateways | first) }}
+  overlay.ovn._plan:
+    step: features.external_ports.assign
   run_once: true
+
+- name: Validate the external interfaces and tunnels
+  ansible.builtin.import_tasks: validate.yml

@@ -6,4 +6,3 @@
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     interfaces: []
     tunnels: []
-  register: __external_ports_applied

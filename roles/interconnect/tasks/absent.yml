@@ -5,7 +5,7 @@
   ansible.builtin.include_tasks: leave.yml
   when: inventory_hostname in __common_hosts.central
   vars:
-    __interconnect_leaving: true
+    interconnect_action: leave
 
 - name: Stop ovn-ic on a host that is no longer a central host
   overlay.ovn.interconnect_daemon:
@@ -13,6 +13,8 @@
   when: inventory_hostname not in __common_hosts.central
 
 - name: Delete the CA certificates that ovn-ic trusted
-  ansible.builtin.file:
-    path: "{{ __interconnect_folder }}/ca.pem"
-    state: absent
+  overlay.ovn._builtin:
+    module: file
+    args:
+      path: "{{ __interconnect_settings.folder }}/ca.pem"
+      state: absent

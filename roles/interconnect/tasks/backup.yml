@@ -8,7 +8,7 @@
     name: "{{ __central_backup | default(omit) }}"
     keep: "{{ ovn_central_backup_keep | default(omit) }}"
     compact: "{{ ovn_central_compact | default(omit) }}"
-  loop: "{{ __interconnect_backup_hosts | default(__interconnect_hosts) }}"
+  loop: "{{ interconnect_backup_hosts | default(__interconnect_settings.database_hosts) }}"
   delegate_to: "{{ item }}"
   run_once: true
   register: __interconnect_backed

@@ -6,27 +6,32 @@
   when: __common_host.manages_packages and not ansible_check_mode
   block:
     - name: Install the interconnection database packages with apt
-      ansible.builtin.apt:
-        name: [ovn-ic-db, openssl]
-        install_recommends: false
-        update_cache: true
-        policy_rc_d: 101
+      overlay.ovn._builtin:
+        module: apt
+        args:
+          name: [ovn-ic-db, openssl]
+          install_recommends: false
+          update_cache: true
+          policy_rc_d: 101
+        change: install ovn-ic-db
       environment:
         NEEDRESTART_SUSPEND: "1"
-      loop: "{{ __interconnect_reachable | rejectattr('installed') | selectattr('apt') | map(attribute='item') }}"
+      loop: "{{ __interconnect_settings.unprepared | rejectattr('installed') | selectattr('apt') | map(attribute='item') }}"
       delegate_to: "{{ item }}"
 
     - name: Install the interconnection database RPM packages
-      ansible.builtin.package:
-        name: ["{{ hostvars[item].ovn_central_packages | default(__common_host.central_packages) | first }}", openssl]
-      loop: "{{ __interconnect_reachable | rejectattr('installed') | rejectattr('apt') | map(attribute='item') }}"
+      overlay.ovn._builtin:
+        module: package
+        args:
+          name: ["{{ hostvars[item].ovn_central_packages | default(__common_host.central_packages) | first }}", openssl]
+      loop: "{{ __interconnect_settings.unprepared | rejectattr('installed') | rejectattr('apt') | map(attribute='item') }}"
       delegate_to: "{{ item }}"
 
 - name: Create the CA of each new interconnection database host
   overlay.ovn.pki_authority:
     name: interconnect
-    folder: "{{ __interconnect_folder }}/database"
-  loop: "{{ __interconnect_reachable | rejectattr('ca_cert') | map(attribute='item') }}"
+    folder: "{{ __interconnect_settings.folder }}/database"
+  loop: "{{ __interconnect_settings.unprepared | rejectattr('ca_cert') | map(attribute='item') }}"
   delegate_to: "{{ item }}"
   run_once: true
 

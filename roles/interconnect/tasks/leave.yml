@@ -23,7 +23,7 @@
   register: __interconnect_applied
   run_once: true
   delegate_to: "{{ __common_db.central_host }}"
-  environment: "{{ __interconnect_credentials }}"
+  environment: "{{ __interconnect_settings.credentials }}"
 
 - name: Disable interconnection on the gateways
   ansible.builtin.import_tasks: former_gateways.yml
@@ -36,5 +36,5 @@
     msg: >-
       The inventory lists no hosts in the group ovn_interconnect, so this site's access to the interconnection databases was not revoked.
       To revoke it, set the site's name to null in ovn_interconnect_trusted_sites of a site that manages the databases.
-  when: __interconnect_hosts | length == 0 and __interconnect_applied is changed
+  when: __interconnect_settings.database_hosts | length == 0 and __interconnect_applied is changed
   run_once: true

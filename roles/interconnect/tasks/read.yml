@@ -4,10 +4,10 @@
 # Several inventories share the database hosts, so all tasks reach them by delegation.
 - name: Read the state of the interconnection database hosts
   overlay.ovn.interconnect_database_info:
-  loop: "{{ __interconnect_hosts }}"
+  loop: "{{ __interconnect_settings.database_hosts }}"
   delegate_to: "{{ item }}"
   run_once: true
   ignore_unreachable: true
-  # Without this, an unreachable host ends the play of a run_once task. The filters report all other failures.
+  # Without this, an unreachable host ends the play of a run_once task. The planning steps report all other failures.
   ignore_errors: true  # noqa: ignore-errors
   register: __interconnect_databases

@@ -3,7 +3,7 @@
 ---
 - name: Prepare new interconnection database hosts
   ansible.builtin.include_tasks: install.yml
-  when: __interconnect_reachable | selectattr('installed') | selectattr('ca_cert') | length < __interconnect_reachable | length
+  when: __interconnect_settings.unprepared | length > 0
   run_once: true
 
 - name: Plan the changes to the interconnection databases
@@ -16,8 +16,8 @@
   overlay.ovn.interconnect_daemon:
     northbound: "{{ __common_db.central.admin.northbound }}"
     southbound: "{{ __common_db.central.admin.southbound }}"
-    ic_northbound: "{{ __interconnect_endpoints[0] }}"
-    ic_southbound: "{{ __interconnect_endpoints[1] }}"
+    ic_northbound: "{{ __interconnect_plan.endpoints[0] }}"
+    ic_southbound: "{{ __interconnect_plan.endpoints[1] }}"
     ca_certs: "{{ __interconnect_plan.ca_certs + [ovn_interconnect_ca_cert] }}"
     force: "{{ ovn_interconnect_force }}"
   throttle: 1

@@ -19,11 +19,4 @@
     timeout: 10
   when: inventory_hostname == __common_db.central_host
   register: __interconnect_info
-  environment: "{{ __interconnect_credentials }}"
-
-- name: Summarize the state of the interconnection
-  ansible.builtin.set_fact:
-    __interconnect_status: >-
-      {{ __interconnect_databases.results | overlay.ovn._interconnect_status(
-           __interconnect_running, __interconnect_info,
-           hostvars | overlay.ovn.host_values(__common_hosts.central, '__interconnect_running', 'stdout')) }}
+  environment: "{{ __interconnect_settings.credentials }}"

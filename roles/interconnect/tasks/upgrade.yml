@@ -7,9 +7,9 @@
 - name: Back up the interconnection databases before converting them
   ansible.builtin.import_tasks: backup.yml
   vars:
-    __interconnect_backup_hosts: "{{ __interconnect_reachable | selectattr('installed') | selectattr('ca_cert') | map(attribute='item') }}"
+    interconnect_backup_hosts: "{{ __interconnect_settings.prepared }}"
 
 - name: Restart upgraded interconnection services and convert the database schemas
   ansible.builtin.import_tasks: services.yml
   vars:
-    __interconnect_convert: true
+    interconnect_action: convert

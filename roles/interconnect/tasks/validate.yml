@@ -5,12 +5,9 @@
   ansible.builtin.import_tasks: read.yml
 
 - name: Validate the interconnection settings and the subnets of peered networks
-  ansible.builtin.fail:
-    msg: "{{ __interconnect_errors }}"
-  when: __interconnect_errors | length > 0
+  overlay.ovn._plan:
+    step: features.interconnect.feature.validate
   run_once: true
-  vars:
-    __interconnect_errors: "{{ __interconnect_databases.results | overlay.ovn._interconnect_errors(hostvars, __interconnect_settings) }}"
 
 - name: Check that no other installation has a systemd unit for ovn-ic
   ansible.builtin.find:
@@ -25,4 +22,4 @@
     msg: >-
       /etc/systemd/system/ovn-ic.service was not created by the interconnect role, and may belong to another OVN interconnection.
       Remove the file, or let the role overwrite it with -e ovn_interconnect_force=true. Nothing was changed.
-  when: __interconnect_units.files | length > 0 and not ovn_interconnect_force | overlay.ovn._bool('ovn_interconnect_force')
+  when: __interconnect_units.files | length > 0 and not __interconnect_settings.force

@@ -8,7 +8,6 @@
     external_ids:
       ovn_ipsec: "{{ none if ovn_state | default('present') == 'absent' else 'enabled' if ipsec_enabled else 'disabled' }}"
     nb_connection: "{{ __common_db.northbound }}"
-  register: __ipsec_database
   run_once: true
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"

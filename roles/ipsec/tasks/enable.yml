@@ -4,7 +4,7 @@
 - name: Issue the IPsec certificates
   ansible.builtin.include_role:
     name: overlay.ovn.pki
-  when: __common_optional_role is not defined
+  when: __common_play is not defined
 
 - name: Install strongSwan and ovs-monitor-ipsec
   ansible.builtin.import_role:
@@ -16,12 +16,12 @@
 
 - name: Switch all chassis to encrypted tunnels
   ansible.builtin.include_tasks: switch_on.yml
-  when: __ipsec_plan.switch or __ipsec_plan.unrecorded
+  when: __ipsec_plan.updates_database
 
 # switch_on.yml has already tested all tunnels.
 - name: Run the IPsec services and block unencrypted Geneve packets
   overlay.ovn.ipsec_host:
-    peers: "{{ [] if __ipsec_plan.switch or __ipsec_plan.unrecorded else __ipsec_peers }}"
+    peers: "{{ [] if __ipsec_plan.updates_database else __ipsec_plan.peers }}"
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     timeout: "{{ ovn_ipsec_timeout }}"
   register: __ipsec_host

@@ -6,13 +6,13 @@
     name: overlay.ovn.common
     tasks_from: membership
   when:
-    - __common_optional_role is not defined or __common_membership.chassis is not defined
+    - __common_play is not defined or 'chassis' not in lookup('overlay.ovn._settings', 'stored.membership')
     - not __common_db.missing
 
 # The site playbook has validated the hosts already, but the databases may have been started since.
 - name: Validate the IPsec settings
   ansible.builtin.include_tasks:
-    file: "{{ 'plan.yml' if __common_optional_role is defined else 'validate.yml' }}"
+    file: "{{ 'plan.yml' if __common_play is defined else 'validate.yml' }}"
 
 - name: Enable or disable tunnel encryption
   ansible.builtin.include_tasks:

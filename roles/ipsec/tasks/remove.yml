@@ -6,4 +6,3 @@
     state: absent
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     timeout: "{{ ovn_ipsec_timeout }}"
-  register: __ipsec_host

@@ -12,19 +12,11 @@
 - name: Record which encrypted test packets arrived and send a second round
   overlay.ovn.ipsec_info:
     check: probe
-    since: "{{ __ipsec_baseline.counters }}"
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
+    since: "{{ __ipsec_baseline.counters | default(omit) }}"
   register: __ipsec_probe
 
 - name: List the chassis that sent encrypted test packets
-  ansible.builtin.set_fact:
-    __ipsec_probing: "{{ (hostvars | overlay.ovn.host_values(ansible_play_hosts, '__ipsec_probe', 'address')).values() | list }}"
+  overlay.ovn._plan:
+    step: features.ipsec.feature.record_senders
   run_once: true
-
-- name: Check the IPsec services, certificate and tunnels
-  overlay.ovn.ipsec_info:
-    peers: "{{ __ipsec_probing }}"
-    since: "{{ __ipsec_baseline.counters }}"
-    received_from: "{{ __ipsec_probe.received_from | default([]) }}"
-    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
-  register: __ipsec_status

@@ -8,7 +8,7 @@
   overlay.ovn.ipsec_info:
     check: requirements
     address: "{{ __ipsec_plan.addresses[inventory_hostname] | default(omit) }}"
-    peers: "{{ __ipsec_peers }}"
+    peers: "{{ __ipsec_plan.peers }}"
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     timeout: "{{ ovn_ipsec_timeout }}"
   when: __ipsec_plan.wanted

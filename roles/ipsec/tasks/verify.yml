@@ -4,7 +4,7 @@
 - name: Wait until each chassis sends encrypted packets to all other chassis
   overlay.ovn.ipsec_info:
     check: sending
-    peers: "{{ __ipsec_peers }}"
+    peers: "{{ __ipsec_plan.peers }}"
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     timeout: "{{ ovn_ipsec_timeout }}"
   register: __ipsec_sending
@@ -14,7 +14,7 @@
 - name: Send encrypted test packets again after all chassis have enabled IPsec
   overlay.ovn.ipsec_info:
     check: sending
-    peers: "{{ __ipsec_peers }}"
+    peers: "{{ __ipsec_plan.peers }}"
     timeout: "{{ ovn_ipsec_timeout }}"
   failed_when: false
   when: __ipsec_sending.msg is not defined
@@ -22,31 +22,26 @@
 - name: Wait until each chassis receives encrypted packets from all other chassis
   overlay.ovn.ipsec_info:
     check: receiving
-    peers: "{{ [] if __ipsec_sending.msg is defined else __ipsec_peers }}"
+    peers: "{{ [] if __ipsec_sending.msg is defined else __ipsec_plan.peers }}"
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     timeout: "{{ ovn_ipsec_timeout }}"
   register: __ipsec_receiving
   failed_when: false
 
 - name: Collect the results of the encrypted tunnel tests
-  ansible.builtin.set_fact:
-    __ipsec_failures: >-
-      {%- for host in ansible_play_hosts -%}
-      {%- set message = hostvars[host].__ipsec_sending.msg | default(hostvars[host].__ipsec_receiving.msg) | default('') -%}
-      {{ host ~ ': ' ~ message | overlay.ovn._text ~ ' ' if message else '' }}
-      {%- endfor -%}
-    __ipsec_was_enforced: >-
-      {{ ansible_play_hosts | map('extract', hostvars, ['ansible_local', 'ovn_ipsec', 'verified']) | map('default', false) is any }}
+  overlay.ovn._plan:
+    step: features.ipsec.feature.evaluate_tunnels
+  register: __ipsec_tunnels
   run_once: true
 
 - name: Return to unencrypted tunnels because the encrypted tunnels do not work
   ansible.builtin.include_tasks: database.yml
   vars:
     ipsec_enabled: false
-  when: __ipsec_failures is truthy and not __ipsec_was_enforced
+  when: __ipsec_tunnels.errors is truthy and not __ipsec_tunnels.enforced
 
 - name: Fail if the encrypted tunnels do not work
   ansible.builtin.fail:
-    msg: "{{ __ipsec_failures }}{{ 'Encryption stays enabled.' if __ipsec_was_enforced else 'Encryption was disabled again.' }}"
-  when: __ipsec_failures is truthy
+    msg: "{{ __ipsec_tunnels.errors }}{{ 'Encryption stays enabled.' if __ipsec_tunnels.enforced else 'Encryption was disabled again.' }}"
+  when: __ipsec_tunnels.errors is truthy
   run_once: true

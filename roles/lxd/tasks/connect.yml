@@ -7,4 +7,3 @@
   module_defaults:
     overlay.ovn.lxd_connection: "{{ __lxd_arguments }}"
   any_errors_fatal: true
-  register: __lxd_connected

@@ -7,4 +7,3 @@
     force: "{{ ovn_lxd_force }}"
     state: absent
   any_errors_fatal: true
-  register: __lxd_disconnected

@@ -13,11 +13,9 @@
   no_log: true
 
 - name: Convert the network configuration to inventory variables
-  ansible.builtin.set_fact:
-    __lxd_imported: >-
-      {{ hostvars | overlay.ovn._lxd_import(
-           ansible_play_hosts, __common_hosts.chassis,
-           ovn_lxd_import_managed_bridges | overlay.ovn._bool('ovn_lxd_import_managed_bridges'), __lxd_import_dir) }}
+  overlay.ovn._plan:
+    step: features.lxd.convert
+  register: __lxd_imported
   run_once: true
   no_log: true
 
@@ -29,7 +27,7 @@
 
 - name: Create the import directory on the Ansible controller  # noqa: risky-file-permissions
   ansible.builtin.file:
-    path: "{{ __lxd_import_dir }}"
+    path: "{{ __lxd_imported.directory }}"
     state: directory
   run_once: true
   delegate_to: localhost
@@ -40,7 +38,7 @@
 - name: Write the imported variables, the unmapped keys and the release scripts
   ansible.builtin.copy:
     content: "{{ __lxd_imported.files[item] }}"
-    dest: "{{ __lxd_import_dir }}/{{ item }}"
+    dest: "{{ __lxd_imported.directory }}/{{ item }}"
     mode: "0600"
     backup: true
   loop: "{{ __lxd_imported.files | list }}"
@@ -53,14 +51,14 @@
 
 - name: Show the imported resources and the keys that could not be mapped
   ansible.builtin.debug:
-    msg: "{{ __lxd_imported.report + ['Output directory: ' ~ __lxd_import_dir] }}"
+    msg: "{{ __lxd_imported.report + ['Output directory: ' ~ __lxd_imported.directory] }}"
   run_once: true
 
 - name: Fail if the collection cannot take over all imported resources
   ansible.builtin.fail:
     msg: >-
       The files were written, but do not use them for a takeover. The collection cannot take over these resources:
-      {{ __lxd_imported.blockers | join(', ') }}. The reasons are in {{ __lxd_import_dir }}/unmapped.txt. Change or delete the resources
-      in LXD or Incus, and repeat the import.
+      {{ __lxd_imported.blockers | join(', ') }}. The reasons are in {{ __lxd_imported.directory }}/unmapped.txt. Change or delete the
+      resources in LXD or Incus, and repeat the import.
   when: __lxd_imported.blockers | length > 0
   run_once: true

@@ -6,7 +6,7 @@
   block:
     - name: Validate the LXD or Incus host
       ansible.builtin.include_tasks: validate.yml
-      when: __common_optional_role is not defined
+      when: __common_play is not defined
 
     - name: Link the client certificate for LXD or Incus  # noqa: args[module]
       overlay.ovn.lxd_connection:
@@ -16,7 +16,8 @@
       register: __lxd_prepared
 
     - name: Verify that no member has failed since the validation
-      ansible.builtin.import_tasks: require_cluster.yml
+      overlay.ovn._plan:
+        step: features.lxd.require_cluster
 
 # Includes with different loop items run one after another. With throttle, the next member would restart even after a failure.
 - name: Configure one LXD or Incus host at a time

@@ -4,4 +4,3 @@
 - name: Remove the metrics timer
   overlay.ovn.metrics_timer:
     state: absent
-  register: __metrics_removed

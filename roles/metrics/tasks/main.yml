@@ -3,11 +3,10 @@
 ---
 - name: Configure the metrics timer
   overlay.ovn.metrics_timer:
-    folder: "{{ ovn_metrics_dir }}"
-    interval: "{{ ovn_metrics_interval }}"
-    central: "{{ inventory_hostname in __common_hosts.central }}"
-    chassis: "{{ inventory_hostname in __common_hosts.chassis }}"
-    backup_folder: "{{ __common_run.backup_dir }}"
-    backup_schedule: "{{ __common_backup_schedule | default(omit, true) }}"
+    folder: "{{ __metrics_settings.folder }}"
+    interval: "{{ __metrics_settings.interval }}"
+    central: "{{ __metrics_settings.central }}"
+    chassis: "{{ __metrics_settings.chassis }}"
+    backup_folder: "{{ __metrics_settings.backup_folder }}"
+    backup_schedule: "{{ __metrics_settings.backup_schedule or omit }}"
     state: "{{ ovn_state | default('present') }}"
-  register: __metrics_applied

@@ -9,11 +9,12 @@
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 
-- name: Configure tunnel encryption before the host becomes a gateway again
-  ansible.builtin.include_role:
-    name: overlay.ovn.ipsec
-    tasks_from: return_to_service
-  when: __common_membership.ipsec.requested | default(false) or ansible_local.ovn_ipsec is defined
+- name: Update the optional features before the host becomes a gateway again
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: feature_event
+  vars:
+    common_event: host_returning
 
 - name: Test the tunnels of the host before it becomes a gateway again
   ansible.builtin.import_tasks: admit_gateways.yml

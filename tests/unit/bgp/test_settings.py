@@ -11,7 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.bgp.config import Conf
 from ansible_collections.overlay.ovn.plugins.module_utils.bgp.settings import Parser
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.blank import blank
-from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp_keys import is_speaker
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.keys import is_speaker
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.settings import speaker_settings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.status import status_report
 from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list

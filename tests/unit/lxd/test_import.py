@@ -19,7 +19,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd import info as lxd_info
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Client, Json, sql_string
-from ansible_collections.overlay.ovn.plugins.plugin_utils.bgp_keys import without_bgp
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.keys import without_bgp
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.deployment import Deployment, unique_names
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.files import lxd_import
 from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list

@@ -12,10 +12,11 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.bgp.settings import Speaker
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told, tunnel_addresses
 
-from ...bgp_keys import OPTION, bgp_keys, is_speaker
 from ...plan.step import Context, Result
+from ...summary import journal
 from ...survey import Check, checks
 from ..base import Event, Feature
+from .keys import OPTION, bgp_keys, is_speaker
 from .settings import speaker_settings
 from .status import status_report
 
@@ -65,8 +66,9 @@ class Bgp(Feature):
         predicted = self.predicted("bgp_routes") if self.site.run.check_mode else None
         return self.database.get("routes", {}) if predicted is None else predicted
 
-    def enabled(self) -> bool:
-        return is_speaker(self.variables)
+    def hosts(self, among: Sequence[str]) -> list[str]:
+        gateways = set(self.site.hosts.gateways)
+        return [host for host in among if host in gateways and is_speaker(self.site.hostvars[host])]
 
     def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
         """Any host can update the prefixes, because it delegates to the gateways."""
@@ -104,4 +106,14 @@ def validate(context: Context) -> None:
 def plan_refresh(context: Context) -> Result:
     """Return the `routes` of each gateway, and the `delegator` that sends them."""
     site, bgp = context.site, Bgp(context.site)
-    return {"delegator": site.host.name, "routes": {host: bgp.routes(system_id(host, site.hostvars[host])) for host in bgp.speakers}}
+    hosts = bgp.step_options.get("outdated") or bgp.speakers
+    return {"delegator": site.host.name, "routes": {host: bgp.routes(system_id(host, site.hostvars[host])) for host in hosts}}
+
+
+def report_unreachable(context: Context) -> None:
+    """Warn about the `hosts` that could not be updated."""
+    if hosts := context.options["hosts"]:
+        text = (f"Cannot reach {', '.join(hosts)}, which may announce outdated BGP prefixes. "
+                "Once the connection works again, run the site playbook with --tags ovn_bgp.")
+        context.lines.append(text)
+        journal.notice(text)

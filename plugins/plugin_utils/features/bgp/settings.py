@@ -18,8 +18,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks impo
 from ansible_collections.overlay.ovn.plugins.module_utils.normalize import OMIT, PLAIN
 from ansible_collections.overlay.ovn.plugins.module_utils.spelling import fold
 
-from ...bgp_keys import NEXT_HOPS, OPTION, bgp_keys
 from ...role_input import resource_list
+from .keys import NEXT_HOPS, OPTION, bgp_keys
 
 PEER_OPTIONS = ("name", "address", "asn", "password", "holdtime")
 

@@ -19,7 +19,7 @@ from ..base import Event, Feature
 from ..registry import SITE_TAGS
 from .plan import Run, ipsec_plan
 
-PLAN = "run/ipsec"
+PLAN, SENDERS = "run/ipsec.plan", "run/ipsec.senders"
 
 
 def _local_fact(variables: Mapping[str, Any]) -> Mapping[str, Any] | None:
@@ -46,9 +46,15 @@ class Ipsec(Feature):
         return self.site.stored.membership.get("ipsec", {})
 
     @property
+    def run_tags(self) -> list[str]:
+        """The tags that the site playbook selected, or else those of the command line."""
+        scope = run_state.load("run/scope", {}) if "__common_play" in self.variables else {}
+        return scope.get("tags", self.site.run.tags)
+
+    @property
     def selected(self) -> bool:
         """Whether the tags of this run allow enabling or disabling encryption."""
-        return not set(self.site.run.tags) - {"always"} <= SITE_TAGS - {f"ovn_{self.name}", *self.tags}
+        return self.is_selected(self.run_tags) or not set(self.run_tags) <= SITE_TAGS
 
     @cached_property
     def plan(self) -> dict[str, Any]:
@@ -115,7 +121,11 @@ class Ipsec(Feature):
                  "trusts": ["chassis"]}]
 
     def health(self, context: Context) -> Result:
-        return self.variables.value("__ipsec_status", {})
+        baseline, probe = (self.variables.value(name, {}) for name in ("__ipsec_baseline", "__ipsec_probe"))
+        result = context.module("ipsec_info", {"peers": run_state.load(SENDERS, []), "received_from": probe.get("received_from"),
+                                               "since": baseline.get("counters"), "ovs_connection": self.site.host.ovs_connection})
+        # Without the baseline, old packets would make a broken tunnel look healthy.
+        return baseline if baseline.get("failed") and not result.get("findings") else result
 
     def missing_input(self) -> str:
         """An undefined ovn_ipsec keeps the current state, so it is never the cause of a removal."""
@@ -126,13 +136,19 @@ def decide(context: Context) -> None:
     """Validate the inventory, and record whether encryption must be enabled, kept or disabled."""
     site, ipsec = context.site, Ipsec(context.site)
     run = Run(chassis=site.hosts.chassis, running=site.hosts.active, membership=site.stored.membership, setting=site.variables.value(ipsec.switch),
-              tls=site.db.tls, returning=site.variables.flag("ipsec_returning"), validate_only=ipsec.planned and not ipsec.selected,
-              tags=site.run.tags, networks=site.resources.networks)
+              tls=site.db.tls, returning=site.variables.flag("ipsec_returning"), validate_only=bool(ipsec.step_options.get("validate_only")),
+              tags=ipsec.run_tags, networks=site.resources.networks)
     try:
         run_state.save(PLAN, ipsec_plan(site.hostvars, run))
     except InvalidInput as exc:
         # This step also runs between changes, so it must not claim that nothing was changed.
         raise PlanError(exc.reason) from None
+
+
+def record_senders(context: Context) -> None:
+    """Record the tunnel addresses of the chassis that sent test packets for the status playbook."""
+    probes = (context.site.hostvars[host].value("__ipsec_probe", {}) for host in context.site.hosts.active)
+    run_state.save(SENDERS, [probe["address"] for probe in probes if "address" in probe])
 
 
 def evaluate_tunnels(context: Context) -> Result:

@@ -40,9 +40,9 @@ def _is_bgp(key: object) -> bool:
 
 def is_speaker(variables: Mapping[str, Any]) -> bool:
     """Return whether a host is a gateway and one of its uplinks has BGP peers."""
+    uplinks = variables.get("ovn_uplinks")
     try:
-        uplinks = variables.get("ovn_uplinks")
-        has_peers = isinstance(uplinks, list) and any(
+        has_peers = bool(uplinks) and isinstance(uplinks, list) and any(
             options[key] and fold(uplink.get("state")) != "absent"
             for uplink in uplinks if isinstance(uplink, Mapping) for options, key in bgp_keys(uplink, OPTION)
         )
