@@ -54,10 +54,16 @@
         name: overlay.ovn.uplink
         tasks_from: drift
 
-    - name: Compare external interfaces and tunnels with the inventory
-      ansible.builtin.import_role:
-        name: overlay.ovn.external_ports
-        tasks_from: drift
+    - name: Find the hosts that use optional features
+      overlay.ovn._plan:
+        step: features.inspection.select_for_drift
+      run_once: true
+
+    - name: Compare optional features with the inventory
+      overlay.ovn._plan:
+        step: features.inspection.drift
+      register: __common_feature_drift
+      ignore_unreachable: true
 
     - name: Compare instance interfaces with the inventory
       ansible.builtin.import_role:

@@ -15,7 +15,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.support import support
 from ansible_collections.overlay.ovn.plugins.plugin_utils.health import observations
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.features import status_roles
 from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import build_report
 from ansible_collections.overlay.ovn.plugins.plugin_utils.health.site import Result, Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
@@ -33,5 +32,4 @@ class FilterModule:
     def filters(self) -> dict:
         return text_filters({
             "drift": drift, "explain": explain, "status": site_status, "status_pings": status_pings, "support": support,
-            "_status_roles": status_roles,
         })

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils import optional_roles, survey
+from ansible_collections.overlay.ovn.plugins.plugin_utils import survey
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
@@ -19,6 +19,5 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         return text_filters({
             "_checks": survey.checks,
-            "_role_removals": optional_roles.role_removals,
             "_without_nulls": survey.without_nulls,
         })

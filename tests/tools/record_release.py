@@ -44,11 +44,18 @@ if boot := sys.modules.get(f"{prefix}module_utils.host.links.boot"):
 module.main()
 """
 # Prints the lines that the site playbook records on a host for the optional features of two inventories.
-FEATURES = """
+OPTIONAL_ROLES = """
 from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import OPTIONAL_ROLES, role_runs
 for origin, roles in (("inventory", OPTIONAL_ROLES), ("team b", ["metrics"])):
     for run in role_runs(dict.fromkeys(roles, ["host1"]), {"host1": {"optional_roles": []}}, [], False, origin):
         print(run["line"])
+"""
+FEATURES = """
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features import record, registry
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site, Variables
+for origin, names in (("inventory", registry.FEATURES), ("team b", ["metrics"])):
+    for name in names:
+        print(record.line_for(registry.feature(Site(Variables({"ovn_origin": origin})), name)))
 """
 
 
@@ -145,7 +152,8 @@ class Recorder:
         """Record the progress of an unfinished upgrade and the list of optional features."""
         if (self.source / "roles/upgrade").exists():
             self.run("upgrade_step", step="start", progress_file=self.output / "upgrade.json", **self.facts["upgrade"])
-            lines = subprocess.check_output([sys.executable, "-c", FEATURES], env={**os.environ, "PYTHONPATH": str(self.work)})
+            script = FEATURES if (self.source / "plugins/plugin_utils/features").exists() else OPTIONAL_ROLES
+            lines = subprocess.check_output([sys.executable, "-c", script], env={**os.environ, "PYTHONPATH": str(self.work)})
             (self.output / "optional-roles").write_bytes(lines)
 
     def pki(self) -> None:

@@ -28,7 +28,7 @@ def drift(info: dict, compared: dict, hostvars: Mapping[str, Mapping], system_id
             *missing_chassis(info, chassis),
             *(f"chassis {line}" for line in unknown_chassis(info, chassis)),
             *(line for host in system_ids for line in _uplinks(host, hostvars[host].get("__uplink_wired") or {})),
-            *(line for host in system_ids for line in _external_ports(host, hostvars[host].get("__external_ports_compared") or {})),
+            *(f"{host}: {line}" for host in system_ids for line in hostvars[host].get("__common_feature_drift", {}).get("differences", ())),
             *(line for host in system_ids for line in _links(host, hostvars[host].get("__instance_nic_compared"), info)),
         ],
         "others": found["others"],
@@ -47,14 +47,6 @@ def _uplinks(host: str, said: Mapping) -> Iterator[str]:
             yield f"{host}: uplink {each['item']['name']} differs from the inventory. {each['plan']['text']}"
         elif "msg" in each and not each.get("unreachable"):
             yield f"{host}: uplink {each['item']['name']} cannot be configured: {each['msg']}"
-
-
-def _external_ports(host: str, result: Mapping) -> Iterator[str]:
-    """Yield the differences in the check mode result of the external_ports module."""
-    if _would_change(result):
-        yield f"{host}: the external interfaces or tunnels differ from the inventory. {result['plan']['text']}"
-    elif "msg" in result and not result.get("unreachable"):
-        yield f"{host}: the external interfaces or tunnels cannot be configured: {result['msg']}"
 
 
 def _links(host: str, said: Mapping | None, info: dict) -> Iterator[str]:

@@ -23,6 +23,8 @@ from ..survey import Check
 
 ROLES = Path(__file__).parents[3] / "roles"
 PREDICTION = "run/features.prediction"
+# The result of the sync_info module in the status playbook, which does not fill site.stored.
+SYNC = "run/features.sync"
 
 
 class Event(Enum):

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import uplink_wishes
 
 from ..plan.step import Context, Result
+from ..settings.uplinks import Uplinks
 from ..survey import checks
 from .base import Feature
 
@@ -26,7 +26,7 @@ class ManagedBridges(Feature):
 
     def health(self, context: Context) -> Result:
         host = self.site.host
-        bridges = [each for each in uplink_wishes(self.site.resources.uplinks, host.uplink_parents, all_go=False) if "managed_bridge" in each]
+        bridges = Uplinks(self.site).managed
         reports = context.module("survey", {"checks": [
             *checks([{"uplinks": bridges}], "managed_bridges"),
             *checks(bridges, "uplink", datapath_type=host.datapath_type or None, ovs_connection=host.ovs_connection),

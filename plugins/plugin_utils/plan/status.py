@@ -14,8 +14,8 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, status_pings
 
 from .. import run_state
+from ..features import inspection
 from ..health import observations
-from ..health.features import status_roles
 from ..health.forwarding import required_uplinks
 from ..health.report import build_report
 from ..health.site import Site as Observed
@@ -38,8 +38,8 @@ def attempt(context: Context, module: str, arguments: Mapping[str, Any]) -> Resu
         return {"failed": True, "unreachable": isinstance(exc, AnsibleConnectionFailure), "msg": str(exc)}
 
 
-def read_databases(context: Context) -> Result:
-    """Read the site's state on the host for database tasks, and decide what each chassis tests. Return `ipsec` if it is enabled."""
+def read_databases(context: Context) -> None:
+    """Read the site's state on the host for database tasks, and decide what each chassis tests."""
     site, settings = context.site, Diagnostics(context.site)
     settings.number("ovn_status_backup_max_age")
     wait, instances = settings.wait, site.resources.instances
@@ -59,7 +59,7 @@ def read_databases(context: Context) -> Result:
     for host in _hosts(site):
         observations.reset(host, tests=host in in_service and {
             "mtus": mtus, "pings": pings.get(host, []), "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()]})
-    return {"ipsec": True} if "ipsec" in shared.get("sync", {}) else {}
+    inspection.select_for_status(site, _hosts(site), shared.get("sync", {}))
 
 
 def _hosts(site: Site) -> list[str]:
@@ -89,14 +89,6 @@ def inspect_host(context: Context) -> Result:
         {"type": module, "item": name, "args": without_nulls(arguments)} for name, (module, arguments) in checks.items()]})
     observations.save(host.name, **({"health": survey} if survey.get("failed") else {each["item"]: each["result"] for each in survey["checks"]}))
     return {"reachable": not survey.get("failed")}
-
-
-def record_features(context: Context) -> None:
-    """Save the results that the status tasks of the optional roles registered."""
-    site = context.site
-    results = {role: site.variables.value(f"__{role}_status") or {"msg": "its tasks returned no result"}
-               for role in status_roles(site.hostvars, site.host.name)}
-    observations.save(site.host.name, features={role: result for role, result in results.items() if not result.get("skipped")})
 
 
 def _unproven_peers(health: Result) -> list[str]:

@@ -7,18 +7,17 @@
     step: plan.status.inspect_host
   register: __diagnostics_host
 
-- name: Check the optional features that the host uses
-  ansible.builtin.include_role:
-    name: overlay.ovn.{{ __diagnostics_role }}
-    tasks_from: status
-    apply:
-      ignore_errors: true
-      ignore_unreachable: true
-  loop: "{{ hostvars | overlay.ovn._status_roles(inventory_hostname) if __diagnostics_host.reachable else [] }}"
-  loop_control:
-    loop_var: __diagnostics_role
+- name: Prepare the health checks of the optional features
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: feature_event
+  vars:
+    common_event: status
+  when: __diagnostics_host.reachable
+  ignore_errors: true  # noqa: ignore-errors
+  ignore_unreachable: true
 
-- name: Record the state of the optional features
+- name: Check the optional features that the host uses
   overlay.ovn._plan:
-    step: plan.status.record_features
+    step: features.inspection.health
   when: __diagnostics_host.reachable

@@ -7,7 +7,6 @@
 - name: Read chassis, networks and NICs from the databases
   overlay.ovn._plan:
     step: plan.status.read_databases
-  register: __diagnostics_sync
   run_once: true
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"

@@ -14,7 +14,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.survey import run as survey
-from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import OPTIONAL_ROLES, role_runs
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.registry import features
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.removal import removal_steps
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site as Settings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 
 from ...support.servers import Server
 from ..interconnect.conftest import Site, column, eventually
@@ -60,8 +63,10 @@ def test_a_recorded_upgrade_can_be_resumed_or_rolled_back(release: Release, run:
 
 def test_recorded_features_belong_to_their_inventories(release: Release, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(survey, "OPTIONAL_ROLES_FILE", release.folder / "optional-roles")
-    states = {"host1": run("survey", checks=[])}
-    own = role_runs({name: [] for name in OPTIONAL_ROLES}, states, [], True, "inventory")
-    other = role_runs({"bgp": [], "metrics": []}, states, [], True, "team b")
-    assert [each["line"] for each in own + other] == (release.folder / "optional-roles").read_text().split()
-    assert [each["name"] for each in own + other if not each["remove"]] == ["metrics", "metrics"]
+    lines = run("survey", checks=[])["optional_roles"]
+    own, other = ([step for each in features(Settings(Variables({"ovn_origin": origin}))) for step in removal_steps(each, {"host1": lines})]
+                  for origin in ("inventory", "team b"))
+    assert [step.options["pattern"] for step in own if step.options] == lines[:-1]
+    assert [step.role for step in own if not step.options] == [line for line in lines if "metrics" not in line]
+    # IPsec belongs to the whole site.
+    assert [step.options.get("pattern", step.role) for step in other] == ["ipsec", "ipsec", lines[-1]]

@@ -11,7 +11,6 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.host_changes import Host
 from ansible_collections.overlay.ovn.plugins.module_utils.ipsec import host, info, services, xfrm
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.features import status_roles
 
 pytestmark = pytest.mark.once
 PEER = "198.18.0.2"
@@ -55,10 +54,3 @@ def test_sending_does_not_verify_a_new_chassis(monkeypatch: pytest.MonkeyPatch, 
     assert not host.FACT.exists()
     assert host._verify(Host(False, 0), []) == host._verify(Host(False, 0), [PEER]) == []
     assert host.FACT.read_text() == host.VERIFIED
-
-
-@pytest.mark.parametrize(("sync", "roles"), [({"ipsec": True}, ["ipsec"]), ({"nb_cfg": 1}, [])])
-def test_status_checks_every_chassis_while_the_variable_is_unset(sync: dict[str, object], roles: list[str]) -> None:
-    shared = {"groups": {"databases": ["central"]}, "ovn_central_group": "databases"}
-    hostvars = {"central": {**shared, "group_names": ["databases"], "__diagnostics_sync": sync}, "chassis": {**shared, "group_names": ["ovn_chassis"]}}
-    assert (status_roles(hostvars, "chassis"), status_roles(hostvars, "central")) == (roles, [])

@@ -22,7 +22,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
 from ansible_collections.overlay.ovn.plugins.module_utils.lxd.connection import CONNECTION
 from ansible_collections.overlay.ovn.plugins.module_utils.run import perform
 from ansible_collections.overlay.ovn.plugins.modules.lxd_connection import TASK
-from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_hosts import cluster_error
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.lxd import cluster_error
 
 OLD, NEW = "tcp:198.18.0.99:6641", "ssl:198.18.0.11:6641"
 
@@ -187,7 +187,7 @@ def test_only_the_first_connection_needs_all_members(daemon: Daemon) -> None:
     def error(*hosts: str, force: bool = False, fingerprint: str = "") -> str:
         result = daemon.run(state="prepared")
         second = {"server": result["server"] | {"name": "second", "fingerprint": fingerprint}}
-        return cluster_error({"a": {"__lxd_prepared": result}, "b": {"__lxd_prepared": second}}, "a", hosts, force)
+        return cluster_error({host: {"a": result, "b": second}[host] for host in hosts}, "a", force)
 
     daemon.form_cluster()
     assert "second" in error("a") and not error("a", "b") and not error("a", force=True)

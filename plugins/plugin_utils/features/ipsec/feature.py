@@ -15,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import
 from ... import run_state
 from ...plan.step import Context, PlanError, Result
 from ...settings.exports import exported
-from ..base import Event, Feature
+from ..base import SYNC, Event, Feature
 from ..registry import SITE_TAGS
 from .plan import Run, ipsec_plan
 
@@ -95,8 +95,7 @@ class Ipsec(Feature):
         return self.switched_on or _local_fact(self.variables) is not None
 
     def hosts(self, among: Sequence[str]) -> list[str]:
-        site = self.site
-        in_use = any(self.stored.values()) or any("ipsec" in site.hostvars[host].raw.get("__diagnostics_sync", {}) for host in site.hosts.central)
+        in_use = any(self.stored.values()) or "ipsec" in run_state.load(SYNC, {})
         return [host for host in among if (own := self.on(host)).is_in("ovn_chassis") and (in_use or own.enabled())]
 
     def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
