@@ -34,7 +34,7 @@ def plan(context: Context) -> Result:
     teardown = playbook == "teardown"
     removes_central = teardown and site.variables.flag("ovn_teardown_central")
     result: Result = {"steps": [], "late": []}
-    for feature in sorted(features(site)[::-1], key=lambda each: not each.blocks_removal):
+    for feature in sorted(features(site), key=lambda each: each.blocks_removal)[::-1]:
         kept = site.hosts.central if playbook in feature.central_keeps_in and not removes_central else ()
         records = {host: recorded(site, host) for host in site.hosts.active if host not in kept}
         steps = removal_steps(feature, records, all_origins=removes_central or not teardown or feature.blocks_removal)
