@@ -56,7 +56,8 @@ options:
       - Publishes O(ports) on a gateway host. The value is the host's system ID, and O(listen_address) is one of its own addresses.
       - The network's uplink must be a managed bridge. The host becomes the network's active gateway, unless the network sets C(chassis_order).
       - The forward also occupies its ports on the router's uplink address, and cannot have a default target.
-      - The C(site) playbook also configures the host. In your own playbook, use M(overlay.ovn.published_ports).
+      - The C(site) playbook takes the inventory name instead, and also configures the host. In your own playbook, use
+        M(overlay.ovn.published_ports).
     type: str
   volatile_listen_address:
     description:

@@ -217,6 +217,11 @@ options:
       - Whether to return the prefixes that BGP should announce after this task, in RV(bgp_routes). The task then reads all networks.
     type: bool
     default: false
+  return_published_ports:
+    description:
+      - Whether to return the ports that hosts should publish after this task, in RV(published_ports). The task then reads all networks.
+    type: bool
+    default: false
   graph:
     description:
       - The format in which to return a diagram of the networks after the change. The diagram highlights added, changed and deleted objects.
@@ -408,6 +413,10 @@ bgp_routes:
   returned: when O(return_bgp_routes=true)
   type: dict
   sample: {"UPLINK": {"10.10.1.0/24": "198.18.1.100"}}
+published_ports:
+  description: The option C(forwards) of M(overlay.ovn.published_ports) for each chassis that publishes ports. Check mode returns the same value.
+  returned: when O(return_published_ports=true)
+  type: dict
 backup_file:
   description: The path of the backup file with which you can roll back this change.
   returned: when O(backup=true) and the task wrote a change

@@ -98,6 +98,11 @@ published:
   type: list
   elements: str
   sample: ["198.18.0.11 tcp port 80,443"]
+changes:
+  description: The ports that the task adds and removes.
+  returned: success
+  type: list
+  elements: str
 conflicts:
   description: The warnings about published ports on which the host now listens, or whose address it no longer has.
   returned: success

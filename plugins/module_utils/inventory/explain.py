@@ -69,7 +69,7 @@ def _remedies(connection: dict, hosts: Mapping[str, Mapping]) -> list[str]:
 
 def _placed(connection: dict, hosts: Mapping[str, Mapping]) -> list[tuple[dict, str]]:
     """Return each port with its bound or requested chassis, if that chassis responded."""
-    return [(port, host) for port in connection["ports"] if "ports" in hosts.get(host := port["chassis"] or port["requested_chassis"], ())]
+    return [(port, host) for port in connection["ports"] if "ports" in hosts.get(host := port["chassis"] or port["requested_chassis"].split(",")[0], ())]
 
 
 def _tunnels(connection: dict, hosts: Mapping[str, Mapping]) -> Iterator[tuple[str, str, dict | None]]:

@@ -24,7 +24,7 @@ def inventory_faults(lists: dict, chassis: list[str], gateways: Collection[str],
     return [
         *_strangers(chassis, gateways), *_unlinked(networks, uplinks), *_homeless(instances, chassis, networks, lists.get("ovn_state")),
         *_linkless(instances, lists.get("ovn_state")), *_divided(instances, lists.get("ovn_state")), *chassis_faults(identities, southbound),
-        *_migration_faults(instances, chassis, lists.get("ovn_state")),
+        *_migration_faults(instances, chassis, lists.get("ovn_state")), *_publishing_faults(lists, gateways),
     ]
 
 
@@ -142,6 +142,14 @@ def _container_faults(nics: list[tuple[dict, dict]]) -> Iterable[Fault]:
     counts = Counter((each["name"], nic["network"]) for each, nic in nics)
     if repeated := [(each, nic) for each, nic in nics if counts[each["name"], nic["network"]] > 1]:
         yield Fault("ovn_instances", f"{_nics(repeated)}: a Docker or Podman container can have only one NIC per network. Remove the others.")
+
+
+def _publishing_faults(lists: dict, gateways: Collection[str]) -> Iterable[Fault]:
+    for index, each in enumerate(lists.get("ovn_network_forwards") or ()):
+        if "host" in each and each["host"] not in gateways and ABSENT not in (each.get("state"), lists.get("ovn_state")):
+            yield Fault(f"ovn_network_forwards[{index}].host", (
+                f"{each['host']} is not a gateway host, so it cannot publish ports. Use the inventory name of a gateway ({capped(list(gateways))})."
+            ))
 
 
 def _nics(nics: list[tuple[dict, dict]]) -> str:

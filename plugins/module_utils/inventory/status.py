@@ -118,7 +118,8 @@ def _network(network: dict) -> tuple:
 
 
 def _nic(nic: dict) -> tuple:
-    return f"{nic['instance']} {nic['name']}", nic["network"], _listed(nic["addresses"]), (nic["up"] and nic["chassis"]) or "down"
+    migration = " (migration from {from} to {to}: {state})".format(**nic["migration"]) if "migration" in nic else ""
+    return f"{nic['instance']} {nic['name']}", nic["network"], _listed(nic["addresses"]), ((nic["up"] and nic["chassis"]) or "down") + migration
 
 
 def _allocation(each: dict) -> tuple:
@@ -172,6 +173,13 @@ def _wrong(info: dict) -> Iterator[Finding]:
         if not nic["up"] and _identity(nic) not in disabled:
             yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
                                       "nothing is attached to its port, or its host is offline.", related=_location(nic))
+        migration = nic.get("migration", {})
+        if migration.get("state") == "arrived":
+            yield Finding("migration-unfinished", f"NIC {nic['instance']} {nic['name']} has migrated to {migration['to']}, "
+                                                  f"but its traffic is still copied to {migration['from']}.")
+        elif migration.get("state") == "unprepared" and _identity(nic) not in disabled:
+            yield Finding("migration-unprepared", f"NIC {nic['instance']} {nic['name']} is not attached on {migration['to']}, "
+                                                  "the destination of its migration.")
     locations = {nic["lsp"]: _location(nic) for nic in info["nics"]}
     for check in info["health"]:
         if check["status"] != "online":

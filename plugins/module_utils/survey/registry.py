@@ -59,6 +59,12 @@ def _chassis() -> dict[str, Task]:
     }
 
 
+def _published_ports() -> dict[str, Task]:
+    from ..tasks.host import published_ports
+
+    return {"published_ports": Task(published_ports.ARGUMENTS, published_ports.run_published_ports)}
+
+
 def _bgp() -> dict[str, Task]:
     from ..bgp import speaker
 
@@ -81,5 +87,6 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     "ufw": _firewall,
     "addresses": _system,
     "bgp_speaker": _bgp,
+    "published_ports": _published_ports,
     **dict.fromkeys(("backup_timer", "metrics_timer"), _timers),
 }

@@ -18,6 +18,7 @@ from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compile
 from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
 from ..network.gateway.turnover import turned_back_twice
+from ..network.listener.published import published_ports
 from ..normalize import normalize
 from ..picture.formats import FORMATS
 from ..run import uncollected
@@ -48,6 +49,7 @@ ARGUMENTS = merge(
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
         "return_bgp_routes": {"type": "bool", "default": False},
+        "return_published_ports": {"type": "bool", "default": False},
         "graph": {"type": "str", "choices": list(FORMATS)},
     },
     backup.ARGUMENTS,
@@ -71,7 +73,8 @@ def run_networks(params: dict, check_mode: bool) -> dict:
         if is_wanted(params):
             kept.update(way_back(params, compiled.back()))
 
-    run = partial(run_change, change=_change(params), adopt=params["adopt"], whole=bool(params.get("return_bgp_routes")))
+    whole = bool(params.get("return_bgp_routes") or params.get("return_published_ports"))
+    run = partial(run_change, change=_change(params), adopt=params["adopt"], whole=whole)
     options = TaskOptions.of(params, check_mode)
     foreseen = {}
     if params["expectations"] or params["graph"]:
@@ -84,6 +87,8 @@ def run_networks(params: dict, check_mode: bool) -> dict:
         result["bgp_routes"] = announcements(compiled.document)
     if result["changed"] and (moves := gateway_moves(compiled)):
         result["gateway_moves"] = moves
+    if params.get("return_published_ports"):
+        result["published_ports"] = published_ports(compiled.document)
     if params["prune"] is not None:
         result["orphans"] = [orphan.result() for orphan in compiled.orphans]
     return {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),

@@ -16,6 +16,7 @@ FEATURES = {
     "ipsec": "ipsec.feature:Ipsec",
     "interconnect": "interconnect.feature:Interconnect",
     "lxd": "lxd:Lxd",
+    "published_ports": "published_ports:PublishedPorts",
     "bgp": "bgp.feature:Bgp",
     "backup_schedule": "backup_schedule:BackupSchedule",
     "metrics": "metrics:Metrics",

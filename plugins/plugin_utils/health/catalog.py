@@ -63,6 +63,8 @@ CHECKS = {
     "firewall-missing": Check(ERROR, "Make sure that no other tool flushes the nftables rules of the host."),
     "certificate-expiring": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
     "backup-age": Check(ERROR, "Run the overlay.ovn.backup playbook, and check the job that should create the backups."),
+    "migration-unprepared": Check(WARNING, f"Run {SITE} before you migrate the instance."),
+    "migration-unfinished": Check(WARNING, f"Set the instance's host to the destination, remove migrate_to, and run {SITE}."),
     "upgrade-unfinished": Check(WARNING, "Run the overlay.ovn.upgrade playbook again. For a rollback, add -e ovn_upgrade_rollback=true."),
     "version-skew": Check(WARNING, "Upgrade all hosts to the same OVN release with the overlay.ovn.upgrade playbook."),
     "disk-low": Check(WARNING, "Free disk space, for example by deleting old logs or lowering ovn_central_backup_keep."),

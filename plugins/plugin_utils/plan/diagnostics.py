@@ -68,7 +68,8 @@ def trace(context: Context) -> Result:
     result = context.try_module("reachability", {**site.db.connections, "expectations": [question, negated], "details": True})
     # An unreachable target is a result, not an error.
     run_state.save(TRACE, result if "expectations" in result else succeeded(result))
-    ends = {port[key] for each in result["expectations"][0]["connections"][:1] for port in each["ports"] for key in ("chassis", "requested_chassis")}
+    ends = {name for each in result["expectations"][0]["connections"][:1] for port in each["ports"]
+            for name in (port["chassis"], *port["requested_chassis"].split(","))}
     return {"hosts": [host for host, name in site.hosts.system_ids.items() if name in ends]}
 
 

@@ -95,7 +95,8 @@ def settle(context: Context) -> Result:
     """Return the ports that are `moving` or were `left` in another network, and whether any work is `unfinished`."""
     site = context.site
     work, moves = Work(site), Nics(site).moves(site.hosts.active)
-    busy = {port for ports in moves["busy"].values() for port in ports}
+    blocked = moves.get("blocked", {})
+    busy = {port for ports in (*moves["busy"].values(), *blocked.values()) for port in ports}
     unfinished = failed = False
     for host in site.hosts.active:
         share, attached = run_state.load(f"run/nics-share-{host}"), work.result("instance_nic", host)
@@ -103,7 +104,8 @@ def settle(context: Context) -> Result:
         served = [] if site.run.check_mode else [each for each in share["here"] if each["iface_id"] not in skipped]
         waits = site.run.wait != "none" and not share["waits"] and (attached.get("changed") or attached.get("down"))
         remaining = served + moves["hosts"][host] if waits or moves["hosts"][host] else []
-        error = " ".join(_errors(host, attached.get("left_out", ()), len(share["here"]), moves["busy"][host], site.run.check_mode))
+        error = " ".join([*_errors(host, attached.get("left_out", ()), len(share["here"]), moves["busy"][host], site.run.check_mode),
+                          *dict.fromkeys(blocked.get(host, {}).values())])
         run_state.save(f"run/nics-settled-{host}", {"remaining": remaining, "error": error})
         unfinished, failed = unfinished or bool(remaining), failed or bool(error)
     # The site playbook reports failures after its remaining changes.
@@ -118,7 +120,8 @@ def _errors(host: str, left_out: Sequence[dict[str, Any]], total: int, busy: Seq
         yield from (f"{each['iface_id']}: {each['message']}" for each in left_out)
     if busy:
         yield (f"An instance on {host} still uses the interface of {', '.join(busy)}, so the NIC was not moved. Stop the instance or migrate it "
-               f"to its new host, which {'would get' if check_mode else 'has'} a port for it. Then run the playbook again.")
+               f"to its new host, which {'would get' if check_mode else 'has'} a port for it. Then run the playbook again. "
+               f"To keep the instance where it is, set its host to {host}.")
 
 
 def require_attached(context: Context) -> None:

@@ -74,7 +74,7 @@ class Planner:
 
     @property
     def nics_change(self) -> bool:
-        return any((self.work["instance_nic"], self.moves["moving"], self.moves["left"]))
+        return any((self.work["instance_nic"], self.moves["moving"], self.moves["left"], self.moves.get("blocked")))
 
     @cached_property
     def hosts_change(self) -> bool:

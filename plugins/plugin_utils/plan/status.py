@@ -53,6 +53,7 @@ def read_databases(context: Context) -> None:
     homes = {each["name"]: each.get("host") for each in instances}
     for nic in info.get("nics", ()):
         nic["host"] = homes.get(nic["instance"])
+    site.stored.save_networks(info)
     run_state.save(DATABASES, {"info": info, "shared": shared})
     pings, uplinks = status_pings(info, instances, settings.names("ovn_status_outside")), required_uplinks(info)
     mtus = sorted({each["mtu"] for each in info.get("networks", ()) if each["mtu"]})

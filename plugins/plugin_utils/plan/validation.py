@@ -59,7 +59,7 @@ def inventory(context: Context) -> None:
     _warn(variable_warnings(site.hostvars.raw_get(site.host.name), site.variables))
     resources.validate()
     lists = {"ovn_uplinks": resources.uplinks, "ovn_networks": resources.networks, "ovn_instances": resources.instances,
-             "ovn_state": site.variables.value("ovn_state")}
+             "ovn_network_forwards": resources.canonical("ovn_network_forwards"), "ovn_state": site.variables.value("ovn_state")}
     _reject([*faults.inventory_faults(lists, hosts.chassis, hosts.gateways, hosts.identities, bool(site.db.southbound)),
              *tls_faults(_tls_settings(site) if site.db.tls else {})])
     _reject(distribution_faults(site.hostvars, hosts.active, hosts.central, DISTRIBUTIONS))

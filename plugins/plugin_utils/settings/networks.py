@@ -22,7 +22,7 @@ from .site import RoleSettings
 from .work import Work
 
 # The resource types that the roles pass to the module as the user wrote them.
-UNMODIFIED = ("network_address_sets", "network_acls", "network_forwards", "network_load_balancers", "network_peers")
+UNMODIFIED = ("network_address_sets", "network_acls", "network_load_balancers", "network_peers")
 APPLIED = "__network_made"
 REJECTED_GATEWAYS = "run/rejected-gateways"
 
@@ -100,8 +100,16 @@ class Networks(RoleSettings):
             "uplinks": self.free_uplinks if site.run.removing else self.used_uplinks,
             "networks": network_entries(site.resources.networks, gateways, self.underlay, run_state.load(REJECTED_GATEWAYS, [])),
             **{kind: site.resources.given(VARIABLES[kind]) or [] for kind in UNMODIFIED},
+            "network_forwards": self.forwards,
             "network_nics": self.nics.ports(site.hosts.chassis),
         }
+
+    @property
+    def forwards(self) -> list[Resource]:
+        """The forwards, with the system ID of each host that publishes ports."""
+        resources = self.site.resources
+        return [{**each, "host": self.site.hosts.system_ids.get(each["host"], each["host"])} if "host" in each else given
+                for each, given in zip(resources.canonical("ovn_network_forwards"), resources.given("ovn_network_forwards") or ())]
 
     @cached_property
     def prune_scope(self) -> dict[str, Any]:

@@ -77,7 +77,8 @@ class Nics(RoleSettings):
         shares = {}
         for host in site.hosts.active:
             share: dict[str, Any] = {"own": [], "absent": [], "here": [], "going": [], **halves.get(host, {}), **wanted.get(host, {})}
-            pruned = [{"iface_id": each["lsp"], "state": nics.ABSENT} for each in all_pruned if site.hosts.system_ids.get(host) in each["chassis"].split(",")]
+            pruned = [{"iface_id": each["lsp"], "state": nics.ABSENT} for each in all_pruned
+                      if site.hosts.system_ids.get(host) in (*each["chassis"].split(","), each.get("migrate_to", ""))]
             # In check mode pruned NICs still exist, so the task that attaches their replacements must plan their deletion.
             share["going" if site.run.check_mode and self.any_present else "absent"] += pruned
             shares[host] = {**share, "any_present": self.any_present, "waits": stays and site.run.wait != "none"}

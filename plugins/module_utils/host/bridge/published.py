@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import socket
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 
@@ -49,14 +49,28 @@ class Publication:
     def key(self) -> str:
         return f"{self.address} {self.protocol}"
 
-    @property
-    def ranges(self) -> list[str]:
-        """The ports, with consecutive ones as FIRST-LAST."""
-        runs = ([port for _index, port in run] for _offset, run in groupby(enumerate(sorted(self.ports)), lambda item: item[1] - item[0]))
-        return [f"{run[0]}-{run[-1]}" if run[1:] else str(run[0]) for run in runs]
-
     def __str__(self) -> str:
-        return f"{self.key} port {','.join(self.ranges)}"
+        return f"{self.key} port {_ranges(self.ports)}"
+
+
+def _ranges(ports: Iterable[int]) -> str:
+    """Return a list of ports, with consecutive ones as FIRST-LAST."""
+    runs = ([port for _index, port in run] for _offset, run in groupby(enumerate(sorted(ports)), lambda item: item[1] - item[0]))
+    return ",".join(f"{run[0]}-{run[-1]}" if run[1:] else str(run[0]) for run in runs)
+
+
+def _record(publications: Sequence[Publication]) -> dict[str, list[int]]:
+    record: dict[str, list[int]] = {}
+    for each in publications:
+        record[each.key] = sorted(each.ports.union(record.get(each.key, ())))
+    return record
+
+
+def port_changes(publications: Sequence[Publication]) -> list[str]:
+    """Describe the ports that are added and removed."""
+    before, after = read_record(NAMES.file("json")), _record(publications)
+    return [f"{verb} {key} port {_ranges(ports)}" for verb, one, other in (("publish", after, before), ("stop publishing", before, after))
+            for key in one if (ports := set(one[key]).difference(other.get(key, ())))]
 
 
 def port_conflicts(publications: Sequence[Publication], timeout: float) -> tuple[list[Fault], list[str]]:
@@ -85,10 +99,7 @@ def _used_ports(publication: Publication) -> Iterator[int]:
 
 def publication_steps(publications: Sequence[Publication]) -> list[Step]:
     """Return the steps that publish exactly these ports. The record is deleted last, so that the next run completes an interrupted removal."""
-    record: dict[str, list[int]] = {}
-    for each in publications:
-        record[each.key] = sorted(each.ports.union(record.get(each.key, ())))
-    recording, rules = record_steps(NAMES.file("json"), record), nftables_steps(NAMES, _ruleset(publications))
+    recording, rules = record_steps(NAMES.file("json"), _record(publications)), nftables_steps(NAMES, _ruleset(publications))
     if not publications:
         return [*unit_removal_steps(NAMES.boot_unit), *rules, *recording]
     unit = Unit(NAMES.boot_unit, "Published ports of OVN instances", (load_rules(NAMES),), after="network.target nftables.service")
@@ -98,7 +109,7 @@ def publication_steps(publications: Sequence[Publication]) -> list[Step]:
 def _ruleset(publications: Sequence[Publication]) -> str:
     dnat, hairpin = [], []
     for each in publications:
-        ip, ports = "ip" if each.address.version == 4 else "ip6", f"{each.protocol} dport {{ {', '.join(each.ranges)} }}"
+        ip, ports = "ip" if each.address.version == 4 else "ip6", f"{each.protocol} dport {{ {_ranges(each.ports)} }}"
         dnat.append(f"{ip} daddr {each.address} {ports} dnat {ip} to {each.router}")
         # The reply to a client on the bridge would otherwise bypass the host.
         hairpin.append(f'iifname "{each.bridge}" {ip} daddr {each.router} {ports} ct status dnat masquerade')

@@ -10,7 +10,7 @@ from typing import Any
 
 from ...errors import InvalidInput
 from ...host.bridge.firewalls import published_port_warnings
-from ...host.bridge.published import Publication, port_conflicts, publication_steps
+from ...host.bridge.published import Publication, port_changes, port_conflicts, publication_steps
 from ...host.links.executor import carry_out
 from ...network.base import forms
 from ...network.base.ports import read_listen
@@ -35,7 +35,7 @@ def run_published_ports(params: dict[str, Any], check_mode: bool) -> dict[str, A
     errors, conflicts = port_conflicts(publications, params["timeout"])
     if reading.faults or errors:
         raise InvalidInput(reading.faults or errors)
-    result = {"published": [str(each) for each in publications], "conflicts": conflicts}
+    result = {"published": [str(each) for each in publications], "conflicts": conflicts, "changes": port_changes(publications)}
     if not all(each.router for each in publications):
         return {**result, "changed": True, "firewalls": [], "warnings": conflicts}
     steps, firewalls = publication_steps(publications), published_port_warnings(publications)

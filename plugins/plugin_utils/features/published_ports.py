@@ -1,0 +1,111 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The host's side of the forwards that listen on a host's own address."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
+
+from .. import run_state
+from ..plan.step import Context, PlanError, Result
+from ..settings.resources import Resource
+from ..survey import Check, checks
+from .base import Feature
+
+# The return value published_ports of the last read of the northbound database, or None if it is unknown.
+DESIRED = "run/published-ports"
+
+
+class PublishedPorts(Feature):
+    """The rules follow the northbound database, so a forward that left the inventory keeps working until it is pruned."""
+
+    name = "published_ports"
+    tags = ("networks",)
+    network_results = ("published_ports",)
+
+    @cached_property
+    def listed(self) -> dict[int, Resource]:
+        """The inventory's forwards that publish ports, by their index."""
+        forwards = () if self.site.run.removing else self.site.resources.canonical("ovn_network_forwards")
+        return {index: each for index, each in enumerate(forwards) if "host" in each and each.get("state") != "absent"}
+
+    @property
+    def unresolved(self) -> dict[int, Resource]:
+        """This host's part of `listed` as module input, which lacks the addresses of the routers."""
+        return {index: {"listen_address": each["listen_address"],
+                        "ports": [{key: port[key] for key in ("protocol", "listen_port")} for port in each.get("ports", ())]}
+                for index, each in self.listed.items() if each["host"] == self.site.host.name}
+
+    @property
+    def forwards(self) -> list[Resource]:
+        """The input of the published_ports module for this host."""
+        desired = run_state.load(DESIRED)
+        return list(self.unresolved.values()) if desired is None else desired.get(self.site.host.system_id, [])
+
+    def hosts(self, among: Sequence[str]) -> list[str]:
+        # The status and drift playbooks read the current state, and the site playbook predicts the next.
+        current = self.site.stored.networks.get(self.name)
+        desired = self.predicted(self.name) if current is None else current
+        run_state.save(DESIRED, desired)
+        listed = {each["host"] for each in self.listed.values()} if current is None else ()
+        return [host for host in among if host in listed or desired and self.site.hosts.system_ids.get(host) in desired]
+
+    def network_options(self) -> dict[str, Any]:
+        used = self.listed or any("host" in each for each in self.site.stored.document.get("network_forwards", ()))
+        return {"return_published_ports": True} if used else {}
+
+    def reason_to_keep(self) -> str:
+        unknown = run_state.load(DESIRED) is None and (not self.site.stored.document or self.network_options())
+        return "the northbound database could not be read" if unknown else ""
+
+    def checks(self) -> list[Check] | None:
+        return None if run_state.load(DESIRED) is None else checks([{"forwards": self.forwards}], self.name)
+
+    def health(self, context: Context) -> Result | None:
+        if run_state.load(DESIRED) is None:
+            return None
+        result = context.module(self.name, {"forwards": self.forwards})
+        findings = list(self._gateway_findings())
+        if result["changed"]:
+            findings.append(Finding("published-port-drift", f"The rules for published ports are missing or outdated. {result['plan']['text']}",
+                                    "Run the overlay.ovn.site playbook.", ERROR))
+        for check, key in (("published-port-conflict", "conflicts"), ("published-port-firewall", "firewalls")):
+            findings += [Finding(check, f"{problem}.", remedy, WARNING) for problem, remedy in (text.split(". ", 1) for text in result[key])]
+        return {"lines": [f"published {each}" for each in result["published"]], "findings": [each._asdict() for each in findings]}
+
+    def _gateway_findings(self) -> Iterator[Finding]:
+        """Yield this host's networks whose active gateway publishes no ports."""
+        stored, host = self.site.stored, self.site.host
+        pairs = {(each["network"], each.get("host")) for each in stored.document["network_forwards"]}
+        for name, active in ((each["name"], each["active_chassis"]) for each in stored.networks["networks"]):
+            if active and (name, host.system_id) in pairs and (name, active) not in pairs:
+                yield Finding("published-port-standby", f"The published ports of network {name} are unreachable, because its active gateway is {active}.",
+                              f"Make {host.name} the active gateway, or publish the ports on {active} too.", ERROR)
+
+    def drift(self, context: Context) -> Iterator[str]:
+        result = context.try_module(self.name, {"forwards": self.forwards})
+        if result.get("failed") or result["changed"]:
+            yield f"published ports: {result.get('msg') or 'the rules differ from the forwards in the northbound database'}"
+
+
+def validate(context: Context) -> None:
+    """Fail if the host lacks a listen address or uses one of the ports itself."""
+    forwards = PublishedPorts(context.site).unresolved
+    result = context.try_module(PublishedPorts.name, {"forwards": list(forwards.values())}) if forwards else {}
+    if result.get("failed"):
+        raise PlanError(re.sub(r"\bforwards\[(\d+)\]", lambda found: f"ovn_network_forwards[{list(forwards)[int(found[1])]}]", result["msg"]))
+
+
+def read(context: Context) -> None:
+    """Save what each host must publish. In check mode, the changes of this run are not in the database."""
+    site, name = context.site, PublishedPorts.name
+    desired = PublishedPorts(site).predicted(name) if site.run.check_mode else None
+    if desired is None and not site.db.missing:
+        desired = context.module("networks", {"return_published_ports": True, "nb_connection": site.db.northbound, "wait": "none"})[name]
+    run_state.save(DESIRED, desired)

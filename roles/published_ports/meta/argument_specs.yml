@@ -1,0 +1,18 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+argument_specs:
+  main:
+    short_description: Publish ports of instances on a host's own addresses
+    description:
+      - Configures a gateway host for the forwards in the northbound database whose C(host) option names it. Run the
+        P(overlay.ovn.uplink#role) and P(overlay.ovn.network#role) roles first.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_state:
+        description:
+          - With V(absent), the host stops publishing all ports.
+        type: str
+        choices: [present, absent]
+        default: present
