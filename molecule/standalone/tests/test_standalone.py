@@ -16,6 +16,7 @@ from typing import Any
 import pytest
 import yaml
 from lab import PROJECT, STATE, Instance, Run, comes_true, host, restart, rows, run_playbook_command
+from published import ASK, FORWARD, SERVE
 
 INVENTORY = Path(__file__).parents[1] / "inventory"
 QUICK_START = yaml.safe_load((INVENTORY / "quick_start.yml").read_text(encoding="utf-8"))["all"]["vars"]
@@ -48,6 +49,7 @@ def sh(command: str, name: str = "host1") -> str:
 
 def run(name: str, *options: str, fails: bool = False, **variables: Any) -> Run:
     playbook = str(PROJECT / "playbooks" / f"{name}.yml")
+    variables.setdefault("ovn_network_forwards", [] if TWO_HOSTS[1] in options else [FORWARD])
     done = run_playbook_command(["ansible-playbook", "-v", "-i", str(INVENTORY), *options, "-e", json.dumps(variables), playbook])
     (STATE / f"{name}.log").write_text(done.text, encoding="utf-8")
     assert bool(done.rc) == fails, done.text[-4000:]
@@ -64,6 +66,20 @@ def source_address(instance: Instance, url: str = "-4 http://www.example.com") -
     if instance.run(f"curl -sf --max-time 4 {url}").rc:
         return None
     return sh("tail -n 1 /var/log/lab-web.log", "outside").split()[0].removeprefix("::ffff:")
+
+
+@contextmanager
+def published_server() -> Iterator[None]:
+    sh(SERVE)
+    try:
+        yield
+    finally:
+        sh("systemctl stop published")
+
+
+def assert_port_is_published() -> None:
+    with published_server():
+        assert comes_true(lambda: sh(ASK, "outside").split() == ["198.18.0.1"] * 2), sh(ASK, "outside")
 
 
 def assert_both_bridges_work() -> None:
@@ -98,6 +114,38 @@ def test_one_run_gives_an_address_dns_and_outbound_access() -> None:
 
 def test_second_run_changes_nothing() -> None:
     assert run("site").changed["host1"] == 0
+
+
+def test_published_port_keeps_the_client_address_and_survives_a_firewall_reload() -> None:
+    assert_port_is_published()
+    sh("systemctl start nftables && systemctl reload nftables")
+    assert_port_is_published()
+
+
+def test_published_port_answers_the_host_and_its_instances() -> None:
+    with published_server():
+        assert comes_true(lambda: sh(ASK).split() == ["198.18.0.11"] * 2)
+        assert comes_true(lambda: C1.output(ASK).split() == ["10.173.0.1"] * 2)
+
+
+@LONG
+def test_port_of_the_host_is_rejected_before_any_change() -> None:
+    sh("systemd-run -qG -u occupant --socket-property=ListenStream=2222 true")
+    done = run("site", fails=True, ovn_network_forwards=[{**FORWARD, "ports": [{**FORWARD["ports"][0], "listen_port": "2222"}]}])
+    sh("systemctl stop occupant.socket")
+    assert "ovn_network_forwards[0].ports" in done.text and done.changed["host1"] == 0
+
+
+@LONG
+def test_unlisted_published_port_is_repaired_until_it_is_pruned() -> None:
+    sh("nft delete table inet overlay_ovn_bridge_published")
+    assert "published-port-drift" in run("status", fails=True, ovn_network_forwards=[]).text
+    run("site", ovn_network_forwards=[])
+    assert_port_is_published()
+    assert "stop publishing" in run("site", ovn_network_forwards=[], ovn_prune=True, ovn_prune_max_deletes="100%").text
+    assert "published" not in sh("nft list ruleset; ls -R /etc/systemd/system /etc/overlay-ovn")
+    assert "publish 198.18.0.11 tcp port 80" in run("site", "--check").text
+    run("site", ovn_expectations=[{"from": "outside", "to": "198.18.0.11", "port": 80}])
 
 
 def test_dns_is_not_served_to_the_physical_network() -> None:
@@ -209,6 +257,7 @@ def test_quick_start_survives_a_reboot() -> None:
     """The reboot also puts ovn-controller into its startup delay, which the teardown must cope with."""
     restart("host1")
     assert comes_true(lambda: source_address(C1), 60) == "198.18.0.11"
+    assert_port_is_published()
 
 
 def test_teardown_restores_the_host() -> None:
@@ -240,7 +289,7 @@ def test_first_gateway_needs_no_tunnel_test() -> None:
     sh("systemctl start lab-underlay")
     for name in ("host1", "host2"):
         sh("ip route replace default via 198.18.0.1 && rm /etc/resolv.conf && echo nameserver 198.18.0.1 > /etc/resolv.conf", name)
-    assert "test packets" not in run("site").text
+    assert "test packets" not in run("site", ovn_network_forwards=[]).text
     assert_host1_is_active("host1")
 
 

@@ -15,6 +15,11 @@ ovn_instances:
     host: host2
     nics:
       - {name: eth0, network: machines, netns: p1, ipv4_address: 10.14.0.22}
+  # Connects to the virtual machine while that migrates between the other two hosts.
+  - name: client
+    host: host3
+    nics:
+      - {network: machines, netns: client, configure_netns: true}
 
 # A virtual machine is started by the tests.
 lab_instances: "{{ ['p1'] if inventory_hostname == 'host2' else [] }}"
