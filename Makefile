@@ -18,7 +18,7 @@ endif
 T := tests/tools
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down test test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel bench bench-bgp bench-engine bench-scale clean setup
+.PHONY: help demo demo-down test test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel bench bench-bgp bench-containers bench-engine bench-scale clean setup
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -80,6 +80,9 @@ bench: setup ## benchmark the modules, and the playbooks on lab hosts
 
 bench-bgp: setup ## time the announcement of 10 and 1,000 BGP prefixes on lab hosts (not part of make bench)
 	@$(T)/bench-bgp
+
+bench-containers: setup ## compare container start times on OVN and on the runtime's bridge (not part of make bench)
+	@$(T)/bench-containers
 
 bench-engine: setup ## benchmark the modules against ovn-nbctl and raw transactions, without containers
 	@$(T)/bench-engine

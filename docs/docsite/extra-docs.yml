@@ -13,6 +13,7 @@ sections:
       - guide_networks
       - guide_uplinks
       - guide_managed_bridge
+      - guide_containers
       - guide_instances
       - guide_acls
       - guide_forwards

@@ -33,6 +33,12 @@ options:
     type: list
     elements: str
     default: []
+  detached_nics:
+    description:
+      - The logical ports of NICs that do not keep a network. In check mode, list the NICs that an earlier task would have detached.
+    type: list
+    elements: str
+    default: []
   state:
     description:
       - V(absent) deletes both drivers and all their networks, even those that still have NICs.
@@ -50,6 +56,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+installed:
+  description: Whether the host still has a driver after the task.
+  returned: success
+  type: bool
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.containers.task import ARGUMENTS, run_container_driver

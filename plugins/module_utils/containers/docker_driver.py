@@ -15,7 +15,7 @@ import socket
 import sys
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler
@@ -25,7 +25,7 @@ from typing import Any, NamedTuple
 
 from ..errors import OvnError
 from ..system.files import create_directory, write_file
-from .docker_state import Container, container_of, read_containers
+from .docker_state import Container, container_name, read_containers
 from .interfaces import configure_interface, create_interface, delete_interface, is_in_use, own_namespace, read_interface
 from .records import DOCKER, NO_PORTS, ContainerNic, DriverError, find_nic, read_nics
 
@@ -35,6 +35,8 @@ NETWORKS = Path("/var/lib/overlay-ovn-docker")
 SYSTEMD_SOCKET = 3
 NEXT_HOP, CONNECTED = 0, 1
 START_SECONDS, POLL_SECONDS = 300, 0.002
+# Docker rewrites the hosts file shortly after it has moved the interfaces.
+HOSTS_DELAYS = (0, *[0.01] * 50, *[0.5] * 10)
 CONSTANT_REPLIES: dict[str, Message] = {
     "Activate": {"Implements": ["NetworkDriver"]},
     "GetCapabilities": {"Scope": "local", "ConnectivityScope": "global"},
@@ -76,9 +78,12 @@ class Driver:
         self.endpoints[request["EndpointID"]] = Endpoint(nic, bool(instance or hwaddr))
         return {"Interface": {"Address": nic.address(4), "AddressIPv6": nic.address(6), "MacAddress": "" if hwaddr else nic.hwaddr}} if nic else {}
 
+    def _containers(self) -> Iterator[Container]:
+        return read_containers(self.root, {path.name: path.read_text(encoding="utf-8") for path in NETWORKS.glob("[!.]*")})
+
     def _only_candidate(self, network: str) -> ContainerNic | None:
         """Return the only free NIC whose container exists."""
-        names = {name for container in read_containers(self.root) for name in container.names(network)}
+        names = {name for container in self._containers() for name in container.names(network)}
         nics = [nic for nic in read_nics(DOCKER, network) if nic.instance in names]
         free = (nic for nic in nics if len(nics) == 1 or not is_in_use(nic))
         first = next(free, None)
@@ -88,7 +93,8 @@ class Driver:
         network, endpoint = _network_name(request), self.endpoints.get(request["EndpointID"])
         if endpoint is None:
             raise DriverError("the OVN network driver was restarted. Start the container again.")
-        container = container_of(self.root, request["EndpointID"])
+        name = container_name(self.root, request["EndpointID"])
+        container = next((each for each in self._containers() if each.name == name), None)
         if endpoint.nic and endpoint.selected:
             nic = endpoint.nic
         elif container:
@@ -114,7 +120,9 @@ class Driver:
         while request["EndpointID"] in self.endpoints and time.monotonic() < deadline:
             if not _is_on_host(_interface_name(request)) and (interface := read_interface(nic, netns)):
                 configure_interface(nic, interface["ifname"], netns)
-                container.add_hostname(nic)
+                for delay in HOSTS_DELAYS:
+                    time.sleep(delay)
+                    container.add_hostname(nic)
                 return
             time.sleep(POLL_SECONDS)
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -53,24 +53,26 @@ class Container:
 
     def add_hostname(self, nic: ContainerNic) -> None:
         """Add the container's own name to its hosts file, as Docker does for the addresses that it knows."""
-        with open(self.directory / "hosts", "a", encoding="utf-8") as file:
-            file.writelines(f"{each.partition('/')[0]}\t{self.hostname}\n" for each in nic.addresses)
+        lines = [f"{each.partition('/')[0]}\t{self.hostname}\n" for each in nic.addresses]
+        with suppress(FileNotFoundError), open(self.directory / "hosts", "r+", encoding="utf-8") as file:
+            existing = set(file)
+            file.writelines(line for line in lines if existing and line not in existing)
 
 
-def read_containers(root: Path) -> Iterator[Container]:
-    """Yield all containers, whether they run or not."""
+def read_containers(root: Path, network_names: Mapping[str, str]) -> Iterator[Container]:
+    """Yield all containers, whether they run or not. Until its first start, a container may list a network by its ID."""
     for path in root.glob("containers/*/config.v2.json"):
         with suppress(FileNotFoundError, KeyError, ValueError):
             config = json.loads(path.read_bytes())
-            yield Container(path.parent, config["Name"].lstrip("/"), config["Config"]["Hostname"], config["NetworkSettings"]["Networks"] or {})
+            networks = {network_names.get(key, key): each for key, each in (config["NetworkSettings"]["Networks"] or {}).items()}
+            yield Container(path.parent, config["Name"].lstrip("/"), config["Config"]["Hostname"], networks)
 
 
-def container_of(root: Path, endpoint: str) -> Container | None:
+def container_name(root: Path, endpoint: str) -> str | None:
     """Return the container of an endpoint. Docker stores the endpoint after CreateEndpoint, as an 8-byte version and JSON after its key."""
     pattern = re.compile(re.escape(f"/{endpoint}/".encode()) + rb".{8}(\{[ -\xff]*)", re.DOTALL)
     for _attempt in range(READ_ATTEMPTS):
         for match in pattern.finditer((root / "network/files/local-kv.db").read_bytes()):
             with suppress(KeyError, ValueError):
-                name = json.JSONDecoder().raw_decode(match[1].decode(errors="replace"))[0]["name"]
-                return next((each for each in read_containers(root) if each.name == name), None)
+                return json.JSONDecoder().raw_decode(match[1].decode(errors="replace"))[0]["name"]
     return None

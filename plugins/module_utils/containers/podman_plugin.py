@@ -53,6 +53,8 @@ def setup(request: dict[str, Any], netns: str) -> dict[str, Any]:
         raise DriverError(NO_PORTS)
     names = [request["container_name"], *(options.get("aliases") or ())]
     nic = find_nic(PODMAN, request["network"]["name"], names, options.get("static_mac") or "")
+    if other := set(options.get("static_ips") or ()) - {each.partition("/")[0] for each in nic.addresses}:
+        raise DriverError(f"{min(other)} is not an address of {nic}. Remove --ip and --ip6, and set the address in ovn_instances.")
     name = options["interface_name"]
     create_interface(nic, name, netns)
     try:

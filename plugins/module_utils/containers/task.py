@@ -11,14 +11,16 @@ from typing import Any
 
 from ..errors import Fault, InvalidInput
 from ..finding import UNKNOWN, Finding
+from ..host.links.names import nic_link
 from ..host_changes import Host
 from ..system.commands import CommandError, find_program
-from .records import DOCKER, DRIVER, PODMAN, RUNTIMES, read_nics
+from .records import DOCKER, DRIVER, PODMAN, RUNTIMES, holding_namespace, read_nics
 from .runtimes import Docker, Podman, Runtime
 from .status import PROBLEMS, driver_findings, nic_finding, nic_states
 
 ARGUMENTS = {
     **{f"{runtime}_networks": {"type": "list", "elements": "str", "default": []} for runtime in RUNTIMES},
+    "detached_nics": {"type": "list", "elements": "str", "default": []},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
 TIMEOUT = 120
@@ -38,13 +40,14 @@ def run_container_driver(params: dict[str, Any], check_mode: bool) -> dict[str, 
     for runtime, names in wanted.items():
         if names or runtime.program.exists():
             _apply(runtime, names)
-    return host.result()
+    return {**host.result(), "installed": any(wanted.values())}
 
 
 def _wanted_networks(runtime: str, params: dict[str, Any]) -> list[str]:
     if params["state"] == "absent":
         return []
-    return sorted({*params[f"{runtime}_networks"], *(nic.network for nic in read_nics(runtime))})
+    detached = {holding_namespace(nic_link(port)) for port in params["detached_nics"]}
+    return sorted({*params[f"{runtime}_networks"], *(nic.network for nic in read_nics(runtime) if nic.netns not in detached)})
 
 
 def _errors(runtime: Runtime, names: list[str]) -> Iterator[str]:

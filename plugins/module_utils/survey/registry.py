@@ -71,6 +71,12 @@ def _bgp() -> dict[str, Task]:
     return {"bgp_speaker": Task(speaker.CHECK_ARGUMENTS, speaker.run_check, speaker.RULES)}
 
 
+def _containers() -> dict[str, Task]:
+    from ..containers import task
+
+    return {"container_driver": Task(task.ARGUMENTS, task.run_container_driver)}
+
+
 def _timers() -> dict[str, Task]:
     from ..timers import backup, metrics
 
@@ -87,6 +93,7 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     "ufw": _firewall,
     "addresses": _system,
     "bgp_speaker": _bgp,
+    "container_driver": _containers,
     "published_ports": _published_ports,
     **dict.fromkeys(("backup_timer", "metrics_timer"), _timers),
 }

@@ -117,6 +117,10 @@ class Feature(RoleSettings):
         """Return why the feature stays on this host although it is not enabled, or an empty string."""
         return ""
 
+    def remains(self) -> bool:
+        """Return whether absent.yml had to leave a part of the feature on this host. The next run then tries again."""
+        return False
+
     def missing_input(self) -> str:
         """Describe the missing input that turns the feature off on this host. Return an empty string if it was turned off explicitly."""
         return f"{self.switch} is no longer defined" if self.switch and not self.variables.is_set(self.switch) else ""

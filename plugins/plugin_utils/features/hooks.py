@@ -51,6 +51,11 @@ class Hooks(RoleSettings):
         return [host for each in features(self.site) for host in each.upgraded_hosts()]
 
     @property
+    def remaining(self) -> list[str]:
+        """The features whose removal from this host is incomplete."""
+        return [each.name for each in features(self.site) if each.remains()]
+
+    @property
     def handlers(self) -> list[dict[str, str]]:
         """The task files that this host runs for the event in the variable common_event."""
         event = Event(self.variables["common_event"])

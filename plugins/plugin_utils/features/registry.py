@@ -15,6 +15,7 @@ FEATURES = {
     "external_ports": "external_ports:ExternalPorts",
     "ipsec": "ipsec.feature:Ipsec",
     "interconnect": "interconnect.feature:Interconnect",
+    "containers": "containers:Containers",
     "lxd": "lxd:Lxd",
     "published_ports": "published_ports:PublishedPorts",
     "bgp": "bgp.feature:Bgp",

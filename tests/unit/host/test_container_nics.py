@@ -62,7 +62,8 @@ def test_podman_container_has_the_nic_until_teardown(host: Host, netns: str) -> 
         podman_plugin.setup(request("other", aliases=["web"], interface_name="eth1"), path)
     podman_plugin.teardown(request(), path)
     assert host.run("nics", nics=[])["busy"] == []
-    for rejected, value in ((request("typo"), "typo"), ({**request(), "port_mappings": [{"host_port": 80}]}, "-p")):
+    for rejected, value in ((request("typo"), "typo"), (request(static_ips=["10.9.0.7"]), "10.9.0.7"),
+                            ({**request(), "port_mappings": [{"host_port": 80}]}, "-p")):
         with pytest.raises(DriverError, match=value):
             podman_plugin.setup(rejected, path)
     assert "eth0" not in ip("-n", netns, "link")

@@ -78,7 +78,7 @@ ALLOWED = {
     # Execution of one module inside another
     "nested": "errors normalize run",
     # Execution of many read-only host checks in one module run
-    "survey": "bgp timers nested host_config host_integration errors firewall normalize run cluster health pki tasks tasks/host",
+    "survey": "containers bgp timers nested host_config host_integration errors firewall normalize run cluster health pki tasks tasks/host",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
     # Code that writes the desired rows to the northbound database
@@ -147,7 +147,7 @@ ALLOWED = {
     # The systemd timers for metrics and backups, and the packaging of their programs
     "timers": "errors finding host_changes cluster pki health metrics",
     # The network drivers for Docker and Podman, and their installation
-    "containers": "errors finding host_changes timers/program timers/timer",
+    "containers": "errors finding host/links/names host_changes timers/program timers/timer",
     # Reachability checks with ovn-trace, and simulation on database copies
     "reach": "errors progress ovsdb model/marks connect network/base",
     # Topology diagrams

@@ -1,0 +1,112 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The network drivers of Docker and Podman."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+
+from ansible_collections.overlay.ovn.plugins.module_utils.containers.records import DOCKER, PODMAN, RUNTIMES
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT
+
+from .. import run_state
+from ..plan.step import Context, Result
+from ..settings.exports import exported
+from ..settings.work import Work
+from ..survey import Check, checks
+from .base import Event, Feature
+from .record import line_for
+
+ASSIGNMENT = "run/containers"
+# The names of the networks, by host and runtime.
+Assignment = dict[str, dict[str, list[str]]]
+
+
+class Containers(Feature):
+    """A host uses the feature while the inventory gives it a NIC of type docker or podman."""
+
+    name = "containers"
+    resource_list = "ovn_instances"
+    tags = ("nics",)
+    outlasts_networks = True
+    events = {Event.NETWORKS_CHANGED: "refresh"}
+
+    @exported
+    def docker_networks(self) -> list[str]:
+        return self._networks.get(DOCKER, [])
+
+    @exported
+    def podman_networks(self) -> list[str]:
+        return self._networks.get(PODMAN, [])
+
+    @exported
+    def detached_nics(self) -> list[str]:
+        """The NICs that still exist only because this is a dry run."""
+        share = run_state.load(f"run/nics-share-{self.site.host.name}", {}) if self.site.run.check_mode else {}
+        return [each["iface_id"] for each in (*share.get("absent", ()), *share.get("going", ()))]
+
+    @exported
+    def nics_change(self) -> bool:
+        return Work(self.site).has_work("instance_nic", self.site.host.name)
+
+    @exported
+    def record(self) -> str:
+        return line_for(self)
+
+    @property
+    def arguments(self) -> dict[str, list[str]]:
+        return {"docker_networks": self.docker_networks, "podman_networks": self.podman_networks}
+
+    @cached_property
+    def _networks(self) -> dict[str, list[str]]:
+        # The role can also run alone, with other instances than an earlier play saved.
+        alone = self.variables.raw.get("ansible_role_name") == "overlay.ovn.containers" and not Work(self.site).play_name
+        saved = None if alone else run_state.load(ASSIGNMENT)
+        return (self._assign() if saved is None else saved).get(self.site.host.name, {})
+
+    def _assign(self) -> Assignment:
+        """Return the networks of all hosts. A host whose container NICs are all absent has an empty entry."""
+        assignment: Assignment = {}
+        for instance in self.site.resources.instances:
+            for nic in (each for each in instance["nics"] if each.get("type") in RUNTIMES):
+                networks = assignment.setdefault(instance["host"], {})
+                if ABSENT not in (self.variables.value("ovn_state"), nic.get("state", instance.get("state"))):
+                    networks[nic["type"]] = sorted({*networks.get(nic["type"], ()), nic["network"]})
+        return assignment
+
+    def hosts(self, among: Sequence[str]) -> list[str]:
+        assignment = self._assign()
+        run_state.save(ASSIGNMENT, assignment)
+        return [host for host in among if assignment.get(host)]
+
+    def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
+        """Only the site and instances playbooks attach NICs. A stopped Docker daemon must not fail a restore or an upgrade."""
+        if "common_event" not in self.variables:
+            return self.hosts(among)
+        assignment = self._assign() if Work(self.site).play_name else {}
+        return [host for host in among if host in assignment]
+
+    def checks(self) -> list[Check]:
+        return checks([self.arguments], "container_driver")
+
+    def remains(self) -> bool:
+        return bool(self.variables.value("__containers_removal", {}).get("installed"))
+
+    def health(self, context: Context) -> Result:
+        result = context.module("container_info", {})
+        lines = [f"{nic['runtime'].title()} container {nic['instance']} in network {nic['network']}: {nic['state']}" for nic in result["nics"]]
+        return {"lines": lines, "findings": result["findings"]}
+
+    def drift(self, context: Context) -> Iterator[str]:
+        result = context.try_module("container_driver", self.arguments)
+        if result.get("failed"):
+            yield f"the container networks cannot be checked: {result['msg']}"
+        elif result.get("diff"):
+            yield "the network drivers or networks of Docker or Podman differ from the inventory."
+
+
+def validate(context: Context) -> None:
+    """Fail if a runtime is missing or too old, or already has another network with the same name."""
+    context.module("container_driver", Containers(context.site).arguments)

@@ -1,0 +1,1 @@
+../../../molecule/containers/inventory/example.yml
