@@ -94,3 +94,17 @@ def test_status_reports_a_family_that_no_session_carries(frr: Frr, capabilities:
     result = speaker.run_bgp_speaker(PARAMS, False)
     assert result["missing_families"] == [{"uplink": "A", "family": family} for family in missing]
     assert [each["id"] for each in status_report(result)["findings"]].count("bgp-family-missing") == len(missing)
+
+
+@pytest.mark.parametrize("password", ["first", "second", None])
+def test_the_survey_notices_another_password(frr: Frr, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, password: str | None) -> None:
+    def settings(value: str | None) -> dict[str, Any]:
+        return {**PARAMS, "peers": [{**peer, "password": value} for peer in PARAMS["peers"]]}
+
+    files: dict[Path, str] = {}
+    monkeypatch.setattr(speaker, "SETTINGS_FILE", tmp_path)
+    monkeypatch.setattr(speaker, "write_file", files.__setitem__)
+    monkeypatch.setattr(speaker, "read_text", lambda path: files.get(Path(path), ""))
+    speaker.run_bgp_speaker(settings("first"), False)
+    result = speaker.run_check({**PARAMS, "secret_digest": speaker._speaker(settings(password)).password_digest()}, True)
+    assert result["changed"] == (password != "first") and "first" not in str(result)

@@ -1,0 +1,69 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The features' parts of the playbooks, on simulated hosts."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import yaml
+
+from ...support.cloud import DOWN, PLACE, Cloud
+
+pytestmark = pytest.mark.once
+
+
+@pytest.fixture(scope="module")
+def cloud(tmp_path_factory: pytest.TempPathFactory, schema_root: Path) -> Iterator[Cloud]:
+    created = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=0, networks=1)
+    yield created
+    created.stop()
+
+
+def test_central_remove_deletes_the_timer_of_removed_hosts_only(cloud: Cloud) -> None:
+    play = yaml.safe_load((PLACE / "playbooks/central_remove.yml").read_text())[-2]
+    run = cloud.play([{**play, "hosts": "all", "tasks": play["tasks"][1:], "vars": {"__central_removal": {"answering": ["h1"]}}}])
+    assert (run.status, run.on("backup_timer"), run.on("lineinfile")) == (0, ["h1"], ["h1"]), run.text
+
+
+def test_lxd_stops_decommission_before_gateways_move(cloud: Cloud) -> None:
+    variables = {"ovn_hosts": "h0,h1", "scale_optional_roles": {"h1": ["lxd@other"]}, "scale_failing": "overlay.ovn.lxd_connection"}
+    run = cloud.play("decommission.yml", "-e", json.dumps(variables))
+    assert run.status != 0 and run.on("lxd_connection") == ["h1"], run.text
+    assert not [task for task in run.tasks if task["task"].startswith("overlay.ovn.network")], run.text
+
+
+def test_failed_backup_prevents_conversion_of_interconnection_databases(cloud: Cloud) -> None:
+    variables = {"ovn_interconnect_group": "ovn_central", "scale_failing": "overlay.ovn.database_backup"}
+    task = {"ansible.builtin.include_role": {"name": "overlay.ovn.interconnect", "tasks_from": "upgrade"}}
+    run = cloud.play([{"hosts": "central", "gather_facts": False, "vars": variables, "tasks": [task]}])
+    assert (run.on("database_backup"), run.on("interconnect_database")) == (["central"], []), run.text
+    assert run.status != 0 and run.modules[-1]["args"]["interconnect"]
+
+
+def test_unused_features_run_no_module(cloud: Cloud) -> None:
+    for playbook in ("site.yml", "status.yml", "backup.yml"):
+        run = cloud.play(playbook)
+        assert run.modules and (run.status == 0 or playbook == "status.yml"), run.text
+        assert not [each for each in run.modules if re.search(r"overlay\.ovn\.(bgp|ipsec|interconnect)", f"{each['module']} {each['within']}")]
+
+
+def test_ipsec_is_validated_before_the_mtu_is_lowered(cloud: Cloud) -> None:
+    run = cloud.play("site.yml", "--tags", "networks,nics", "-e", "ovn_ipsec=true")
+    assert run.status != 0 and "ovn_tls" in run.text and run.tasks[-1]["task"].startswith("overlay.ovn.ipsec"), run.text
+    run = cloud.play("site.yml", "--tags", "networks,nics", "-e", json.dumps({"ovn_ipsec": True, "ovn_tls": True, "scale_tls": True}))
+    assert (run.status, run.on("ipsec_info"), run.on("ipsec_host")) == (0, ["h0", "h1"], []), run.text
+
+
+@pytest.mark.parametrize("force", [False, True])
+def test_rotation_requires_the_interconnection_database_hosts(cloud: Cloud, force: bool) -> None:
+    plays = yaml.safe_load((PLACE / "playbooks/rotate.yml").read_text())
+    added = {"ansible.builtin.add_host": {"name": "lost", "groups": "ovn_interconnect", **DOWN}}
+    run = cloud.play([{**plays[2], "tasks": [added, plays[2]["tasks"][-1]]}],
+                     "-e", json.dumps({"ovn_interconnect_site": "east", "ovn_interconnect_force": force}))
+    assert (run.status == 0, "ovn_interconnect_force=true" in run.text) == (force, not force), run.text

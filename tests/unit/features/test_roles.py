@@ -1,0 +1,133 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The order and the arguments of the module calls of the features' roles, on simulated hosts."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ...support.cloud import DOWN, UPLINK, Cloud, Run, network
+from ..interconnect.test_inventory import state
+
+pytestmark = pytest.mark.once
+ENCRYPTED = {"enabled": True, "requested": True}
+VERIFIED = {"ansible_facts": {"os_family": "Debian", "ansible_local": {"ovn_ipsec": {"verified": True}}}}
+INTERCONNECT = {"ovn_interconnect_site": "east", "ovn_interconnect_group": "ovn_central", "ovn_interconnect_address": "198.18.0.1"}
+
+
+@pytest.fixture(scope="module")
+def cloud(tmp_path_factory: pytest.TempPathFactory, schema_root: Path) -> Iterator[Cloud]:
+    created = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=0, networks=1)
+    created.centrals = {"central": {"ansible_host": "198.18.0.1"}}
+    # With privilege escalation, the database modules are simulated too.
+    created.variables.update(ovn_tls=True, ovn_manage_packages=False, ansible_become=True, ansible_become_user="nobody")
+    yield created
+    created.stop()
+
+
+def role(name: str, entry: str = "main", **variables: Any) -> dict[str, Any]:
+    return {"ansible.builtin.include_role": {"name": f"overlay.ovn.{name}", "tasks_from": entry}, "vars": variables}
+
+
+def play(cloud: Cloud, hosts: str, tasks: list[dict[str, Any]], answers: dict[str, Any], *options: str, **variables: Any) -> Run:
+    """Run tasks on hosts whose modules all give the same `answers`."""
+    by_host = {name if "." in name else f"overlay.ovn.{name}": dict.fromkeys(["central", "h0", "h1"], result) for name, result in answers.items()}
+    return cloud.play([{"hosts": hosts, "gather_facts": False, "tasks": tasks}], *options, "-e", json.dumps({"scale_answers": by_host, **variables}))
+
+
+def calls(run: Run, module: str, *keys: str) -> list[list[Any]]:
+    return [[each["args"].get(key) for key in keys] for each in run.modules if each["module"] == f"overlay.ovn.{module}"]
+
+
+def ipsec_steps(run: Run) -> list[str | bool]:
+    """Return the checks and states of the first chassis, and the changes of the database."""
+    return [each["args"].get("check", each["args"].get("ipsec", each["args"].get("state", "present"))) for each in run.modules
+            if each["host"] == "h0" and each["module"].endswith(("ipsec_info", "ipsec_host", "nb_global"))]
+
+
+def membership(ipsec: dict[str, bool]) -> dict[str, Any]:
+    return {"chassis_membership_info": {"chassis": [], "gateways": [], "evacuated": [], "ipsec": ipsec}}
+
+
+@pytest.mark.parametrize("works", [True, pytest.param(False, marks=pytest.mark.long)])
+def test_clear_text_is_blocked_only_after_the_encrypted_tunnels_work(cloud: Cloud, works: bool) -> None:
+    run = play(cloud, "ovn_chassis", [role("ipsec")], {**membership({}), "ipsec_info": {} if works else {"msg": "No packets."}}, ovn_ipsec=True)
+    last = ["sending", "receiving", "present"] if works else ["receiving", False]
+    assert (run.status == 0, ipsec_steps(run)) == (works, ["requirements", "prepared", True, "sending", *last]), run.text
+    assert ["198.18.4.1", ["198.18.4.2"]] in calls(run, "ipsec_info", "address", "peers")
+
+
+@pytest.mark.long
+def test_clear_text_is_allowed_before_encryption_is_disabled(cloud: Cloud) -> None:
+    run = play(cloud, "ovn_chassis", [{"ansible.builtin.setup": {}}, role("ipsec")], {**membership(ENCRYPTED), "ansible.builtin.setup": VERIFIED},
+               ovn_ipsec=False)
+    assert (run.status, ipsec_steps(run), run.on("lineinfile")) == (0, ["prepared", False, "absent"], ["h0", "h1"]), run.text
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("hosts", "expected"), [("h0", []), ("ovn_chassis", [False, "absent"])])
+def test_ipsec_is_removed_from_all_chassis_or_none(cloud: Cloud, hosts: str, expected: list[str | bool]) -> None:
+    run = play(cloud, hosts, [role("ipsec")], {}, ovn_state="absent")
+    assert (run.status == 0, ipsec_steps(run)) == (bool(expected), expected), run.text
+
+
+@pytest.mark.parametrize(("peers", "expected"), [
+    (["198.18.4.2", "198.18.4.3"], ["sending", "receiving", "receiving", "present"]), pytest.param(["198.18.4.3"], [], marks=pytest.mark.long),
+])
+def test_returning_chassis_is_tested_with_a_reachable_chassis(cloud: Cloud, peers: list[str], expected: list[str]) -> None:
+    added = {"ansible.builtin.add_host": {"name": "lost", "groups": "ovn_chassis", "ovn_encap_ip": "198.18.4.3", **DOWN}}
+    run = play(cloud, "h0", [added, role("ipsec", "return_to_service")], {**membership(ENCRYPTED), "ipsec_host": {"peers_to_test": peers}})
+    assert (run.status, ipsec_steps(run)) == (0, ["requirements", "present", *expected]), run.text
+
+
+def test_a_site_joins_and_leaves_the_interconnection(cloud: Cloud) -> None:
+    answers = {"interconnect_database_info": state(1), "interconnect": {"enabled_gateways": ["h0", "h1"]}}
+    added = {"ansible.builtin.add_host": {"name": "h0", "groups": "ovn_interconnect_gateways"}}
+    run = play(cloud, "central", [added, role("interconnect"), role("interconnect", "absent")], answers, **INTERCONNECT)
+    assert run.status == 0, run.text
+    assert calls(run, "interconnect_database", "address", "state") == [["198.18.0.1", None], [None, "absent"]]
+    assert calls(run, "interconnect", "site", "gateways", "ic_nb_connection", "state") == [
+        ["east", ["h0"], ["ssl:198.18.0.1:6645"], None], [None, None, None, "absent"]]
+    # First the former gateway is disabled, then both.
+    assert len(run.on("command")) == 3
+
+
+@pytest.mark.long
+def test_rotation_and_upgrade_of_the_interconnection(cloud: Cloud) -> None:
+    answers = {"interconnect_database_info": {**state(1), "ca_cert": ""}}
+    run = play(cloud, "central", [role("interconnect", "rotate"), role("interconnect", "upgrade")], answers, **INTERCONNECT)
+    assert (run.status, calls(run, "interconnect_database", "renew", "convert")) == (0, [[True, False], [False, True]]), run.text
+    assert calls(run, "pki_authority", "folder") == [["/etc/overlay-ovn/interconnect/database"]] * 2
+
+
+@pytest.mark.parametrize("complete", [True, pytest.param(False, marks=pytest.mark.long)])
+def test_all_lxd_members_are_prepared_before_one_connects(cloud: Cloud, complete: bool) -> None:
+    answer = {"server": {"product": "Incus", "fingerprint": "f", "name": "a"}, "required_members": ["a"] if complete else ["a", "b"]}
+    run = play(cloud, "ovn_chassis", [role("lxd")], {"lxd_connection": answer}, ovn_lxd_group="ovn_chassis")
+    states = ["prepared"] * 4 + ["present"] * 2 if complete else ["prepared"] * 2
+    assert (run.status == 0, calls(run, "lxd_connection", "state", "restart")) == (complete, [[each, True] for each in states]), run.text
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("interface", ["eth2", UPLINK["parent"]])
+def test_an_external_interface_is_not_the_parent_of_an_uplink(cloud: Cloud, interface: str) -> None:
+    networks = [{**network(0), "bridge_external_interfaces": [{"chassis": "h0", "name": interface}]}]
+    run = play(cloud, "ovn_chassis", [role("external_ports")], {"external_ports": {"attached": {}}}, ovn_networks=networks)
+    valid = interface == "eth2"
+    assert (run.status == 0, run.on("external_ports")) == (valid, ["h0", "h0", "h1"] if valid else ["h1"]), run.text
+    assert "ovn_networks[0].bridge_external_interfaces[0]" in run.text
+
+
+@pytest.mark.long
+def test_bgp_withdraws_from_evacuated_gateways_and_reports_unreachable_ones(cloud: Cloud) -> None:
+    added = {"ansible.builtin.add_host": {"name": "lost", "groups": ["ovn_chassis", "ovn_gateways"], **DOWN}}
+    routes = {"UPLINK": {"10.1.0.0/24": "198.18.1.100"}}
+    run = play(cloud, "central:h0", [added, role("bgp", "refresh")], {"bgp_info": {"routes": routes, "evacuated": ["h1"]}},
+               ovn_uplinks=[{**UPLINK, "bgp_peers": [{"address": "198.18.0.1", "asn": 65001}]}])
+    assert (run.status, calls(run, "bgp_speaker", "routes")) == (0, [[routes], [{}]]) and "Cannot reach lost" in run.text, run.text
