@@ -184,5 +184,5 @@ def test_teardown() -> None:
     play("teardown", **EXTENDED)
     for name in ("host1", "host2"):
         assert "ovn" not in sh("docker network ls && podman network ls && ip netns && ls /run/docker/plugins", name)
-        assert not sh("find /etc /usr/local /var/lib -maxdepth 4 -path '*overlay-ovn*docker*' -o -path '*overlay-ovn/containers' -o -path '*netavark/ovn'", name)
+        assert not sh("find /etc /usr/local /var/lib -maxdepth 4 -path '*overlay-ovn*docker*' -o -path '*-ovn/containers' -o -path '*netavark/ovn'", name)
     assert "web" in sh("docker ps")

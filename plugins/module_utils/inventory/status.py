@@ -8,6 +8,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterable, Iterator, Mapping
 
+from ..containers.records import RUNTIMES
 from ..finding import Finding
 from .nics import PRESENT
 
@@ -21,6 +22,9 @@ def status_pings(info: dict, instances: Iterable[dict], outside: Iterable[str] =
               for each in instances if each.get("state", PRESENT) == PRESENT for nic in each.get("nics") or () if nic.get("netns")}
     uplinks = {each["name"]: [each["uplink_ipv4_address"], each["uplink_ipv6_address"]] for each in info.get("networks", ())}
     disabled, outside = disabled_nics(info), list(outside)
+    # The port of a stopped Docker or Podman container is up, but does not answer.
+    disabled |= {(nic["network"], each["name"], nic.get("name", "eth0"))
+                 for each in instances for nic in each.get("nics") or () if nic.get("type") in RUNTIMES}
     found: dict[str, list[dict]] = {}
     for network, nics in _by_network(nic for nic in info.get("nics", ()) if _identity(nic) not in disabled).items():
         # A host name cannot be traced, so "outside" represents it.

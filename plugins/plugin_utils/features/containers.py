@@ -7,8 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
+from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.containers.records import DOCKER, PODMAN, RUNTIMES
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT
 
 from .. import run_state
@@ -20,8 +22,7 @@ from .base import Event, Feature
 from .record import line_for
 
 ASSIGNMENT = "run/containers"
-# The names of the networks, by host and runtime.
-Assignment = dict[str, dict[str, list[str]]]
+Assignment = dict[str, list[dict[str, Any]]]
 
 
 class Containers(Feature):
@@ -35,11 +36,11 @@ class Containers(Feature):
 
     @exported
     def docker_networks(self) -> list[str]:
-        return self._networks.get(DOCKER, [])
+        return self._networks(DOCKER)
 
     @exported
     def podman_networks(self) -> list[str]:
-        return self._networks.get(PODMAN, [])
+        return self._networks(PODMAN)
 
     @exported
     def detached_nics(self) -> list[str]:
@@ -59,21 +60,24 @@ class Containers(Feature):
     def arguments(self) -> dict[str, list[str]]:
         return {"docker_networks": self.docker_networks, "podman_networks": self.podman_networks}
 
+    def _networks(self, runtime: str) -> list[str]:
+        return sorted({nic["network"] for nic in self._nics if nic["runtime"] == runtime})
+
     @cached_property
-    def _networks(self) -> dict[str, list[str]]:
+    def _nics(self) -> list[dict[str, Any]]:
         # The role can also run alone, with other instances than an earlier play saved.
         alone = self.variables.raw.get("ansible_role_name") == "overlay.ovn.containers" and not Work(self.site).play_name
         saved = None if alone else run_state.load(ASSIGNMENT)
-        return (self._assign() if saved is None else saved).get(self.site.host.name, {})
+        return (self._assign() if saved is None else saved).get(self.site.host.name, [])
 
     def _assign(self) -> Assignment:
-        """Return the networks of all hosts. A host whose container NICs are all absent has an empty entry."""
+        """Return the container NICs of all hosts. A host whose container NICs are all absent has an empty list."""
         assignment: Assignment = {}
         for instance in self.site.resources.instances:
             for nic in (each for each in instance["nics"] if each.get("type") in RUNTIMES):
-                networks = assignment.setdefault(instance["host"], {})
+                nics = assignment.setdefault(instance["host"], [])
                 if ABSENT not in (self.variables.value("ovn_state"), nic.get("state", instance.get("state"))):
-                    networks[nic["type"]] = sorted({*networks.get(nic["type"], ()), nic["network"]})
+                    nics.append({"runtime": nic["type"], "instance": instance["name"], "network": nic["network"], "enabled": nic.get("enabled", True)})
         return assignment
 
     def hosts(self, among: Sequence[str]) -> list[str]:
@@ -97,7 +101,11 @@ class Containers(Feature):
     def health(self, context: Context) -> Result:
         result = context.module("container_info", {})
         lines = [f"{nic['runtime'].title()} container {nic['instance']} in network {nic['network']}: {nic['state']}" for nic in result["nics"]]
-        return {"lines": lines, "findings": result["findings"]}
+        known = {(nic["instance"], nic["network"]) for nic in result["nics"]}
+        missing = [Finding("container-nic", f"the network driver has no NIC for {nic['instance']} in network {nic['network']}",
+                           "Run the overlay.ovn.site playbook.", ERROR)._asdict()
+                   for nic in self._nics if nic["enabled"] and (nic["instance"], nic["network"]) not in known]
+        return {"lines": lines, "findings": [*result["findings"], *missing]}
 
     def drift(self, context: Context) -> Iterator[str]:
         result = context.try_module("container_driver", self.arguments)

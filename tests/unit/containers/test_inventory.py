@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.faults import inventory_faults
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status_pings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.containers import Containers
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
@@ -22,6 +23,13 @@ NIC = {"network": "net1", "type": "docker"}
 def test_validation(nics: list[dict[str, Any]], errors: int) -> None:
     lists = {"ovn_networks": [{"name": "net1"}], "ovn_instances": [{"name": "web", "host": "a", "nics": nics}]}
     assert [fault.path for fault in inventory_faults(lists, ["a"], [], [], True)] == ["ovn_instances"] * errors
+
+
+def test_status_does_not_ping_containers_that_may_be_stopped() -> None:
+    nics = {"a": {"network": "net1", "netns": "a"}, "b": NIC, "c": {**NIC, "type": "tap"}}
+    info = {"nics": [{"network": "net1", "instance": name, "name": "eth0", "addresses": [f"10.0.0.{number}"]} for number, name in enumerate(nics, 2)]}
+    pings = status_pings(info, [{"name": name, "host": "h", "nics": [nic]} for name, nic in nics.items()])
+    assert [each["to"] for each in pings["h"]] == ["c"]
 
 
 def test_only_hosts_with_container_nics_use_the_feature() -> None:
