@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import shlex
 from typing import Any
@@ -19,6 +18,10 @@ from ansible_collections.overlay.ovn.plugins.module_utils.host.links.boot import
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_faults
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.zone import read_zone, zone_file
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.central import Central
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.dns_zone import DnsZone
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 from ansible_collections.overlay.ovn.plugins.plugin_utils.template_values import template_value_errors
 
 
@@ -32,13 +35,11 @@ def write(path: str, text: str) -> str:
     return path
 
 
-def render(role: str, template: str, variables: dict[str, Any]) -> str:
-    """Write a role's template to the host, and return its path there."""
+def site(**variables: Any) -> Site:
+    """Return a site with one central host and these variables, which must be valid."""
     assert not list(template_value_errors(variables))
-    environment = jinja2.Environment(trim_blocks=True, undefined=jinja2.StrictUndefined)
-    environment.filters["hash"] = lambda text, algorithm: hashlib.new(algorithm, text.encode()).hexdigest()
-    source = (PROJECT / "roles" / role / "templates" / f"{template}.j2").read_text(encoding="utf-8")
-    return write(f"/tmp/{template}", environment.from_string(source).render(ansible_managed="test", **variables))
+    hosts = {"inventory_hostname": "host1", "groups": {"ovn_central": ["host1"]}, "hostvars": {"host1": {"ansible_host": "198.18.0.11"}}}
+    return Site(Variables({**hosts, **variables}))
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -69,29 +70,29 @@ def test_boot_units(interface: str, text: str) -> None:
 def test_central_unit_and_options_file() -> None:
     options = ["--ovn-northd-log=-vfile:info", "--db-nb-file=/a;b&(c)#*%n"]
     assert not central_faults(options, "198.18.0.11")
-    variables = {
-        **dict.fromkeys(("ovn_service_user", "__common_service_user"), "ovn.user-1"),
-        **dict.fromkeys(("ovn_central_options_file", "__central_options_file"), "/etc/ovn's $options"),
-        **dict.fromkeys(("ovn_central_options_variable", "__central_options_variable"), "OPTS_1"),
-        "__central_arguments": options, "item": {"database": "nb"},
-    }
-    assert run("systemd-analyze", "verify", "--recursive-errors=no", render("central", "ovn-ovsdb-server.service", variables)) == ""
-    path = render("central", "ovn-central", variables)
-    assert run("sh", "-c", '. "$0" && echo "$OPTS_1"', path).split() == options
-    assert run("systemd-run", "--quiet", "--pipe", f"--property=EnvironmentFile={path}", "printenv", "OPTS_1").split() == options
+    central = Central(site(ovn_service_user="ovn.user-1", ovn_central_options_file="/etc/ovn's $options", ovn_central_options_variable="OPTS_1",
+                           ovn_central_options=options, ovn_central_units=True))
+    assert run("systemd-analyze", "verify", "--recursive-errors=no", write("/tmp/database.service", central.unit_files[1]["content"])) == ""
+    path = write("/tmp/ovn-central", central.options)
+    assert run("sh", "-c", '. "$0" && echo "$OPTS_1"', path).split()[-2:] == options
+    assert run("systemd-run", "--quiet", "--pipe", f"--property=EnvironmentFile={path}", "printenv", "OPTS_1").split()[-2:] == options
 
 
 def test_nftables_rules() -> None:
     admitted = ["198.18.0.1", " 198.18.1.0/24 ", "198.18.2.1-198.18.2.9", "{ 198.18.3.1, 198.18.3.2 }", "fd42::/64"]
-    path = render("central", "central-firewall.nft", dict.fromkeys(("ovn_central_admitted", "__central_admitted"), admitted))
+    central = Central(site(ovn_central_admitted=admitted))
+    central.cluster = {"plan": {"sources": []}}
+    path = write("/tmp/central-firewall.nft", central.firewall_rules)
     assert run("nft", "--check", "--file", path) == ""
 
 
 def test_nsd_configuration() -> None:
     peers = [{"name": "it's#1", "key": "c2VjcmV0\n", "address": "fd42::1@5353"}, {"name": 'not "written"', "address": "198.18.0.1\n"}]
-    variables = {"ovn_dns_addresses": ["198.18.0.13@53"], "ovn_dns_zones": [{"name": "lab.example", "peers": peers}], "__dns_zone_folder": "/tmp"}
-    variables |= {"__dns_zone_addresses": variables["ovn_dns_addresses"], "__dns_zone_zones": variables["ovn_dns_zones"]}
-    allowed = run("nsd-checkconf", "-z", "lab.example", "-o", "provide-xfr", render("dns_zone", "nsd.conf", variables))
+    variables = {"ovn_dns_addresses": ["198.18.0.13@53"], "ovn_dns_zones": [{"name": "lab.example", "peers": peers}]}
+    source = (PROJECT / "roles/dns_zone/templates/nsd.conf.j2").read_text(encoding="utf-8")
+    template = jinja2.Template(source, trim_blocks=True, undefined=jinja2.StrictUndefined)
+    text = template.render(ansible_managed="test", dns_zone_zones=DnsZone(site(**variables)).zones, **variables)
+    allowed = run("nsd-checkconf", "-z", "lab.example", "-o", "provide-xfr", write("/tmp/nsd.conf", text))
     assert allowed.splitlines() == ["fd42::1@5353 lab.example_it's#1", "198.18.0.1 NOKEY"]
 
 

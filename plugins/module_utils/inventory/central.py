@@ -60,14 +60,7 @@ def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost
 
 def _is_empty(variables: Mapping) -> bool:
     """Return whether this run found the host without a usable database. A host that was not inspected is assumed to have one."""
-    options, plan, looked, file = (
-        variables.get(name) or {} for name in ("__central_options", "__central_plan", "__pki_looked", "__common_database"))
-    return (
-        lacks_central(variables)
-        or bool(options.get("changed")) and not plan.get("serving")
-        or not all(each["usable"] for each in looked.get("results", ()) if each["item"]["name"] == "central")
-        or not file.get("stat", {}).get("exists", True)
-    )
+    return lacks_central(variables) or not (variables.get("__common_database") or {}).get("stat", {}).get("exists", True)
 
 
 def tls_faults(variables: Mapping) -> Iterator[Fault]:

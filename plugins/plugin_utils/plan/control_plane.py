@@ -12,7 +12,7 @@ from typing import Any
 from .. import run_state
 from ..cluster_plans import cluster_plan, pki_plan
 from ..settings.central import CLUSTER, Central
-from ..settings.pki import CA_PLAN, SURVEYED, Pki
+from ..settings.pki import CA_PLAN, CA_RESULTS, SURVEYED, Pki
 from ..settings.site import Site
 from ..settings.variables import require_resolved
 from ..survey import checks
@@ -69,6 +69,7 @@ def _compare(site: Site, settings: Mapping[str, Any]) -> ControlPlane:
     cluster = cluster_plan(members, running=site.hosts.active, **settings["cluster"]) if members else {}
     cas = pki_plan(ca_hosts, missed=Pki(site).missed, **settings["pki"]) if ca_hosts else {}
     run_state.save(CLUSTER, {"members": members, "plan": cluster})
+    run_state.save(CA_RESULTS, {"results": ca_hosts, **settings["pki"]})
     run_state.save(CA_PLAN, cas)
     tls = settings["cluster"]["tls"]
     has_cas = bool(cas) and not cas["faults"] and not cas["missing"]

@@ -11,20 +11,30 @@ from typing import Any
 
 from ansible import constants as C
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import DATABASES
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.plan import ALONE, FOUND, JOIN
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import PORTS, central_arguments, central_listeners
 
 from .. import run_state
 from ..survey import Check, checks
 from . import central_files as files
+from .exports import exported
 from .site import RoleSettings
 
 UNIT_DIR = "/etc/systemd/system"
 NORTHD_FILE = "/etc/ovn/ovn-northd-db-params.conf"
 FIREWALL_FILE = "/etc/overlay-ovn/central-firewall.nft"
+FIREWALL_DROP_INS = {
+    f"{UNIT_DIR}/ovn-ovsdb-server-sb.service.d/overlay-ovn-guarded.conf": files.SOUTHBOUND_DROP_IN.format(rules=FIREWALL_FILE),
+    f"{UNIT_DIR}/nftables.service.d/overlay-ovn-central.conf": files.NFTABLES_DROP_IN.format(rules=FIREWALL_FILE),
+}
+NO_FIREWALL = [{"path": path} for path in (FIREWALL_FILE, *FIREWALL_DROP_INS)]
 UNITS = {"OVN_Northbound": "ovn-ovsdb-server-nb", "OVN_Southbound": "ovn-ovsdb-server-sb", "ovn-northd": "ovn-northd"}
 # ovn-central starts and stops the other units, but does not restart one that exited.
-SERVICES = [{"name": "ovn-central", "enabled": True}, *({"name": unit} for unit in UNITS.values())]
+SERVICES: list[dict[str, Any]] = [{"name": "ovn-central", "enabled": True}, *({"name": unit} for unit in UNITS.values())]
 CLUSTER = "run/cluster"
+# The option `config` of the _host_config module.
+Config = dict[str, Any]
 
 
 class Central(RoleSettings):
@@ -33,11 +43,11 @@ class Central(RoleSettings):
     @cached_property
     def cluster(self) -> dict[str, Any]:
         """The cluster_info results of the `members`, and the `plan` that was derived from them."""
-        return run_state.load(CLUSTER)
+        return run_state.load(CLUSTER, {"members": [], "plan": {}})
 
     @property
     def member(self) -> dict[str, Any]:
-        return next(each for each in self.cluster["members"] if each["item"] == self.site.host.name)
+        return next((each for each in self.cluster["members"] if each["item"] == self.site.host.name), {})
 
     @property
     def clustered(self) -> bool:
@@ -87,16 +97,17 @@ class Central(RoleSettings):
         }
 
     @property
-    def unit_files(self) -> dict[str, str]:
+    def unit_files(self) -> list[dict[str, str]]:
         """One unit per daemon, as Debian has, for packages whose single unit does not notice when a daemon exits."""
         if not self.variables.flag("ovn_central_units", self.site.host.distribution.central_units):
-            return {}
+            return []
         values = {"user": self.site.host.service_user, "options_file": self.options_file, "variable": self.options_variable}
-        return {
+        contents = {
             f"{UNIT_DIR}/ovn-central.service": files.CENTRAL_UNIT,
             **{f"{UNIT_DIR}/ovn-ovsdb-server-{name[0]}b.service": files.DATABASE_UNIT.format(name=name, key=f"{name[0]}b", **values) for name in PORTS},
             f"{UNIT_DIR}/ovn-northd.service.d/overlay-ovn.conf": files.NORTHD_DROP_IN.format(**values),
         }
+        return [{"path": path, "content": content} for path, content in contents.items()]
 
     @property
     def options(self) -> str:
@@ -120,18 +131,85 @@ class Central(RoleSettings):
         accept = "\n".join(f"    {'ip6' if ':' in source else 'ip'} saddr {source} accept" for source in sources)
         return files.FIREWALL_RULES.format(accept=accept, checksum=sha1("".join(sources).encode(), usedforsecurity=False).hexdigest())
 
+    @property
+    def header(self) -> str:
+        """The comment with ansible_managed. The placeholders of the deprecated setting in ansible.cfg need a template file."""
+        configured = getattr(C, "DEFAULT_MANAGED_STR", None)
+        text = self.variables.value("ansible_managed") or (configured if configured and not {"{", "%"} & set(configured) else "Ansible managed")
+        return "".join(f"# {line.removeprefix('# ')}\n" for line in str(text).splitlines())
+
+    @property
+    def firewall_files(self) -> list[dict[str, Any]]:
+        if not self.uses_firewall:
+            return []
+        # Only the existing rules show from which addresses an unreachable member connects.
+        keep = not self.cluster["plan"]["moves"] and any(each.get("unreachable") for each in self.cluster["members"])
+        return [{"path": FIREWALL_FILE, "header": self.header, "content": self.firewall_rules, "keep": keep},
+                *({"path": path, "header": self.header, "content": content} for path, content in FIREWALL_DROP_INS.items())]
+
+    @property
+    def config(self) -> Config:
+        """The desired state, except for unit_files."""
+        wanted = [{"path": self.options_file, "header": self.header, "content": self.options}]
+        # Without this file, the unit of ovn-northd also stops the databases whenever it exits.
+        if self.site.db.central["admin"]["northbound"]:
+            wanted.append({"path": NORTHD_FILE, "content": self.northd_options})
+        return {"component": "central", "firewall": self.firewall_files, "files": wanted, "units": SERVICES}
+
     def checks(self) -> list[Check]:
         """Return the desired state as checks of the survey module."""
-        header = f"# {self.variables.value('ansible_managed', C.DEFAULT_MANAGED_STR)}\n"
-        wanted = {NORTHD_FILE: self.northd_options, self.options_file: header + self.options, **self.unit_files}
-        if self.uses_firewall:
-            wanted[FIREWALL_FILE] = header + self.firewall_rules
-            wanted[f"{UNIT_DIR}/ovn-ovsdb-server-sb.service.d/overlay-ovn-guarded.conf"] = header + files.SOUTHBOUND_DROP_IN.format(rules=FIREWALL_FILE)
-            wanted[f"{UNIT_DIR}/nftables.service.d/overlay-ovn-central.conf"] = header + files.NFTABLES_DROP_IN.format(rules=FIREWALL_FILE)
         return [
             *checks([{"names": self.packages}] if self.site.host.manages_packages else [], "packages"),
-            *checks([{"component": "central"}], "host_integration"),
-            *checks([{"path": path, "content": content} for path, content in wanted.items()], "file", mode="0644"),
-            *checks([{"units": SERVICES}], "services"),
+            *checks([{"config": {"files": self.unit_files}}, {"config": self.config}], "host_config"),
             *checks([{"port": each["port"]} for each in self.listeners], "port", host=self.address),
         ]
+
+
+class Member(Central):
+    """The work of one host, according to the latest cluster plan. A membership change splits `config` into several stages."""
+
+    @property
+    def steps(self) -> list[dict[str, Any]]:
+        return self.cluster["plan"]["steps"][self.site.host.name]
+
+    @exported
+    def bootstraps(self) -> list[dict[str, Any]]:
+        return [step for step in self.steps if step["action"] == FOUND]
+
+    @exported
+    def joins(self) -> list[dict[str, Any]]:
+        return [step for step in self.steps if step["action"] == JOIN]
+
+    @exported
+    def standalone(self) -> list[str]:
+        return [step["name"] for step in self.steps if step["action"] == ALONE]
+
+    @exported
+    def stale_members(self) -> list[dict[str, str]]:
+        return [{"name": step["name"], "server_id": server, "host": step["member"]} for step in self.steps for server in step["ghosts"]]
+
+    @exported
+    def before_bootstrap(self) -> Config:
+        return {"firewall": self.firewall_files}
+
+    @exported
+    def before_join(self) -> Config:
+        """Only servers that already have their database file start before a membership change."""
+        units = SERVICES
+        if self.cluster["plan"]["moves"]:
+            waiting = {*self.standalone, *(step["name"] for step in self.joins)}
+            units = [{"name": UNITS[name]} for name in DATABASES if name not in waiting]
+        # Old options may be why a server has no leader, and restarting it costs the cluster nothing.
+        restarts = [{"name": UNITS[each["name"]], "state": "restarted", "triggers": [] if each["name"] in self.member["behind"] else [self.options_file]}
+                    for each in self.member["databases"] if each["status"] and not each["leader"] and not self.steps]
+        return {**self.config, "units": [*restarts, *units], **({"firewall": []} if self.bootstraps else {})}
+
+    @exported
+    def after_join(self) -> Config:
+        return {"units": SERVICES}
+
+    @exported
+    def final(self) -> Config:
+        """A firewall that is no longer needed stays until the listeners have changed."""
+        return {"firewall": [] if self.uses_firewall else NO_FIREWALL,
+                "ports": [{"address": self.address, "port": each["port"], "unit": each["unit"]} for each in self.listeners]}

@@ -85,3 +85,7 @@ EnvironmentFile=-{options_file}
 ExecStart=
 ExecStart=/usr/share/ovn/scripts/ovn-ctl --no-monitor --ovn-user=${{OVN_USER_ID}} start_northd ${variable}
 """
+REBUILDING = """\
+# The role overlay.ovn.central is rebuilding the databases, and reads the next line if it is interrupted.
+# transport: {transport}
+"""

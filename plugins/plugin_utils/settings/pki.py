@@ -11,11 +11,15 @@ from functools import cached_property
 from typing import Any
 
 from .. import run_state
+from ..features import hooks
 from ..survey import Check, checks, without_nulls
 from .site import RoleSettings
 
+CA_RESULTS = "run/ca-results"
 CA_PLAN = "run/ca-plan"
 SURVEYED = "run/pki-surveyed"
+# Followed by a host name: the subject and state of each certificate when the role inspected the host.
+INSPECTED = "run/certificates-"
 
 
 @dataclass(frozen=True)
@@ -58,16 +62,12 @@ class Pki(RoleSettings):
         """The arguments of pki_plan(), except for the missed hosts."""
         return {"central": self.site.hosts.central, "keeper": self.named_host, "force": self.site.run.central_force}
 
-    @property
-    def runs_ipsec(self) -> bool:
-        return "ovn_ipsec" in self.site.host.facts.get("ansible_local", {})
-
     @cached_property
     def identities(self) -> list[Identity]:
         host, hosts = self.site.host, self.site.hosts
         identities = []
         # The northbound database grants all its clients the same rights. Name servers read the networks from it.
-        if host.name in (*hosts.central, *hosts.clients, self.variables.value("ovn_northbound_host"), *hosts.dns, *hosts.group("ovn_lxd")):
+        if host.name in (*hosts.central, *hosts.clients, self.variables.value("ovn_northbound_host"), *hosts.dns, *hooks.northbound_clients(self.site)):
             names = [self.site.db.central["addresses"][host.name] if host.is_central else "", host.name, *self.variables.value("ovn_pki_names", [])]
             unique: dict[str, str] = {}
             for name in map(str, filter(None, names)):
@@ -75,11 +75,7 @@ class Pki(RoleSettings):
             identities.append(Identity("central", "central", host.name[:64], ["central", "chassis"], list(unique.values())))
         if host.is_chassis:
             identities.append(Identity("chassis", "chassis", host.system_id, ["central"]))
-            enabled = self.variables.value("ovn_ipsec") and self.variables.flag("ovn_ipsec")
-            if enabled or self.runs_ipsec or self.site.stored.membership.get("ipsec", {}).get("requested"):
-                # ovs-monitor-ipsec needs an RSA key, the chassis name as a subjectAltName, and a second field in the subject.
-                identities.append(Identity("ipsec", "chassis", host.system_id, ["chassis"], [host.system_id], unit="ipsec", key_type="rsa"))
-        return identities
+        return [*identities, *(Identity(**each) for each in hooks.certificates(self.site))]
 
     def arguments(self, identity: Identity, trusted: Mapping[str, str]) -> dict[str, Any]:
         """Return the arguments of pki_certificate. Without a CA host, a certificate is used until it expires."""
@@ -92,14 +88,54 @@ class Pki(RoleSettings):
 
     def checks(self) -> list[Check]:
         """Return the desired state as checks of the survey module."""
-        return checks([self.arguments(identity, self.plan["trusted"]) for identity in self.identities], "pki_certificate")
+        return checks(self.certificates.values(), "pki_certificate")
 
     @property
     def current(self) -> bool:
         """Whether the pki role or the survey of the site playbook has covered this host."""
-        return "__pki_looked" in self.variables or self.site.host.name in run_state.load(SURVEYED, ())
+        return run_state.load(INSPECTED + self.site.host.name) is not None or self.site.host.name in run_state.load(SURVEYED, ())
 
     @property
     def unsigned(self) -> bool:
         """Whether the host lacks a certificate that only a real run would issue."""
-        return self.site.run.check_mode and not all(each["usable"] for each in self.variables.value("__pki_looked", {}).get("results", ()))
+        return self.site.run.check_mode and not all(each["usable"] for each in run_state.load(INSPECTED + self.site.host.name, {}).values())
+
+    @property
+    def needed(self) -> bool:
+        """Whether a role that uses the certificates must first run the pki role."""
+        return self.site.db.tls and not self.current
+
+    @property
+    def ca_missing(self) -> bool:
+        """Whether this run has found that the CAs must be created, and that it is safe to do so."""
+        return bool(self.plan.get("missing")) and not self.plan["faults"]
+
+    @property
+    def certificates(self) -> dict[str, dict[str, Any]]:
+        """The option of the _certificates module."""
+        return {each.name: {**self.arguments(each, self.plan["trusted"]), "renew": self.variables.flag("pki_renew")} for each in self.identities}
+
+    @property
+    def without_old_cas(self) -> dict[str, dict[str, Any]]:
+        return {each.name: self.arguments(each, self.plan["signing"]) for each in self.identities}
+
+    @property
+    def requests(self) -> list[dict[str, Any]]:
+        """The signing requests of all hosts, grouped by certificate name. A host supplies only the key, never the subject or the issuer."""
+        groups: dict[str, dict[str, Any]] = {}
+        for host in self.site.hosts.active:
+            inspected = run_state.load(INSPECTED + host, {})
+            if self.variables.flag("pki_renew") or any(each["differs"] for each in inspected.values()):
+                results = self.site.hostvars[host]["__pki_requested"]["certificates"]
+                for name, each in inspected.items():
+                    if request := results[name]["request"]:
+                        group = groups.setdefault(name, {"name": name, "issuer": each["issuer"], "requests": []})
+                        group["requests"].append({**each["subject"], "pem": request["pem"]})
+        return list(groups.values())
+
+    @property
+    def signed(self) -> dict[str, dict[str, Any]]:
+        """Those of `certificates` that the host requested, with the CA's answer, which is empty in check mode."""
+        answers = {each["item"]["name"]: each["signed"] for each in self.variables.raw["__pki_signed"].get("results", ())}
+        return {name: {**arguments, "certificate": answers.get(name, {}).get(arguments["common_name"], "")}
+                for name, arguments in self.certificates.items() if self.variables["__pki_requested"]["certificates"][name]["reason"]}

@@ -8,20 +8,19 @@
     __central_copy: "{{ ['.' | realpath, ovn_central_backup_fetch_dir | string | expanduser, __central_backup | string] | path_join }}"
   block:
     - name: Create a private directory for the backup on the controller
-      ansible.builtin.file:
-        path: "{{ __central_copy }}"
-        state: directory
-        mode: "0700"
+      overlay.ovn._builtin:
+        module: file
+        args: {path: "{{ __central_copy }}", state: directory, mode: "0700"}
       delegate_to: localhost
       become: false
       vars:
         ansible_become: false  # An inventory variable would override the keyword.
 
     - name: Fetch the backup files and verify their checksums
-      ansible.builtin.fetch:
-        src: "{{ __central_backed.path }}/{{ item }}"
-        dest: "{{ __central_copy }}/"
-        flat: true
+      overlay.ovn._builtin:
+        module: fetch
+        args: {src: "{{ __central_backed.path }}/{{ item }}", dest: "{{ __central_copy }}/", flat: true}
+        change: fetch {{ item }} to {{ __central_copy }}
       loop: [ovnnb_db.db, ovnsb_db.db]
       when: not ansible_check_mode
 

@@ -1,14 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The files of members are in place: now nothing that is started begins a cluster of its own.
-- name: Start the existing RAFT members
-  ansible.builtin.systemd_service:
-    name: "{{ __central_units[item] }}.service"
-    state: started
-  loop: "{{ ['OVN_Northbound', 'OVN_Southbound'] | difference(__central_joins | map(attribute='name')) }}"
-
-- name: Read the state of the database cluster again
+- name: Wait for the existing RAFT members
   ansible.builtin.include_tasks: plan.yml
   vars:
     central_wait_for: members
@@ -16,13 +9,13 @@
 
 - name: Remove stale RAFT members that have the same address as this host
   overlay.ovn.cluster_member:
-    name: "{{ item.0.name }}"
-    server_id: "{{ item.1 }}"
+    name: "{{ item.name }}"
+    server_id: "{{ item.server_id }}"
     state: absent
-  loop: "{{ __central_steps | subelements('ghosts') }}"
+  loop: "{{ __central_member.stale_members }}"
   loop_control:
-    label: "{{ item.0.name }} {{ item.1 }}"
-  delegate_to: "{{ item.0.member }}"
+    label: "{{ item.name }} {{ item.server_id }}"
+  delegate_to: "{{ item.host }}"
 
 - name: Join the RAFT clusters
   overlay.ovn.cluster_member:
@@ -31,7 +24,7 @@
     remotes: "{{ item.remotes }}"
     cluster_id: "{{ item.cluster_id or omit }}"
     discard: "{{ item.discard or omit }}"
-  loop: "{{ __central_joins }}"
+  loop: "{{ __central_member.joins }}"
   loop_control:
     label: "{{ item.name }}"
   register: __central_joined

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Start Open vSwitch and ovn-controller
-  ansible.builtin.include_role:
+  ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: services
   vars:

@@ -9,4 +9,4 @@
 
 - name: Issue host certificates unless the pki role already ran
   ansible.builtin.include_tasks: issue_certificates.yml
-  when: __pki_looked is not defined and __common_db.tls and __common_db.detected.reachable | default(false)
+  when: lookup('overlay.ovn._settings', 'settings.pki:Pki.needed') and __common_db.detected.reachable | default(false)

@@ -7,8 +7,8 @@
   when: ansible_facts['os_family'] is not defined
 
 - name: Stop ovn-controller
-  ansible.builtin.systemd_service:
-    name: "{{ item }}.service"
-    state: stopped
-    enabled: "{{ false if item == __common_host.controller_services[0] else omit }}"
-  loop: "{{ __common_host.controller_services }}"
+  overlay.ovn._host_config:
+    config:
+      units:
+        - {name: "{{ __common_host.controller_services | first }}", state: stopped, enabled: false}
+        - {name: "{{ __common_host.controller_services | last }}", state: stopped}

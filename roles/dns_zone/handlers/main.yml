@@ -2,11 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Restart NSD
-  ansible.builtin.systemd_service:
-    name: nsd.service
-    state: restarted
+  overlay.ovn._host_config:
+    config:
+      units: [{name: nsd, state: restarted}]
 
 - name: Reload NSD
-  ansible.builtin.systemd_service:
-    name: nsd.service
-    state: reloaded
+  overlay.ovn._host_config:
+    config:
+      units: [{name: nsd, state: reloaded}]

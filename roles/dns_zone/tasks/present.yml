@@ -1,21 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check that each DNS zone transfer peer has an IP address or a TSIG key
-  ansible.builtin.assert:
-    that: __dns_zone_strangers | length == 0
-    fail_msg: >-
-      ovn_dns_zones: {{ __dns_zone_strangers | join(', ') }}: the peer has neither address nor key, so anyone could transfer the zone.
-      Set address, key or both. Nothing was changed.
-    quiet: true
-
-- name: Validate the addresses and keys for the NSD configuration
-  ansible.builtin.fail:
-    msg: "{{ __dns_zone_errors }}"
-  when: __dns_zone_errors | length > 0
-  vars:
-    __dns_zone_errors: >-
-      {{ {'ovn_dns_zones': __dns_zone_zones, 'ovn_dns_addresses': __dns_zone_addresses} | overlay.ovn._template_errors }}
+- name: Validate the zone transfer peers, addresses and keys
+  overlay.ovn._plan:
+    step: plan.dns_zone.validate
 
 - name: Prepare the TLS certificates
   ansible.builtin.import_role:
@@ -23,28 +11,26 @@
     tasks_from: prepare_tls
 
 - name: Install the NSD name server
-  ansible.builtin.include_role:
-    name: overlay.ovn.common
-    tasks_from: packages
-  vars:
-    common_packages: "{{ __dns_zone_packages }}"
+  overlay.ovn._packages:
+    names: "{{ __dns_zone_settings.packages }}"
 
-- name: Look for existing DNS zones if ovn_dns_zones is not defined
+- name: Create the directory for DNS zone files
+  overlay.ovn._builtin:
+    module: file
+    args: {path: "{{ __dns_zone_settings.folder }}", state: directory, mode: "0755"}
+
+- name: List the existing DNS zone files
   ansible.builtin.find:
-    paths: "{{ __dns_zone_folder }}"
+    paths: "{{ __dns_zone_settings.folder }}"
     patterns: "*.zone"
   register: __dns_zone_found
-  when:
-    - ovn_dns_zones | default(none) is none or 'ovn_dns_zones' in __common_empty_variables | default([])
-    - not ovn_prune_allow_empty | default(false) | overlay.ovn._bool('ovn_prune_allow_empty')
 
-- name: Warn that the existing DNS zones are kept
-  ansible.builtin.debug:
-    msg: "WARNING: ovn_dns_zones is not defined, so the existing DNS zones are kept but not updated. To delete them, set ovn_dns_zones: []."
-  when: __dns_zone_found.files | default([]) | length > 0
+- name: Determine which DNS zones to write and delete
+  overlay.ovn._plan:
+    step: plan.dns_zone.plan
+    existing: "{{ __dns_zone_found.files }}"
+  register: __dns_zone_plan
 
 - name: Configure and serve the DNS zones
   ansible.builtin.include_tasks: zones.yml
-  when:
-    - not (ansible_check_mode and __dns_zone_lacks)
-    - __dns_zone_found.files | default([]) | length == 0
+  when: __dns_zone_plan.apply

@@ -1,12 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Install openssl
-  ansible.builtin.include_role:
-    name: overlay.ovn.common
-    tasks_from: packages
-  vars:
-    common_packages: [openssl]
+- name: Install openssl on the CA host
+  overlay.ovn._packages:
+    names: [openssl]
   when: inventory_hostname == __pki_plan.keeper
 
 - name: Create the certificate authorities (CAs)
@@ -14,9 +11,12 @@
     name: "{{ item }}"
     folder: "{{ __common_run.ca_dir }}"
     renew: "{{ pki_renew | default(false) }}"
-  loop: "{{ __pki_authorities }}"
+  loop: [central, chassis]
   run_once: true
   delegate_to: "{{ __pki_plan.keeper }}"
 
 - name: Read the new CA certificates
-  ansible.builtin.import_tasks: plan.yml
+  overlay.ovn._plan:
+    step: plan.pki.read_new_cas
+  run_once: true
+  delegate_to: "{{ __pki_plan.keeper }}"

@@ -1,30 +1,15 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Find the certificate authorities (CAs)
-  ansible.builtin.include_tasks: plan.yml
-  when: not __pki_is_planned | default(false)
-
-- name: Create missing CAs
-  ansible.builtin.include_tasks: authorities.yml
-  when: __pki_plan.missing
+# The survey of the site playbook may already have found that the CAs are missing.
+- name: Find or create the certificate authorities (CAs)
+  ansible.builtin.include_tasks: "{{ 'authorities' if lookup('overlay.ovn._settings', 'settings.pki:Pki.ca_missing') else 'find' }}.yml"
 
 - name: Find missing or expiring host certificates
-  ansible.builtin.import_tasks: certificates.yml
-  vars:
-    pki_round: find missing or expiring certificates
-    pki_looking: true
+  overlay.ovn._plan:
+    step: plan.pki.inspect
+  register: __pki_inspected
 
 - name: Issue host certificates
   ansible.builtin.include_tasks: issue.yml
-  when: __pki_looked.results | selectattr('differs') | length > 0
-
-- name: Report that the hosts still trust CAs that were replaced
-  ansible.builtin.debug:
-    msg: >-
-      The certificate authorities (CAs) on {{ __pki_plan.keeper }} now issue certificates, but the databases still accept certificates from
-      the previous CAs. To retire the previous CAs, run the rotate playbook with -e ovn_rotate=authorities.
-  when:
-    - __pki_plan.keeper | length > 0
-    - __pki_plan.trusted != __pki_plan.signing
-  run_once: true
+  when: __pki_inspected.differs

@@ -1,25 +1,26 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Certificates of the user's own may still be of a former one.
-- name: Check that no host still uses a certificate signed by an old CA
-  ansible.builtin.import_tasks: certificates.yml
-  vars:
-    pki_round: verify the certificates against the new CAs
-    pki_looking: true
+# A user-provided certificate may still be signed by an old CA.
+- name: Verify the certificates against the new CAs
+  overlay.ovn._certificates:
+    certificates: "{{ lookup('overlay.ovn._settings', 'settings.pki:Pki.without_old_cas') }}"
+  check_mode: true
+  changed_when: false
 
-- name: Remove the previous CAs from the trusted certificates
-  ansible.builtin.import_tasks: certificates.yml
-  vars:
-    pki_round: stop trusting the previous CAs
+- name: Stop trusting the previous CAs
+  overlay.ovn._certificates:
+    certificates: "{{ lookup('overlay.ovn._settings', 'settings.pki:Pki.without_old_cas') }}"
 
 - name: Load the remaining CA certificates into the IPsec daemon
   ansible.builtin.import_tasks: reload_ipsec.yml
 
 - name: Delete the CA files from hosts that no longer act as the CA
-  ansible.builtin.file:
-    path: "{{ __common_run.ca_dir }}/{{ item.1 }}"
-    state: absent
-  loop: "{{ __pki_plan.former_keepers | product(__pki_authorities) }}"
+  overlay.ovn._host_config:
+    config:
+      files:
+        - path: "{{ __common_run.ca_dir }}/central"
+        - path: "{{ __common_run.ca_dir }}/chassis"
+  loop: "{{ __pki_plan.former_keepers }}"
   run_once: true
-  delegate_to: "{{ item.0 }}"
+  delegate_to: "{{ item }}"

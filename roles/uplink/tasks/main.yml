@@ -7,7 +7,7 @@
   register: __uplink_planned
 
 - name: Install nftables and dnsmasq for the managed bridges
-  ansible.builtin.include_role:
+  ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: packages
   vars:

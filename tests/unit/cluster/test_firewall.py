@@ -10,12 +10,12 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from jinja2 import Environment
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster import firewall
 
+from ...support.central import central_settings
+
 pytestmark = [pytest.mark.once, pytest.mark.skipif(os.geteuid() != 0, reason="network namespaces require root")]
-TEMPLATE = Path(__file__).parents[3] / "roles" / "central" / "templates" / "central-firewall.nft.j2"
 
 
 @pytest.mark.parametrize("change", [
@@ -23,11 +23,9 @@ TEMPLATE = Path(__file__).parents[3] / "roles" / "central" / "templates" / "cent
     "add table {} {{ flags dormant; }}", "delete table {}", "replace rule {} central handle 6 ip saddr 0.0.0.0/0 accept",
 ])
 def test_only_the_rules_of_the_file_count_as_loaded(change: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    environment = Environment(trim_blocks=True)
-    environment.filters["hash"] = lambda text, algorithm: "0123abcd"
     admitted = ["198.18.0.11", "198.18.0.12/32", "198.18.2.7/24", "FD42:0:0::011", "10.0.0.0-10.0.0.255", "{10.1.0.9,10.1.0.2}", "{ 10.2.0.1 }"]
     rules, changes = tmp_path / "rules", tmp_path / "changes"
-    rules.write_text(environment.from_string(TEMPLATE.read_text()).render({"__central_admitted": admitted}) + "\n")
+    rules.write_text(central_settings(ovn_central_admitted=admitted).firewall_rules)
     changes.write_text(change.format("inet overlay_ovn_central") + "\n")
     isolated = ["unshare", "--net", "sh", "-ec", f'nft -f {rules}; nft -f {changes}; "$@" || true', "sh"]
     monkeypatch.setattr(firewall, "command_output", lambda *command: subprocess.check_output([*isolated, *command], text=True))

@@ -44,14 +44,6 @@ def test_facts_in_a_cache_do_not_answer():
     assert northbound_hosts(hosts, HOSTS, ["h1"]) == {"hosts": ["h2", "h3", "h1"], "missing": False, "found": True}
 
 
-@pytest.mark.parametrize(("serving", "usable", "missing"), [(False, True, True), (True, True, False), (True, False, True)])
-def test_options_and_certificates_that_a_check_run_only_foresees(serving, usable, missing):
-    """A database that does not listen yet cannot be asked. A certificate that is merely due keeps no network out of the plan."""
-    variables = {**WORKS, "__central_options": {"changed": True}, "__central_plan": {"serving": serving},
-                 "__pki_looked": {"changed": True, "results": [{"usable": usable, "item": {"name": "central"}}]}}
-    assert northbound_hosts({"h1": variables}, ["h1"])["missing"] is missing
-
-
 def test_endpoints_are_those_of_all_hosts_or_none():
     hosts = {"h1": {"ansible_host": "fd42::1"}, "h2": {"ovn_central_address": "198.18.0.2", "ansible_host": "198.18.9.9"}, "h3": DEAD}
     known = central_databases(hosts, ["h1", "h2"], True)

@@ -128,9 +128,10 @@ def test_each_tag_does_its_part(cloud):
     for tag in ("central", "chassis", "uplinks", "networks", "nics"):
         run = cloud.play("site.yml", "--tags", tag)
         assert run.status == 0, run.text
-        done[tag] = {each["module"].rpartition(".")[2] for each in run.modules} & {"chassis", "uplink", "nics", "wait_for"}
+        done[tag] = {each["module"].rpartition(".")[2] for each in run.modules} & {"chassis", "uplink", "nics"}
+        assert ("central" in run.on("_host_config")) == (tag == "central")
         assert bool(ports(cloud)) == (tag in ("networks", "nics")), tag
-    assert done == {"central": {"wait_for"}, "chassis": {"chassis"}, "uplinks": {"uplink"}, "networks": set(), "nics": {"nics"}}
+    assert done == {"central": set(), "chassis": {"chassis"}, "uplinks": {"uplink"}, "networks": set(), "nics": {"nics"}}
 
 
 @pytest.mark.long

@@ -37,7 +37,7 @@ def _sockets(cloud, monkeypatch):
 
 def test_tls_is_refused_where_chassis_would_not_hear_of_it(cloud):
     run = cloud.play("site.yml", *TLS, "--limit", "central,h0")
-    assert run.status != 0 and not run.on("pki_certificate"), run.text
+    assert run.status != 0 and not run.on("_certificates"), run.text
     said = " ".join(run.text.split())
     assert "chassis: h1 (excluded from this run)." in said and "listening on ptcp:6642:198.18.0.1" in said
 
@@ -52,7 +52,7 @@ def listening(target: str, owner: str | None = None) -> dict:
     """What is seen of a southbound database that listens where rows say."""
     rows = [{"target": target, "owner": owner, "role": "ovn-controller"}]
     database = {"name": "OVN_Southbound", "remotes": ["db:OVN_Southbound,SB_Global,connections"], "connections": rows}
-    return {"__central_seen": {"databases": [database]}}
+    return {"scale_answers": {"overlay.ovn.cluster_info": {"central": {"databases": [database]}}}}
 
 
 def test_a_run_that_reaches_no_chassis_is_refused_only_where_a_port_goes(cloud):
@@ -66,7 +66,8 @@ def test_a_run_that_reaches_no_chassis_is_refused_only_where_a_port_goes(cloud):
 
 
 def test_a_host_that_comes_back_gets_its_certificate_and_a_check_run_does_without(cloud):
-    missing = json.dumps({"__pki_looked": {"results": [{"item": {"name": "chassis"}, "differs": False, "usable": "{{ inventory_hostname != 'h1' }}"}]}})
+    chassis = {"differs": False, "usable": False, "reason": "", "common_name": ""}
+    missing = json.dumps({"scale_answers": {"overlay.ovn._certificates": {"h1": {"certificates": {"chassis": chassis}}}}})
     run = cloud.play("restore.yml", *TLS, "--check", "-e", missing, "-e", "ovn_hosts=h1", "-e", "ovn_wait_timeout=1")
-    assert run.on("pki_certificate") and run.on("chassis") == ["h1"], run.text
+    assert run.on("_certificates") and run.on("chassis") == ["h1"], run.text
     assert "sb_connection" not in next(each for each in run.modules if each["module"].endswith(".chassis"))["options"]

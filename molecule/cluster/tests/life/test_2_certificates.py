@@ -71,6 +71,14 @@ def test_a_chassis_certificate_opens_the_port_of_chassis_alone(meanwhile: str) -
     assert opens("host5", stolen()) == {6642}
 
 
+def test_site_repairs_a_flushed_or_edited_firewall() -> None:
+    host("host1").check_output("nft flush chain inet overlay_ovn_central input")
+    host("host2").check_output("nft insert rule inet overlay_ovn_central central accept")
+    assert 16642 in opens("host5", stolen())
+    assert changed(THREE.foresees("site.yml", *CENTRAL)) == {"host1", "host2"}
+    assert opens("host5", stolen(), "host1") == opens("host5", stolen()) == {6642}
+
+
 @pytest.mark.parametrize("command", ["chassis-del host1", "set Chassis host1 other_config:mine=true", "chassis-add host9 geneve 198.18.0.99"])
 def test_a_chassis_changes_no_other(command: str) -> None:
     files = stolen()

@@ -9,11 +9,9 @@ __common_input_uplinks: "{{ query('overlay.ovn._settings', 'resources.uplinks')[
 __common_input_networks: "{{ query('overlay.ovn._settings', 'resources.networks')[0] }}"
 __common_base_names: "{{ [1] if lookup('overlay.ovn._settings', 'resources.has_base_names') else [] }}"
 __common_system_ids: "{{ lookup('overlay.ovn._settings', 'hosts.system_ids') }}"
-__common_identities: "{{ query('overlay.ovn._settings', 'hosts.identities')[0] }}"
 __common_bgp_hosts: "{{ hostvars | overlay.ovn._bgp_hosts(__common_hosts.gateways) }}"
 __common_interconnect_gateways: >-
   {{ groups[ovn_interconnect_gateways_group | default('ovn_interconnect_gateways')] | default([], true) or __common_hosts.gateways }}
 __common_graph_formats: {.svg: svg, .md: mermaid, .mmd: mermaid}
 __common_uplink_parents: "{{ ovn_uplink_parents | default({}, true) }}"
 __common_true_values: ["true", "t", "yes", "y", "on", "1"]
-__common_looked_for: "{{ __common_host.manages_packages and 'ovn_installed_packages' in ansible_facts }}"

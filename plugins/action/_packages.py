@@ -1,0 +1,88 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Install missing packages in one task. The module of the same name has the documentation."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible.vars.clean import namespace_facts
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import PACKAGES
+from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import PlanError, Result, succeeded
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.host import Host
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain
+from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder
+
+# Other tasks read from the facts whether these are installed.
+ALWAYS_QUERIED = ("*ovn*-central", "ovn25.03-host", "openssl", "nftables")
+
+
+class ActionModule(ActionBase):
+    """Runs the modules setup, package_facts, and apt or package, each only if it is needed."""
+
+    _VALID_ARGS = frozenset({"names", "install", "start"})
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
+        super().run(tmp, task_vars)
+        recorder = Recorder(self._task, task_vars)
+        result = recorder.run(lambda: self._result(dict(task_vars or {})))
+        recorder.builtin_finished(result, result.get("change", ""))
+        return result
+
+    def _result(self, task_vars: dict[str, Any]) -> Result:
+        facts: dict[str, Any] = {}
+
+        def module(name: str, /, **arguments: Any) -> Result:
+            result = succeeded(run_subtask(self, subtask(self, name, arguments), task_vars))
+            facts.update(result.get("ansible_facts", {}))
+            task_vars["ansible_facts"] = {**task_vars.get("ansible_facts", {}), **namespace_facts(facts)["ansible_facts"]}
+            return result
+
+        try:
+            return {**self._ensure(module, lambda: Site(Variables(task_vars, self._templar)).host), "ansible_facts": facts}
+        except PlanError as exc:
+            return exc.result
+        except OvnError as exc:
+            return {"failed": True, "msg": str(exc)}
+
+    def _ensure(self, module: Callable[..., Result], settings: Callable[[], Host]) -> Result:
+        """`settings` returns the settings of the host, according to the facts gathered so far."""
+        before = settings()
+        if "os_family" not in before.facts:
+            module("ansible.builtin.setup", gather_subset=["!all", "min"])
+        host, names, install = settings(), plain(self._task.args.get("names", [])), self._task.args.get("install", True)
+        # Unlike the fact, the saved list cannot come from the fact cache.
+        key = f"run/packages-{host.name}"
+        if not host.manages_packages or install and set(names) <= set(run_state.load(key, ())) and PACKAGES in host.facts:
+            return {"changed": False}
+        module("overlay.ovn.package_facts", names=[*ALWAYS_QUERIED, *host.central_packages, *host.chassis_packages, *names])
+        # The default packages depend on these facts, which the task did not have when its arguments were evaluated.
+        host = settings()
+        for old, new in ((before.central_packages, host.central_packages), (before.chassis_packages, host.chassis_packages)):
+            if names[:len(old)] == old:
+                names = [*new, *names[len(old):]]
+        run_state.save(key, host.installed)
+        missing = [name for name in names if name not in host.installed]
+        return {**self._install(module, host, names), "change": f"install {', '.join(missing)}"} if install and missing else {"changed": False}
+
+    def _install(self, module: Callable[..., Result], host: Host, names: list[str]) -> Result:
+        if host.family not in host.supported_families:
+            raise PlanError(f"No package list is defined for the distribution {host.family}. Set ovn_distribution to the closest of "
+                            f"{', '.join(host.supported_families)}, or install the packages yourself and set ovn_manage_packages: false. "
+                            "Nothing was changed on this host.")
+        if self._task.check_mode:
+            return {"changed": True}
+        if host.distribution.package_manager != "apt":
+            return module("ansible.builtin.package", name=names, state="present")
+        self._task.environment = [*(self._task.environment or ()), {"NEEDRESTART_SUSPEND": "1"}]
+        policy = {} if self._task.args.get("start", True) else {"policy_rc_d": 101}
+        return module("ansible.builtin.apt", name=names, state="present", install_recommends=False, update_cache=True, **policy)
