@@ -73,9 +73,11 @@
       when: __chassis_settings.ssl | length > 0
 
 - name: Delete the chassis private key and certificate
-  ansible.builtin.file:
-    path: "{{ __common_run.pki_dir }}/chassis"
-    state: absent
+  overlay.ovn._builtin:
+    module: file
+    args:
+      path: "{{ __common_run.pki_dir }}/chassis"
+      state: absent
   when: __common_db.rbac and __common_host.manages_services
 
 - name: Delete the needrestart exemption and other leftovers of the chassis

@@ -11,9 +11,11 @@
 
 # Certificates come before the packages that make this user. Later keys get the owner of the one before.
 - name: Make the chassis private key readable by ovn-controller
-  ansible.builtin.file:
-    path: "{{ __chassis_settings.service_key }}"
-    owner: "{{ __common_host.service_user }}"
+  overlay.ovn._builtin:
+    module: file
+    args:
+      path: "{{ __chassis_settings.service_key }}"
+      owner: "{{ __common_host.service_user }}"
   when:
     - __chassis_settings.service_key | length > 0
     - not __chassis_settings.unsigned

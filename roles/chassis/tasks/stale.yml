@@ -11,9 +11,11 @@
       changed_when: false
 
     - name: Restart ovn-controller
-      ansible.builtin.systemd_service:
-        name: "{{ __common_host.controller_services | last }}.service"
-        state: restarted
+      overlay.ovn._builtin:
+        module: systemd_service
+        args:
+          name: "{{ __common_host.controller_services | last }}.service"
+          state: restarted
 
 - name: Ask the user to restart ovn-controller manually
   ansible.builtin.debug:

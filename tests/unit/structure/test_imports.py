@@ -61,8 +61,6 @@ ALLOWED = {
     "heartbeat": "ovsdb",
     # Workarounds for ovn-northd bugs
     "northd": "ovsdb reconcile",
-    # The combined change summary of a playbook run
-    "run_plan": "errors reconcile",
     # Shared module options
     "arguments": "model",
     # Module options generated from a table declaration
