@@ -54,7 +54,7 @@ FREE_DISK = (f"rm /var/lib/ovn/filler; systemctl stop {SERVERS}; cp -a /var/lib/
 FAULTS = {
     "controller-stopped": Fault(COMPUTE, "systemctl stop ovn-controller", "controller-down"),
     "controller-frozen": Fault(GATEWAY, _freeze("ovn/ovn-controller"), "controller-down"),
-    "vswitchd-stopped": Fault(COMPUTE, "systemctl stop ovs-vswitchd", "vswitchd-down"),
+    "vswitchd-stopped": Fault(COMPUTE, "ovs-appctl exit", "vswitchd-down"),
     "vswitchd-frozen": Fault(GATEWAY, _freeze("openvswitch/ovs-vswitchd"), "vswitchd-down"),
     "ovsdb-frozen": Fault(COMPUTE, _freeze("openvswitch/ovsdb-server"), "ovsdb-down"),
     "northd-stopped": Fault(CHASSIS, "systemctl stop ovn-northd", "northd-down"),

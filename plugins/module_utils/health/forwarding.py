@@ -79,4 +79,5 @@ class Switch:
 
 def _link(row: Row) -> Row:
     state = {"up": "up" if row["link_state"] == "up" else "no carrier", "down": "down"}.get(row["admin_state"], "missing")
-    return {"name": row["name"], "state": state, "mtu": row["mtu"]}
+    # Open vSwitch cannot see the state of an internal port that was moved into a network namespace.
+    return {"name": row["name"], "state": "up" if row["type"] == "internal" else state, "mtu": row["mtu"]}

@@ -84,6 +84,8 @@ def _not_checked(site: Site) -> Iterator[str]:
     omissions = {
         "daemons, tunnels and disks of {}: not inspected": [host for host in expected if host not in inspected],
         "daemons of {}: ovn_manage_services is false": [host for host, daemon in expected.items() if host in inspected and daemon not in inspected[host]],
+        "flows, interfaces and tunnels without BFD of {}: ovn_ovs_connection has no local socket": [
+            host for host, subsets in inspected.items() if "switch" in subsets and "forwarding" not in subsets],
         "chassis daemons and tunnels of {}: evacuated": [host for host, name in site.system_ids.items() if name not in site.in_service],
         "certificates of {}: not issued by this collection": [
             host for host, switch in site.subsets("switch").items() if switch["tls"] and not certificates.get(host, {}).get("ends")],

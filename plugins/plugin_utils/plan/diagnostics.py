@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The steps of the playbooks acl_log, explain, graph and support."""
+"""The steps of the playbooks acl_log, drift, explain, graph and support."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ import time
 from pathlib import Path
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import drift
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.explain import explain
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.support import support
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
@@ -54,6 +55,14 @@ def report_acl_log(context: Context) -> Result:
     content = json.dumps(report["json"], indent=4, sort_keys=True) if form == "json" else "\n".join(report["table"])
     run_state.save(OUTPUT, {"artifacts": {"ovn_acl_log": report["json"]}, "path": path, "content": f"{content}\n", "errors": report["json"]["errors"]})
     return {} if path else {"msg": report[form], "_ansible_verbose_always": True}
+
+
+def report_drift(context: Context) -> None:
+    """Collect the differences that the earlier plays found, and print the unmanaged rows."""
+    site = context.site
+    found = drift(site.variables["__common_status"], site.variables["__network_compared"], site.hostvars, site.hosts.system_ids)
+    run_state.save(OUTPUT, {"artifacts": {"ovn_differences": found["differences"]}})
+    context.lines += found["others"]
 
 
 def trace(context: Context) -> Result:

@@ -6,12 +6,12 @@
 from __future__ import annotations
 
 from dataclasses import asdict, dataclass, field
-from pathlib import PurePath
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import manages
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values
+from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
 
 from .. import run_state
 from ..features import hooks
@@ -23,7 +23,6 @@ from ..summary import journal
 from . import approval, orphans, stored
 from .step import Context, Result, succeeded
 
-GRAPH_FORMATS = {".svg": "svg", ".md": "mermaid", ".mmd": "mermaid"}
 LABELS = {"networks": "network", "network_address_sets": "address set", "network_acls": "ACL", "network_forwards": "forward",
           "network_load_balancers": "load balancer", "network_peers": "peer", "network_nics": "NIC"}
 
@@ -101,7 +100,7 @@ def prepare(context: Context) -> Result:
     if site.run.check_mode and site.run.simulation != "never" or must_simulate(site):
         arguments.update(networks.simulation_arguments)
     if site.run.check_mode and (file := site.variables.value("ovn_plan_graph")):
-        arguments["graph"] = GRAPH_FORMATS.get(PurePath(str(file)).suffix, "html")
+        arguments["graph"] = format_of(str(file))
     # Waiting needs a library that only the real run may install.
     if site.run.check_mode and site.db.host in (*site.hosts.central, *site.hosts.chassis) and manages(site.hostvars[site.db.host], "packages"):
         arguments["wait"] = "none"

@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
+from pathlib import PurePosixPath
 from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, status_pings
 
 from .. import run_state
@@ -72,6 +74,13 @@ def _uplink_test(uplink: Mapping[str, Any]) -> dict[str, Any]:
     return {"name": uplink["name"], "vlan": uplink.get("vlan"), "gateways": [each.partition("/")[0] for each in gateways if "/" in each]}
 
 
+def _without_daemons(subsets: list[str], connection: list[str] | str | None) -> dict[str, Any]:
+    """Return the options of health_info if another tool runs the daemons. The OpenFlow sockets are beside the database socket, if there is one."""
+    folder = next((str(PurePosixPath(each.removeprefix("unix:")).parent) for each in names(connection) if each.startswith("unix:")), None)
+    omitted = (*DAEMONS, "forwarding") if connection and not folder else DAEMONS
+    return {"gather": [each for each in subsets if each not in omitted], "ovs_run_folder": folder}
+
+
 def inspect_host(context: Context) -> Result:
     """Inspect the host with a single module run, and return whether it is `reachable`."""
     site, host, wait = context.site, context.site.host, Diagnostics(context.site).wait
@@ -79,7 +88,7 @@ def inspect_host(context: Context) -> Result:
     subsets = [*(["northd", "backup", "disks"] if host.is_central else []), *([*DAEMONS[1:], "switch", "forwarding", "disks"] if tests else [])]
     checks: dict[str, tuple[str, dict[str, Any]]] = {"health": ("health_info", {
         **tests, "pings": [{"netns": each["netns"], "address": each["address"]} for each in tests.get("pings", ())],
-        "gather": [each for each in subsets if host.manages_services or each not in DAEMONS],
+        **({"gather": subsets} if host.manages_services else _without_daemons(subsets, host.ovs_connection)),
         "ovs_connection": host.ovs_connection, "backup_folder": site.run.backup_dir, "wait_timeout": wait,
     })}
     if host.is_central and host.manages_services:
