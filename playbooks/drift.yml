@@ -19,8 +19,10 @@
   tasks:
     # Unreachable hosts are named in the report.
     - name: Gather host addresses and MTUs
-      ansible.builtin.setup:
-        gather_subset: ["!all", min, network]
+      overlay.ovn._builtin:
+        module: setup
+        args:
+          gather_subset: ["!all", min, network]
       ignore_unreachable: true
 
     - name: Read the state of the databases

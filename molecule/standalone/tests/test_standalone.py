@@ -113,7 +113,14 @@ def test_one_run_gives_an_address_dns_and_outbound_access() -> None:
 
 
 def test_second_run_changes_nothing() -> None:
-    assert run("site").changed["host1"] == 0
+    done = run("site")
+    assert done.changed["host1"] == 0 and "Networks: No changes." in done.text and "Hosts without changes: 1." in done.text
+
+
+def test_the_summary_reports_turning_rbac_off() -> None:
+    done = run("site", "--check", "--tags", "central", ovn_rbac=False)
+    summary = done.text.partition("Show the summary of changes")[2]
+    assert done.changed["host1"] and re.search("host1: .*pssl:6642.*ovn-controller", summary) and "Hosts without changes" not in summary
 
 
 def test_published_port_keeps_the_client_address_and_survives_a_firewall_reload() -> None:

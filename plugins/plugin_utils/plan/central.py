@@ -19,6 +19,7 @@ from ..settings.databases import UNUSABLE
 from ..settings.pki import Pki
 from ..settings.site import Site
 from ..summary import journal
+from ..summary.recorder import with_unreachable
 from ..template_values import template_value_errors
 from .step import Context, PlanError, Result
 
@@ -70,7 +71,7 @@ def read_members(site: Site) -> list[Result]:
     for host in site.hosts.central:
         if host in site.hosts.active and not (site.variables if host == site.host.name else site.hostvars[host]).flag("ovn_manage_services", True):
             raise PlanError(f"The databases on {host} are managed externally (ovn_manage_services is false). Use the tool that manages them. {UNTOUCHED}")
-    members = site.variables["__central_members"]["results"]
+    members = with_unreachable(site.variables["__central_members"]["results"])
     if failed := [f"{each['item']}: {each['msg']}" for each in members if each.get("failed") and not each.get("unreachable")]:
         raise PlanError(" ".join(failed))
     return members

@@ -15,6 +15,7 @@ from ..cluster_plans import pki_plan
 from ..settings.databases import UNUSABLE
 from ..settings.pki import CA_PLAN, CA_RESULTS, INSPECTED, Pki
 from ..summary import journal
+from ..summary.recorder import with_unreachable
 from ..survey import without_nulls
 from .step import Context, PlanError, Result
 
@@ -27,7 +28,7 @@ def select_ca_host(context: Context) -> None:
             f"Cannot reach {', '.join(pki.missed)}. The rotation would invalidate the certificates of these hosts without replacing them. "
             "Run the playbook when all hosts are reachable. To rotate anyway, add -e ovn_central_force=true. These hosts then cannot connect "
             f"to OVN until you run the site playbook on them. {UNTOUCHED}")
-    plan = _plan(pki, {"results": context.options["results"], **pki.plan_arguments})
+    plan = _plan(pki, {"results": with_unreachable(context.options["results"]), **pki.plan_arguments})
     if rotation and (not plan["keeper"] or plan["missing"]):
         raise PlanError("No reachable host stores the certificate authorities (CAs). Run the site playbook first. It creates the CAs or "
                         f"reports why it cannot. {UNTOUCHED}")

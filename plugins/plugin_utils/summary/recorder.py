@@ -27,6 +27,11 @@ def _is_ours(task_or_play: Any) -> bool:
                for each in Path(task_or_play.get_path() or "").parents)
 
 
+def with_unreachable(results: list[Result]) -> list[Result]:
+    """Return the results of a delegated loop as if it had used ignore_unreachable. See Recorder.run()."""
+    return [{**each, "failed": False, "unreachable": True} if each.get("connection_failed") else each for each in results]
+
+
 class Recorder:
     """Observes one task, or one item of a loop, on one host."""
 
@@ -50,7 +55,7 @@ class Recorder:
         except AnsibleError as exc:
             task = self._task
             if isinstance(exc, AnsibleConnectionFailure) and self.active and task.delegate_to and task.ignore_errors and not task.ignore_unreachable:
-                return {"failed": True, "msg": f"{self.host} is unreachable: {exc}"}
+                return {"failed": True, "connection_failed": True, "msg": str(exc)}
             self.failed(str(exc))
             raise
         if result.get("failed"):

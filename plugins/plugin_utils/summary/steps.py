@@ -25,3 +25,9 @@ def predict(context: Context) -> Result:
     """Report the option `change` as a change of the task's host."""
     journal.predict(context.site.variables["inventory_hostname"], context.options["change"])
     return {"changed": True}
+
+
+def notice(context: Context) -> None:
+    """Print the option `text` now, and again in the summary."""
+    context.lines.append(context.options["text"])
+    journal.notice(context.options["text"])

@@ -13,7 +13,6 @@
   loop: "{{ __common_hosts.central }}"
   delegate_to: "{{ item }}"
   run_once: true
-  ignore_unreachable: true
-  # With run_once, a dead host would otherwise end the run despite ignore_unreachable.
+  # The planning steps handle failed and unreachable hosts.
   ignore_errors: true  # noqa: ignore-errors
   register: __central_members

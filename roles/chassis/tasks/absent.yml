@@ -7,8 +7,9 @@
     tasks_from: package_facts
 
 - name: Report that ovn-controller is left running because service management is disabled
-  ansible.builtin.debug:
-    msg: ovn_manage_services is false, so ovn-controller on {{ inventory_hostname }} keeps running with its settings until you stop it.
+  overlay.ovn._plan:
+    step: summary.steps.notice
+    text: ovn_manage_services is false, so ovn-controller on {{ inventory_hostname }} keeps running with its settings until you stop it.
   when: not __common_host.manages_services
 
 - name: Remove the chassis from the OVN deployment

@@ -32,8 +32,9 @@
   ansible.builtin.import_tasks: databases.yml
 
 - name: Warn that the interconnection databases may still trust this site
-  ansible.builtin.debug:
-    msg: >-
+  overlay.ovn._plan:
+    step: summary.steps.notice
+    text: >-
       The inventory lists no hosts in the group ovn_interconnect, so this site's access to the interconnection databases was not revoked.
       To revoke it, set the site's name to null in ovn_interconnect_trusted_sites of a site that manages the databases.
   when: __interconnect_settings.database_hosts | length == 0 and __interconnect_applied is changed

@@ -7,7 +7,6 @@
   loop: "{{ __interconnect_settings.database_hosts }}"
   delegate_to: "{{ item }}"
   run_once: true
-  ignore_unreachable: true
-  # Without this, an unreachable host ends the play of a run_once task. The planning steps report all other failures.
+  # The planning steps handle failed and unreachable hosts.
   ignore_errors: true  # noqa: ignore-errors
   register: __interconnect_databases

@@ -36,8 +36,9 @@
         timeout: "{{ ovn_ipsec_timeout }}"
 
 - name: Warn that the tunnels of the new chassis were not tested
-  ansible.builtin.debug:
-    msg: >-
+  overlay.ovn._plan:
+    step: summary.steps.notice
+    text: >-
       The encrypted tunnels of {{ inventory_hostname }} were not tested, because Ansible cannot connect to
       {{ __ipsec_senders.results | map(attribute='item') | join(', ') }}. The next run of the playbook overlay.ovn.site repeats the test.
   when: __ipsec_reachable_senders | length == 0

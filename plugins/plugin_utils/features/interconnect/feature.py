@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 
 from ...plan.step import Context, PlanError, Result
 from ...settings.exports import exported
+from ...summary.recorder import with_unreachable
 from ..base import Event, Feature
 from .plan import GROUP, PEERS, SITE, DatabaseHosts, Request, plan_databases, validate_inventory
 from .status import interconnect_status
@@ -58,7 +59,7 @@ class Interconnect(Feature):
     @cached_property
     def databases(self) -> list[Result]:
         """The result of interconnect_database_info for each database host."""
-        return self.variables.value("__interconnect_databases", {}).get("results", [])
+        return with_unreachable(self.variables.value("__interconnect_databases", {}).get("results", []))
 
     @exported
     def missed(self) -> list[str]:

@@ -26,7 +26,17 @@ def test_an_unreachable_central_host_is_tried_once(tmp_path: Path, schema_root: 
         run = cloud.play(*arguments)
     finally:
         cloud.stop()
-    print(run.text)
     errors = [line for line in run.text.splitlines() if line.startswith(("fatal:", "failed:"))]
     assert sum("no such host" in line for line in errors) == 1 and len(errors) <= 2 and max(map(len, errors)) < 300
     assert "Not updated: down (unreachable)." in run.text and "NIC net0 c0 eth0" in run.text and len(run.on("undo_history")) == 2
+
+
+@pytest.mark.long
+def test_a_delegated_loop_does_not_print_the_results_of_healthy_hosts(tmp_path: Path, schema_root: Path) -> None:
+    cloud = Cloud(tmp_path, schema_root, 1, 0, 0)
+    cloud.centrals["down"] = {**DOWN, "ovn_central_address": "198.18.0.2"}
+    try:
+        run = cloud.play("backup.yml")
+    finally:
+        cloud.stop()
+    assert run.on("database_backup") == ["central"] and "Not updated: down" in run.text and '"results"' not in run.text, run.text

@@ -18,8 +18,8 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.report import 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.results import describe
 
 from ....support.cloud import UPLINK
-from ....support.tasks import as_action
 from ....support.servers import Server
+from ....support.tasks import as_action
 from ...modules.test_role_network import ROLE, Site
 
 pytestmark = pytest.mark.once

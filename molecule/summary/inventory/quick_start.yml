@@ -1,0 +1,1 @@
+../../standalone/inventory/quick_start.yml
