@@ -70,7 +70,7 @@ def run_database_backup(params: dict, check_mode: bool) -> dict:
                 shutil.rmtree(each)
             for place in both if params["compact"] else ():
                 _compact(place, f"The backup {backup} was created.")
-    told = "".join([f"+ {backup}\n", *(f"- {each}\n" for each in old)])
+    told = "".join([f"Create the backup {backup}.\n", *(f"Delete the backup {each}.\n" for each in old)])
     return {"changed": True, "diff": [{"prepared": told}], "path": str(backup), "removed": [each.name for each in old]}
 
 
