@@ -22,7 +22,7 @@ from site_model import Model
 
 BASELINE = os.environ.get("LIFECYCLE_BASELINE", "")
 COMMAND = re.compile(r"[Rr]un '(.+?)' on (host\d)")
-PLAYBOOK = re.compile(r"(?:overlay\.ovn\.|the )(site|instances)\b(?: playbook with (--tags \w+))?")
+PLAYBOOK = re.compile(r"(?:overlay\.ovn\.|the )(site|instances)\b(?: playbook with (--tags \w+|-e \w+=\w+))?")
 Findings = list[dict[str, Any]]
 
 
@@ -44,8 +44,13 @@ class Lifecycle:
         self._apply(edited(self.model, assignment), int(tasks))
 
     def reboot(self, name: str) -> None:
-        """A host must come back without a playbook."""
+        """Only the NICs, which are not persistent, may need a playbook after a reboot."""
         restart(name)
+        if lost := [guest for guest in self.model.guests.values() if guest.host == name]:
+            output, findings = controller.status()
+            down = [each["remedy"] for each in findings if each["id"] == "nic-down"]
+            assert output.rc == 2 and len(down) == len(lost), output.text[-5000:]
+            _follow(down)
         self.require_healthy()
         _require_converged()
 

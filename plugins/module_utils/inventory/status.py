@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Iterable, Iterator, Mapping
+from shlex import quote
 
 from ..containers.records import RUNTIMES
 from ..finding import Finding
@@ -176,7 +177,7 @@ def _wrong(info: dict) -> Iterator[Finding]:
     for nic in info["nics"]:
         if not nic["up"] and _identity(nic) not in disabled:
             yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
-                                      "nothing is attached to its port, or its host is offline.", related=_location(nic))
+                                      "nothing is attached to its port, or its host is offline.", reattach(nic), related=_location(nic))
         migration = nic.get("migration", {})
         if migration.get("state") == "arrived":
             yield Finding("migration-unfinished", f"NIC {nic['instance']} {nic['name']} has migrated to {migration['to']}, "
@@ -189,6 +190,11 @@ def _wrong(info: dict) -> Iterator[Finding]:
         if check["status"] != "online":
             yield Finding("backend-offline", f"load balancer backend {check['ip']} port {check['port']} is {check['status']}.",
                           related=locations.get(check["logical_port"], ()))
+
+
+def reattach(nic: dict) -> str:
+    """Return the remedy for a NIC without an interface."""
+    return f"Start the instance, and run the overlay.ovn.instances playbook with -e {quote('ovn_only=' + nic['instance'])}."
 
 
 def _location(nic: dict) -> tuple[str, ...]:
@@ -208,4 +214,5 @@ def _unanswered(info: dict, pings: Iterable[dict]) -> Iterator[Finding]:
             source, target = (nics.get(ping["expectation"][end][0]) for end in ("from", "to"))
             related = (*_location(source), *(_location(target) if target else _gateways(networks[source["network"]]))) if source else ()
             yield Finding("ping-failed", f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}.",
-                          related=related)
+                          "Check the addresses and routes in the instance, and trace the connection with the overlay.ovn.explain playbook and "
+                          f"-e {quote('ovn_from=' + ping['from'])} -e {quote('ovn_to=' + ping['to' if target else 'address'])}.", related=related)

@@ -10,7 +10,7 @@ from shlex import quote
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import disabled_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import disabled_nics, reattach
 
 from .site import Result, Site
 
@@ -49,8 +49,8 @@ def nics(site: Site) -> Iterator[Finding]:
         if nic["up"] and (link := down.get((nic["chassis"], nic["lsp"]))) and (nic["network"], nic["instance"], nic["name"]) not in disabled:
             host = site.aliases[nic["chassis"]]
             yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: on {host}, {_describe(link)}",
-                          _remedy(link, host, "Start the instance, or set its interface up."), WARNING if link["state"] == "no carrier" else ERROR,
-                          related=(f"port {nic['lsp']}", nic["chassis"]))
+                          _remedy(link, host, "Start the instance, or set its interface up.") or reattach(nic),
+                          WARNING if link["state"] == "no carrier" else ERROR, related=(f"port {nic['lsp']}", nic["chassis"]))
 
 
 def uplinks(site: Site) -> Iterator[Finding]:

@@ -30,7 +30,8 @@ def access(site: Site) -> Iterator[Finding]:
     """Yield the hosts, and the parts of hosts, that could not be inspected."""
     for host, result in site.health.items():
         if result.get("unreachable"):
-            yield Finding("host-unreachable", f"host {host} is unreachable: {reason(result)}", host=host)
+            why = "see the connection error above" if "earlier in this run" in reason(result) else reason(result)
+            yield Finding("host-unreachable", f"host {host} is unreachable: {why}", host=host)
         elif result.get("failed"):
             yield not_evaluated("host-unreachable", "the daemons, tunnels and disks", reason(result), host)
         for subset, why in result.get("errors", {}).items():
