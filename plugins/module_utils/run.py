@@ -64,6 +64,11 @@ class Module(AnsibleModule):
             self.params = {}
             self.fail_json(**failure(exc))
 
+    def _log_invocation(self) -> None:
+        """Ansible logs the repr() of nested options, in which it would not recognize a secret that has a backslash or quotes."""
+        self.no_log_values.update([repr(value)[1:-1] for value in self.no_log_values])
+        super()._log_invocation()
+
     def log(self, msg: str, log_args: dict | None = None) -> None:
         super().log(msg.replace("\0", r"\0"), log_args)
 
