@@ -8,25 +8,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any
 
-from ansible import plugins
 from ansible.errors import AnsibleFilterError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import is_enabled, to_bool
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import corrected_settings, resource_list
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
+from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import corrected_settings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
-
-# From ansible-core 2.19 on, an undefined variable inside a list only fails the tasks that use that value.
-keep_undefined = getattr(plugins, "accept_lazy_markers", lambda function: function)
-
-
-@keep_undefined
-def _resource_list(value: Any, variable: str) -> list[Any]:
-    """Return the canonical form of a resource list, or fail if the list is invalid."""
-    resources, faults = resource_list(value, variable)
-    if faults:
-        raise AnsibleFilterError(InvalidInput(faults).reason)
-    return resources
 
 
 def _bool(value: Any, variable: str) -> bool:
@@ -54,7 +41,4 @@ class FilterModule:
     """Filters for role variables."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return text_filters({
-            "_bool": _bool, "_is_enabled": is_enabled, "_resource_list": _resource_list,
-            "_review_variables": _review_variables,
-        })
+        return text_filters({"_bool": _bool, "_review_variables": _review_variables})

@@ -9,12 +9,9 @@
   ansible.builtin.import_tasks: read.yml
 
 - name: Install the FRR routing suite
-  ansible.builtin.include_role:
-    name: overlay.ovn.common
-    tasks_from: packages
-  vars:
-    common_packages: "{{ ovn_bgp_packages }}"
-    common_start: false
+  overlay.ovn._packages:
+    names: "{{ ovn_bgp_packages }}"
+    start: false
 
 # The package enables frr.service, which would start zebra at the next boot. The package facts are from before the installation.
 - name: Disable the packaged FRR service if this role installed it

@@ -11,10 +11,12 @@
     step: plan.central_removal.host
   register: __central_absent
 
-- name: Stop the interconnection daemon ovn-ic
-  overlay.ovn.interconnect_daemon:
-    state: absent
-  when: ovn_interconnect_site | default('') | overlay.ovn._is_enabled
+- name: Stop the optional features that run beside the databases
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: feature_event
+  vars:
+    common_event: central_stopping
 
 - name: Stop the central services and delete their databases, configuration and certificate
   overlay.ovn._host_config:

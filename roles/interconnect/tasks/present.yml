@@ -6,12 +6,9 @@
   when: __common_play is not defined
 
 - name: Install the ovn-ic package
-  ansible.builtin.include_role:
-    name: overlay.ovn.common
-    tasks_from: packages
-  vars:
-    common_packages: [ovn-ic]
-    common_start: false
+  overlay.ovn._packages:
+    names: [ovn-ic]
+    start: false
   # RPM distributions ship ovn-ic in the central package.
   when: __common_host.distribution.package_manager == 'apt'
 

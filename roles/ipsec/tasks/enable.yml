@@ -7,12 +7,9 @@
   when: __common_play is not defined
 
 - name: Install strongSwan and ovs-monitor-ipsec
-  ansible.builtin.import_role:
-    name: overlay.ovn.common
-    tasks_from: packages
-  vars:
-    common_packages: "{{ ovn_ipsec_packages }}"
-    common_start: false
+  overlay.ovn._packages:
+    names: "{{ ovn_ipsec_packages }}"
+    start: false
 
 - name: Switch all chassis to encrypted tunnels
   ansible.builtin.include_tasks: switch_on.yml

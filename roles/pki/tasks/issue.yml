@@ -11,8 +11,12 @@
     certificates: "{{ lookup('overlay.ovn._settings', 'settings.pki:Pki.certificates') }}"
   register: __pki_requested
 
-- name: Load the CA certificates into the IPsec daemon
-  ansible.builtin.import_tasks: reload_ipsec.yml
+- name: Load the CA certificates into the services of optional features
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: feature_event
+  vars:
+    common_event: certificates_changed
 
 - name: Sign the certificate requests
   overlay.ovn.pki_authority:
@@ -32,5 +36,9 @@
   overlay.ovn._certificates:
     certificates: "{{ lookup('overlay.ovn._settings', 'settings.pki:Pki.signed') }}"
 
-- name: Load the signed certificate into the IPsec daemon
-  ansible.builtin.import_tasks: reload_ipsec.yml
+- name: Load the signed certificate into the services of optional features
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: feature_event
+  vars:
+    common_event: certificates_changed

@@ -12,8 +12,12 @@
   overlay.ovn._certificates:
     certificates: "{{ lookup('overlay.ovn._settings', 'settings.pki:Pki.without_old_cas') }}"
 
-- name: Load the remaining CA certificates into the IPsec daemon
-  ansible.builtin.import_tasks: reload_ipsec.yml
+- name: Load the remaining CA certificates into the services of optional features
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: feature_event
+  vars:
+    common_event: certificates_changed
 
 - name: Delete the CA files from hosts that no longer act as the CA
   overlay.ovn._host_config:

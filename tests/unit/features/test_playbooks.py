@@ -67,3 +67,11 @@ def test_rotation_requires_the_interconnection_database_hosts(cloud: Cloud, forc
     run = cloud.play([{**plays[2], "tasks": [added, plays[2]["tasks"][-1]]}],
                      "-e", json.dumps({"ovn_interconnect_site": "east", "ovn_interconnect_force": force}))
     assert (run.status == 0, "ovn_interconnect_force=true" in run.text) == (force, not force), run.text
+
+
+@pytest.mark.long
+def test_teardown_removes_the_features_of_different_hosts_in_order(cloud: Cloud) -> None:
+    records = {"h0": ["bgp", "ipsec"], "h1": ["bgp", "ipsec", "lxd"], "central": ["metrics"]}
+    run = cloud.play("teardown.yml", "-e", json.dumps({"scale_optional_roles": records}))
+    modules = re.findall(r"lxd_connection|bgp_speaker|uplink|ipsec_host|metrics_timer", " ".join(each["module"] for each in run.modules))
+    assert (run.status, list(dict.fromkeys(modules))) == (0, ["lxd_connection", "bgp_speaker", "uplink", "ipsec_host"]), run.text

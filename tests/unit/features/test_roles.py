@@ -35,10 +35,14 @@ def role(name: str, entry: str = "main", **variables: Any) -> dict[str, Any]:
     return {"ansible.builtin.include_role": {"name": f"overlay.ovn.{name}", "tasks_from": entry}, "vars": variables}
 
 
-def play(cloud: Cloud, hosts: str, tasks: list[dict[str, Any]], answers: dict[str, Any], *options: str, **variables: Any) -> Run:
-    """Run tasks on hosts whose modules all give the same `answers`."""
+def play(cloud: Cloud, hosts: str, tasks: list[dict[str, Any]], answers: dict[str, Any], **variables: Any) -> Run:
+    return playbook(cloud, [{"hosts": hosts, "gather_facts": False, "tasks": tasks}], answers, **variables)
+
+
+def playbook(cloud: Cloud, book: str | list[dict[str, Any]], answers: dict[str, Any], **variables: Any) -> Run:
+    """Run a playbook on hosts whose modules all give the same `answers`."""
     by_host = {name if "." in name else f"overlay.ovn.{name}": dict.fromkeys(["central", "h0", "h1"], result) for name, result in answers.items()}
-    return cloud.play([{"hosts": hosts, "gather_facts": False, "tasks": tasks}], *options, "-e", json.dumps({"scale_answers": by_host, **variables}))
+    return cloud.play(book, "-e", json.dumps({"scale_answers": by_host, **variables}))
 
 
 def calls(run: Run, module: str, *keys: str) -> list[list[Any]]:
@@ -131,3 +135,19 @@ def test_bgp_withdraws_from_evacuated_gateways_and_reports_unreachable_ones(clou
     run = play(cloud, "central:h0", [added, role("bgp", "refresh")], {"bgp_info": {"routes": routes, "evacuated": ["h1"]}},
                ovn_uplinks=[{**UPLINK, "bgp_peers": [{"address": "198.18.0.1", "asn": 65001}]}])
     assert (run.status, calls(run, "bgp_speaker", "routes")) == (0, [[routes], [{}]]) and "Cannot reach lost" in run.text, run.text
+
+
+@pytest.mark.long
+def test_status_reports_ipsec_and_the_interconnection_despite_a_failed_task(cloud: Cloud) -> None:
+    answers = {"networks_info": {"failed": True, "msg": "Down."}, "interconnect_database_info": {**state(1), "databases": [], "findings": []},
+               "ipsec_info": {"counters": {"sa": 7}, "address": "198.18.4.9", "lines": ["encrypted"], "findings": []}}
+    run = playbook(cloud, "status.yml", answers, **INTERCONNECT, ovn_ipsec=True, scale_failing="overlay.ovn.interconnect_info")
+    assert all(text in run.text for text in ("h1: encrypted", "central: ovn-ic: active", "interconnect-peering")), run.text
+    assert calls(run, "ipsec_info", "since", "peers")[-1] == [{"sa": 7}, ["198.18.4.9"] * 2]
+
+
+@pytest.mark.long
+def test_new_certificates_are_loaded_and_a_restore_keeps_the_encryption(cloud: Cloud) -> None:
+    tasks = [{"ansible.builtin.setup": {}}, role("pki"), role("common", "feature_event", common_event="restored")]
+    run = play(cloud, "ovn_chassis", tasks, {"ansible.builtin.setup": VERIFIED})
+    assert (run.status, ipsec_steps(run)) == (0, ["reloaded", "reloaded", True]), run.text

@@ -31,7 +31,8 @@ def upgrade(cloud: Cloud, *options: str, **variables: Any) -> Run:
     states = site("25.03.0", "26.03.1", central="a", chassis="de")
     states["a"]["changes"] = {}
     answers = {"overlay.ovn.upgrade_info": {host: {"state": state} for host, state in states.items()},
-               "overlay.ovn.chassis_membership_info": dict.fromkeys(states, membership(states))}
+               "overlay.ovn.chassis_membership_info": dict.fromkeys(states, membership(states)),
+               "overlay.ovn.upgrade_step": dict.fromkeys(states, {"maintenance": True})}
     return cloud.play("upgrade.yml", *options, "-e", json.dumps({"scale_answers": answers, **variables}))
 
 
@@ -43,6 +44,18 @@ def test_failed_health_check_stops_the_run_after_the_first_batch(cloud: Cloud, t
     assert run.status == 2 and [call[:2] for call in calls[-2:]] == [("controllers", "d"), ("verify", "d")], run.text
     assert {host: bool(args["previous_packages"]) for step, host, args in calls if step == "start"} == {"a": False, "d": True, "e": True}
     assert [each["args"]["name"][:15] for each in run.modules if each["module"].endswith("database_backup")] == ["before-upgrade-"]
+
+
+@pytest.mark.long
+def test_a_complete_upgrade_evacuates_one_gateway_at_a_time(cloud: Cloud) -> None:
+    # With privilege escalation, the database modules are simulated too.
+    run = upgrade(cloud, ansible_become=True, ansible_become_user="nobody")
+    steps = [(each["host"], each["args"].get("step") or each["args"].get("state", "present")) for each in run.modules
+             if each["module"].endswith(("upgrade_step", "chassis_membership"))]
+    maintenance = ("begin_maintenance", "evacuated", "switch", "verify", "present", "end_maintenance")
+    assert run.status == 0 and sorted(steps[-3:]) == [(host, "finish") for host in "ade"], run.text
+    for host in "de":
+        assert steps[steps.index((host, maintenance[0])):][:len(maintenance)] == [(host, step) for step in maintenance]
 
 
 def test_check_mode_rejects_a_playbook_as_task_file_and_an_unknown_group(cloud: Cloud) -> None:
