@@ -4,9 +4,9 @@
 # common_event: a value of Event in plugins/plugin_utils/features/base.py.
 - name: Run the tasks of optional features for the event {{ common_event }}
   ansible.builtin.include_role:
-    name: overlay.ovn.{{ __common_handler.role }}
-    tasks_from: "{{ __common_handler.entry }}"
+    name: overlay.ovn.{{ lookup('ansible.builtin.vars', '__common_handler_' ~ common_event).role }}
+    tasks_from: "{{ lookup('ansible.builtin.vars', '__common_handler_' ~ common_event).entry }}"
   loop: "{{ lookup('overlay.ovn._settings', 'features.hooks:Hooks.handlers') }}"
   loop_control:
-    loop_var: __common_handler
-    label: "{{ __common_handler.role }}"
+    # The tasks for one event can raise another, and Ansible warns about a loop variable that is already in use.
+    loop_var: __common_handler_{{ common_event }}

@@ -147,7 +147,13 @@ def test_status_reports_ipsec_and_the_interconnection_despite_a_failed_task(clou
 
 
 @pytest.mark.long
-def test_new_certificates_are_loaded_and_a_restore_keeps_the_encryption(cloud: Cloud) -> None:
-    tasks = [{"ansible.builtin.setup": {}}, role("pki"), role("common", "feature_event", common_event="restored")]
-    run = play(cloud, "ovn_chassis", tasks, {"ansible.builtin.setup": VERIFIED})
-    assert (run.status, ipsec_steps(run)) == (0, ["reloaded", "reloaded", True]), run.text
+def test_a_returning_host_loads_new_certificates_and_a_restore_keeps_the_encryption(cloud: Cloud) -> None:
+    """The pki role raises its event while the first event is being handled."""
+    events = [{"ansible.builtin.import_role": {"name": "overlay.ovn.common", "tasks_from": "feature_event"}, "vars": {"common_event": name}}
+              for name in ("host_returning", "restored")]
+    outdated = {"request": None, "differs": True, "changed": True, "usable": True, "reason": "", "common_name": "h0"}
+    run = play(cloud, "h0", [{"ansible.builtin.setup": {}}, *events], {
+        **membership(ENCRYPTED), "ansible.builtin.setup": VERIFIED,
+        "_certificates": {"changed": True, "certificates": dict.fromkeys(("chassis", "ipsec"), outdated)}})
+    assert (run.status, ipsec_steps(run)) == (0, ["requirements", "reloaded", "reloaded", "present", True]), run.text
+    assert "already in use" not in run.text
