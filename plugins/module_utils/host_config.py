@@ -73,7 +73,9 @@ def run_host_config(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
         raise Refused(f"Cannot update {exc.filename or 'a file'}: {exc.strerror}.", REST) from exc
     changes = [each.get("prepared", "").strip().removesuffix(".") or f"write {each['after_header']}" for each in host.diff]
     changes = list(dict.fromkeys(text[0].lower() + text[1:] for text in changes))
-    return {**host.result(), "changes": changes, "files": files, "msg": ", ".join(changes)}
+    warnings = [f"The firewall rules in {each['path']} were not updated, because a central host is unreachable. Run the site playbook again when it is back."
+                for each in params["config"].get("firewall", ()) if each.get("keep") and Path(each["path"]).exists() and not File(**each).is_current()]
+    return {**host.result(), "changes": changes, "files": files, "warnings": warnings, "msg": ", ".join(changes)}
 
 
 def _apply(host: Host, config: dict[str, Any]) -> list[str]:

@@ -68,5 +68,8 @@ def test_the_firewall_is_loaded_repaired_and_removed(rules: dict[str, Any]) -> N
         assert len(apply(firewall=[rules])) == 1 and rules_are_loaded(path)
     with pytest.raises(CommandError, match="ovn_central_admitted"):
         run_host_config({"config": {"firewall": [{**rules, "content": rules["content"].replace(".13 ", ".13/99 ")}]}, "timeout": 30}, False)
+    for content, warnings in ((rules["content"], 0), (rules["content"].replace(".13 ", ".14 "), 1)):
+        kept = run_host_config({"config": {"firewall": [{**rules, "content": content, "keep": True}]}, "timeout": 30}, False)
+        assert not kept["changed"] and len(kept["warnings"]) == warnings
     assert not apply(firewall=[rules])
     assert apply(firewall=[{"path": str(path)}]) and not path.exists() and not run("nft", "list ruleset")
