@@ -66,13 +66,11 @@
       any_errors_fatal: true
       when: ovn_evacuate_services | default('keep') == 'stop'
 
-    - name: Check that stopping ovn-controller would not disconnect any instance
+    - name: Check that the instances of the hosts allow stopping NICs or ovn-controller
       ansible.builtin.include_role:
         name: overlay.ovn.network
         tasks_from: staying
-      when:
-        - ovn_evacuate_services | default('keep') == 'stop'
-        - ovn_evacuate_nics | default('keep') == 'keep'
+      when: ovn_evacuate_services | default('keep') == 'stop' or ovn_evacuate_nics | default('keep') == 'stop'
 
     - name: Remove the host from all HA chassis groups
       ansible.builtin.import_role:

@@ -130,6 +130,7 @@ def test_published_port_keeps_the_client_address_and_survives_a_firewall_reload(
 
 
 def test_published_port_answers_the_host_and_its_instances() -> None:
+    sh("sysctl --ignore -w net.bridge.bridge-nf-call-iptables=0")  # a documented requirement for instances
     with published_server():
         assert comes_true(lambda: sh(ASK).split() == ["198.18.0.11"] * 2)
         assert comes_true(lambda: C1.output(ASK).split() == ["10.173.0.1"] * 2)

@@ -153,7 +153,7 @@ def host_halves(nics: Iterable[dict]) -> dict[str, dict[str, list[dict]]]:
         # Of a move that was broken off, both hosts may have something.
         for host in dict.fromkeys((*nic_hosts(each), each.get("meant_for", each["host"]))):
             here = found.setdefault(host, {"own": [], "absent": []})
-            here["own"].append({**each["gone"], "require_unused": True} if "to_host" in each and each["state"] == PRESENT else each["gone"])
+            here["own"].append({**each["gone"], "require_unused": True} if "to_host" in each else each["gone"])
             if each["state"] == ABSENT:
                 here["absent"].append(each["gone"])
     return found

@@ -37,9 +37,13 @@ class Maintenance(RoleSettings):
 
 
 def require_no_instances(context: Context) -> None:
-    """Fail if the database places instances on the hosts. The inventory may be ahead of the database."""
+    """Fail if the hosts have instances that migrate, or whose NICs must keep working. The inventory may be ahead of the database."""
     stored.networks(context)
-    if instances := instances_on(context.site.stored.document, Maintenance(context.site).chassis):
+    document, chassis = context.site.stored.document, Maintenance(context.site).chassis
+    if migrating := instances_on({"network_nics": [each for each in document.get("network_nics", ()) if each.get("migrate_to")]}, chassis):
+        raise PlanError(f"These instances have a live migration from or to the hosts: {', '.join(migrating)}. Set their host to where they "
+                        f"run, remove migrate_to, and run site.yml first. {UNTOUCHED}")
+    if context.site.variables.value("ovn_evacuate_nics") != "stop" and (instances := instances_on(document, chassis)):
         raise PlanError(f"Stopping ovn-controller would disconnect these instances: {', '.join(instances)}. Move them first (change their host "
                         f"in the inventory and run site.yml), or pass -e ovn_evacuate_nics=stop. {UNTOUCHED}")
 

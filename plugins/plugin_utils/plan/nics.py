@@ -85,7 +85,8 @@ def predict(context: Context) -> Result:
     if not nics.obstacle:
         return {"skipped": True}
     context.lines.append(f"{nics.obstacle}, so this run skips the affected NICs.")
-    ports = [each["iface_id"] for each in nics.share["own"] if each not in nics.share["absent"]]
+    absent = {each["iface_id"] for each in nics.share["absent"]}
+    ports = [each["iface_id"] for each in nics.share["own"] if each["iface_id"] not in absent]
     for port in ports:
         journal.predict(context.site.host.name, f"attach NIC {port}")
     return {"changed": bool(ports)}

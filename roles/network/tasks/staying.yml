@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check that stopping ovn-controller would not disconnect any instance
+- name: Check that the instances of the hosts allow stopping NICs or ovn-controller
   overlay.ovn._plan:
     step: plan.maintenance.require_no_instances
   run_once: true

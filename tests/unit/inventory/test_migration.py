@@ -48,6 +48,7 @@ def test_transitions(before: str, desired: str, runs_on: str, reached: str, afte
 def test_deletion_and_evacuation_cover_both_hosts() -> None:
     halves = nics.host_halves(nics.instance_nics([machine("a")], NETWORKS, HOSTS, "absent", stored("ab")))
     assert [host for host, half in halves.items() if half["absent"]] == ["a", "b"]
+    assert all(half["own"][0]["require_unused"] for half in halves.values())
     assert [nics.instances_on(stored("ab")["document"], [name]) for name in "ABC"] == [["vm"], ["vm"], []]
 
 

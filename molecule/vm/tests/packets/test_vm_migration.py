@@ -74,7 +74,6 @@ def test_destination_is_not_detached_after_the_move() -> None:
     run("instances", "host1", fails=True, ovn_only="vm1")
     for option in ("ovn_evacuate_services", "ovn_evacuate_nics"):
         assert "vm1" in run("evacuate", "host1", "host2", fails=True, ovn_hosts="host2", **{option: "stop"}).text.partition("fatal:")[2]
-    run("return_to_service", "host1", "host2", ovn_hosts="host2")
     assert taps() == list(HOSTS)
 
 
