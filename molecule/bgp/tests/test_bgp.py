@@ -175,6 +175,7 @@ def test_password_is_only_in_the_private_frr_files(tmp_path: Path) -> None:
     assert "network 10.10.1.0/24" in texts["host1/bgp.txt"]
     assert [name for name, text in texts.items() if SECRET in text] == []
     gateway = host("host1")
+    assert SECRET not in gateway.check_output("journalctl --all --no-pager")
     files = gateway.run("grep -rlsF -D skip %s /etc /root /run /tmp /var/log /var/lib/ovn /var/lib/overlay-ovn", SECRET).stdout.split()
     assert {path: gateway.file(path).mode for path in files} == {f"/etc/frr/overlay-ovn/{name}": 0o640 for name in ("bgpd.conf", "speaker.json")}
 

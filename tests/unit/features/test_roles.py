@@ -157,3 +157,19 @@ def test_a_returning_host_loads_new_certificates_and_a_restore_keeps_the_encrypt
         "_certificates": {"changed": True, "certificates": dict.fromkeys(("chassis", "ipsec"), outdated)}})
     assert (run.status, ipsec_steps(run)) == (0, ["requirements", "reloaded", "reloaded", "present", True]), run.text
     assert "already in use" not in run.text
+
+
+@pytest.mark.long
+def test_site_validates_and_applies_ipsec_and_lxd_before_the_uplinks(cloud: Cloud) -> None:
+    run = playbook(cloud, "site.yml", {}, ansible_become=False, scale_tls=True, ovn_ipsec=True, ovn_lxd_group="ovn_chassis")
+    modules = [each["module"].rpartition(".")[2] for each in run.modules]
+    assert run.status == 0 and [step for step in ipsec_steps(run) if step is not True] == [
+        "requirements", "prepared", "sending", "sending", "receiving", "present"], run.text
+    assert calls(run, "lxd_connection", "state") == [["prepared"]] * 4 + [["present"]] * 2
+    assert modules.index("lxd_connection") < modules.index("chassis") < modules.index("ipsec_host") < modules.index("uplink")
+
+
+@pytest.mark.long
+def test_the_backup_includes_the_interconnection_databases(cloud: Cloud) -> None:
+    run = playbook(cloud, "backup.yml", {}, **INTERCONNECT, ovn_central_backup_name="named")
+    assert (run.status, calls(run, "database_backup", "name", "interconnect")) == (0, [["named", None], ["named", True]]), run.text
