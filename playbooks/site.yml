@@ -26,7 +26,8 @@
       vars:
         common_tags: &stages
           [central, chassis, uplinks, networks, nics,
-           ovn_backup_schedule, ovn_bgp, ovn_containers, ovn_external_ports, ovn_interconnect, ovn_ipsec, ovn_lxd, ovn_metrics, ovn_published_ports]
+           ovn_backup_schedule, ovn_bgp, ovn_containers, ovn_external_ports, ovn_interconnect, ovn_ipsec, ovn_lxd,
+           ovn_metrics, ovn_published_ports]
         common_limit: true
 
 # The chassis come first, so that the resource lists are read from the same host as in the plays that apply them.
