@@ -28,18 +28,18 @@ CHANGES = [
     ("ovn_ovs_bridges", [{"name": "br-a"}, {"name": "br-b"}], "Bridge br-b"),
     ("ovn_ovs_patches", [{"name": "a-b", "bridge": "br-a", "peer": "b-a", "peer_bridge": "br-b"}], "Port a-b"),
     ("ovn_ovs_managers", [{"target": "ptcp:6640:127.0.0.1"}], "Manager ptcp:6640"),
-    ("ovn_uplinks", [{**UPLINK, "dns_domain": "lan"}], "restart service"),
+    ("ovn_uplinks", [{**UPLINK, "dns_domain": "lan", "ipv4_routes": ["10.173.2.0/24"]}], "restart service"),
     ("ovn_networks", [{**NETWORK, "dns_domain": "example"}], "change network net1"),
     ("ovn_network_acls", [{"name": "web"}], "add ACL web"),
     ("ovn_network_address_sets", [{"name": "office", "addresses": ["198.18.7.0/24"]}], "office"),
-    ("ovn_network_forwards", [{"network": "net1", "listen_address": "10.173.0.50", "target_address": "10.173.1.2"}], "10.173.0.50"),
+    ("ovn_network_forwards", [{"network": "net1", "listen_address": "10.173.2.1", "target_address": "10.173.1.2"}], "10.173.2.1"),
     ("ovn_metrics", True, "metrics"),
     ("ovn_metrics_interval", 120, "metrics"),
     ("ovn_metrics", False, "delete"),
     ("ovn_central_backup_schedule", "yearly", "backup"),
     ("ovn_central_backup_keep", 3, "backup"),
     ("ovn_instances", [], "destroy NIC net1 c1 eth0"),
-    ("ovn_tls", False, "ptcp:6642"),
+    ("ovn_tls", False, "delete OVN_Southbound listener"),
 ]
 # On one host, these affect only the run itself.
 NO_CHANGES = {"ovn_wait": "hv", "ovn_wait_timeout": 90, "ovn_undo_keep": 40, "ovn_prune_max_deletes": 5, "ovn_simulate": "never", "ovn_manage_packages": False}
@@ -53,8 +53,8 @@ def show_artifacts(monkeypatch: pytest.MonkeyPatch) -> None:
 def host_state() -> str:
     """Return the configuration files, backups, daemon processes and database settings, read without the collection."""
     return host("host1").run(
-        "find /etc /var/backups /var/lib/overlay-ovn -type f ! -name '*.db' -printf '%p %T@\\n' | sort; pgrep '^(ovs|ovn-|dnsmasq)'; ls /sys/class/net;"
-        "ovs-vsctl get Open_vSwitch . external_ids manager_options; ovs-vsctl --columns=name list Port;"
+        "find /etc /usr/local/lib /var/lib/overlay-ovn -type f ! -name '*.db' -printf '%p %T@\\n' | sort; pgrep '^(ovs|ovn-|dnsmasq)'; ls /sys/class/net;"
+        "ls /var/backups/ovn; ovs-vsctl get Open_vSwitch . external_ids manager_options; ovs-vsctl --columns=name list Port;"
         "for db in nb sb; do ovn-${db}ctl get-connection; ovn-${db}ctl --columns=inactivity_probe list Connection; done"
     ).stdout
 
@@ -105,7 +105,7 @@ def test_a_stopped_service() -> None:
 
 @pytest.mark.parametrize(("name", "variables", "expected"), [
     ("backup", {}, "/var/backups/ovn"),
-    ("undo", {"ovn_undo": "last", "ovn_undo_confirm": True}, "Networks: "),
+    ("undo", {"ovn_undo": "last", "ovn_undo_confirm": True}, "add NIC net1"),
     ("teardown", {"ovn_teardown_central": True}, "network net1"),
 ])
 def test_other_playbooks(name: str, variables: dict[str, Any], expected: str) -> None:

@@ -77,7 +77,7 @@ def _columns(before: Any, after: Any) -> Iterator[str]:
     """Yield the names of the columns and map keys that differ."""
     if not (isinstance(before, Mapping) and isinstance(after, Mapping)):
         return
-    for name in sorted({*before, *after} - {"text", "running"}):
+    for name in sorted({*before, *after} - {"text", "lines", "running"}):
         old, new = before.get(name), after.get(name)
         if isinstance(old, Mapping) and isinstance(new, Mapping):
             yield from (key for key in sorted({*old, *new}) if old.get(key) != new.get(key))
