@@ -60,7 +60,7 @@ CHECKS = {
     "backend-offline": Check(ERROR, "Start the service on the backend, and check that its ACLs allow the health check."),
     "expectation-unmet": Check(ERROR, "Trace the connection with the overlay.ovn.explain playbook and -e ovn_from=SOURCE -e ovn_to=TARGET."),
     "ping-failed": Check(ERROR, "Check the addresses and routes in the instance."),
-    "firewall-missing": Check(ERROR, "Make sure that no other tool flushes the nftables rules of the host."),
+    "firewall-missing": Check(ERROR, f"Run {SITE}, and make sure that no other tool flushes the nftables rules of the host."),
     "certificate-expiring": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
     "backup-age": Check(ERROR, "Run the overlay.ovn.backup playbook, and check the job that should create the backups."),
     "migration-unprepared": Check(WARNING, f"Run {SITE} before you migrate the instance."),
