@@ -36,7 +36,7 @@ def firewall_warnings(bridge: Bridge) -> list[str]:
 
 def published_port_warnings(publications: Collection[Publication]) -> list[str]:
     """Return a warning for each firewall that drops connections to published ports. firewalld accepts translated connections by default."""
-    tables = {version: read_iptables(version) for version in {each.address.version for each in publications}}
+    tables: dict[int, Table] = {version: read_iptables(version) for version in {each.address.version for each in publications}}
     chains = list(_nft_chains(tables, ("forward",))) if publications else []
     found = []
     for each in publications:
