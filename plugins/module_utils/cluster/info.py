@@ -90,7 +90,8 @@ def _state(params: dict) -> dict:
         "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
         "admitted": re.findall(r"saddr (\S+) accept", FIREWALL.read_text(encoding="utf-8")) if guarded else [],
         "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + ([UNGUARDED] if guarded is False else []),
-        "checks": [check for each in found for check in each.pop("checks")] + ([_check(Finding("firewall-missing", UNGUARDED.rpartition(": ")[0]))] if guarded is False else []),
+        "checks": [check for each in found for check in each.pop("checks")] + (
+            [_check(Finding("firewall-missing", UNGUARDED.rpartition(": ")[0]))] if guarded is False else []),
         "warnings": firewalld_warnings(params["peers"], _required_ports(params)),
     }
 

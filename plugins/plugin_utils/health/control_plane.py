@@ -16,6 +16,7 @@ from .site import Result, Site, not_evaluated, reason
 # The site playbook starts a stopped server, but never kills one, because it may only be busy.
 HUNG = {f"{database}: {HANGS}": f"If this persists, run 'kill -KILL $(cat /var/run/ovn/ovn{short}_db.pid)' on {{host}}, and then {SITE}."
         for database, short in (("OVN_Northbound", "nb"), ("OVN_Southbound", "sb"))}
+DAEMONS = {"northd": "ovn-northd", "controller": "ovn-controller", "vswitchd": "ovs-vswitchd", "ovsdb": "the ovsdb-server of Open vSwitch"}
 PORTS = {"northd": "ports 6641, 6642 and 16642", "controller": "port 6642"}
 
 
@@ -47,7 +48,7 @@ def databases(site: Site) -> Iterator[Finding]:
 
 def daemons(site: Site) -> Iterator[Finding]:
     """Yield the daemons that are stopped, paused, disconnected or unable to write."""
-    for subset, program in (("northd", "ovn-northd"), ("controller", "ovn-controller"), ("vswitchd", "ovs-vswitchd"), ("ovsdb", "the ovsdb-server of Open vSwitch")):
+    for subset, program in DAEMONS.items():
         for host, daemon in site.subsets(subset).items():
             subject = f"host {host}: {program}"
             if daemon["state"] not in ("active", "standby", "running"):
