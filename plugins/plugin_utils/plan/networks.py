@@ -20,6 +20,7 @@ from ..settings.networks import APPLIED, Networks
 from ..settings.nics import PRUNED
 from ..settings.site import Site
 from ..summary import journal
+from ..summary.results import describe
 from . import approval, orphans, stored
 from .step import Context, Result, succeeded
 
@@ -155,11 +156,17 @@ def _predict(networks: Networks) -> bool:
     """Record the resources that a real run would add, and return whether there are any. An existing database was compared before."""
     validation = Validation.load()
     if validation.plan:
-        changes = [validation.plan["text"].removeprefix("Plan: ").rstrip(".")] if validation.differs else []
-    else:
-        lists = {kind: networks.resources[kind] if kind == "network_nics" else networks.site.resources.canonical(f"ovn_{kind}") for kind in LABELS}
-        changes = [f"add {LABELS[kind]} {' '.join(str(each[key]) for key in IDENTITY[kind] if key in each)}"
-                   for kind, listed in lists.items() for each in listed if each.get("state") != "absent"]
+        journal.networks_checked()
+        for found in describe(journal.NETWORKS, "networks", {}, {"plan": validation.plan}) if validation.differs else ():
+            journal.add(found)
+        return validation.differs
+    if networks.site.db.detected.get("host"):
+        journal.notice("This dry run cannot read the existing networks, so neither it nor the plan ID shows what a real run changes or deletes "
+                       "in them. To review that, first apply --tags central,chassis.")
+        return False
+    lists = {kind: networks.resources[kind] if kind == "network_nics" else networks.site.resources.canonical(f"ovn_{kind}") for kind in LABELS}
+    changes = [f"add {LABELS[kind]} {' '.join(str(each[key]) for key in IDENTITY[kind] if key in each)}"
+               for kind, listed in lists.items() for each in listed if each.get("state") != "absent"]
     for change in changes:
         journal.predict(journal.NETWORKS, change)
     return bool(changes)

@@ -8,12 +8,15 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary, together
-from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.journal import Change, Journal
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary, together, with_entries
+from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.networks import _predict
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.journal import Change, Journal, read
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.report import summarize
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.results import describe
 
@@ -89,3 +92,15 @@ def test_warnings_are_grouped_and_are_no_change() -> None:
 def test_the_filter_summarizes_a_role_in_the_play_of_a_user(northbound: Server, tmp_path: Path) -> None:
     show = {"ansible.builtin.debug": {"msg": "{{ (hostvars | overlay.ovn.run_plan(ansible_play_hosts_all)).lines }}"}}
     assert "(add uplink UPLINK, network net1, " in Site(northbound, tmp_path).play([ROLE, show], "--check")
+
+
+@pytest.mark.parametrize(("central", "compared", "expected"), [("", False, "add network net1"), ("h1", False, "not checked"), ("h1", True, "ACL a29")])
+def test_a_dry_run_without_a_database(monkeypatch: pytest.MonkeyPatch, tmp_path: Path, central: str, compared: bool, expected: str) -> None:
+    monkeypatch.setattr(run_state.C, "DEFAULT_LOCAL_TMP", str(tmp_path))
+    deletions = [("destroy", "ACL", f"ACL a{number}") for number in range(30)]
+    run_state.save("run/validation", {"plan": with_entries(summary(deletions), deletions) if compared else {}})
+    resources = SimpleNamespace(canonical=lambda name: [{"name": "net1"}] if name == "ovn_networks" else [])
+    site = SimpleNamespace(db=SimpleNamespace(detected={"host": central}), resources=resources)
+    changed = _predict(SimpleNamespace(site=site, resources={"network_nics": []}))
+    plan = summarize(read(), ())
+    assert expected in plan["lines"][0] and changed == plan["changed"] == (not read().notices)
