@@ -79,5 +79,8 @@ class Switch:
 
 def _link(row: Row) -> Row:
     state = {"up": "up" if row["link_state"] == "up" else "no carrier", "down": "down"}.get(row["admin_state"], "missing")
+    # The userspace datapath reports a deleted interface as down.
+    if state == "down" and row["type"] in ("", "system") and not Path("/sys/class/net", row["name"]).exists():
+        state = "missing"
     # Open vSwitch cannot see the state of an internal port that was moved into a network namespace.
     return {"name": row["name"], "state": "up" if row["type"] == "internal" else state, "mtu": row["mtu"]}

@@ -28,7 +28,7 @@ LOCAL = {
     "certificate-missing": OFFLINE,
     "host-unreachable": "*",
     "database-storage": DATABASE,
-    "database-down": DATABASE,
+    "database-down": f"northd-down {DATABASE}",
     "ovsdb-down": f"vswitchd-down {OFFLINE}",
     "vswitchd-down": OFFLINE,
     "flow-restore-wait": OFFLINE,

@@ -55,7 +55,8 @@ def daemons(site: Site) -> Iterator[Finding]:
                 yield Finding(f"{subset}-down", f"{subject} is {daemon['state']}", host=host)
             elif daemon.get("disconnected"):
                 yield Finding(f"{subset}-down", f"{subject} is not connected to the {' or '.join(daemon['disconnected'])} database",
-                              f"Make sure that {host} can reach TCP {PORTS[subset]} of the central hosts, then run {SITE}.", host=host)
+                              f"Make sure that {host} can reach TCP {PORTS[subset]} of the central hosts, then run {SITE}.", host=host,
+                              related=tuple(site.central) if subset == "northd" else ())
             elif "rejected" in daemon:
                 yield from _rejections(host, subject, daemon)
 
