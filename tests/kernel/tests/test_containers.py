@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shlex
 import subprocess
@@ -12,10 +13,11 @@ import subprocess
 from conftest import HERE, comes_true, output, run
 
 INSTALL = HERE.parents[1] / "molecule/containers/files/install-runtimes"
-PACKAGES = {1: "busybox-static dnsmasq-base docker-cli docker.io nftables", 2: "busybox-static podman runc"}
-# The kernel has no iptables extensions, and no BPF with which to restrict the devices of a container.
-DOCKER_CONFIG = '{"storage-driver": "vfs", "iptables": false, "bridge": "none"}'
-RUN = "run --detach --privileged --network net1"
+PACKAGES = {1: "busybox-static crun dnsmasq-base docker-cli docker.io nftables", 2: "busybox-static crun podman runc"}
+# The kernel has no iptables extensions, and no BPF for the control groups of a container.
+DOCKER_CONFIG = json.dumps({"storage-driver": "vfs", "iptables": False, "bridge": "none", "exec-opts": ["native.cgroupdriver=cgroupfs"],
+                            "runtimes": {"crun": {"path": "/usr/bin/crun", "runtimeArgs": ["--cgroup-manager=disabled"]}}})
+RUN = "run --detach --runtime crun --network net1"
 
 
 def play(name: str) -> str:
@@ -43,7 +45,7 @@ def test_deploy_before_the_containers_exist() -> None:
 def test_packets_before_and_after_a_restart() -> None:
     for command in (f"{RUN} --name {{}} app", "restart {}"):
         output("host1", "docker " + command.format("web"))
-        output("host2", "podman " + command.format("db"))
+        output("host2", "podman " + command.format("db").replace("--name", "--cgroups disabled --name"))
         assert comes_true(lambda: run("host2", "curl -sf -m 5 http://198.18.0.11").stdout) == "client 198.18.0.12\n"
         assert comes_true(lambda: "client 10.173.1." in run("host1", "docker exec web timeout 10 wget -qO- db:6379").stdout)
         assert "(7)" in run("host1", "ip netns exec c1 curl -sS -m 10 db:6379").stderr
