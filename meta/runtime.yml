@@ -9,6 +9,8 @@ action_groups:
         extend_group: [northbound, southbound, open_vswitch, central, pki]
     - bgp_speaker
     - acl_log_info
+    - container_driver
+    - container_info
     - interconnect_daemon
     - interconnect_database
     - interconnect_database_info

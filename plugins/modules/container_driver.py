@@ -20,6 +20,12 @@ requirements:
   - Docker 20.10 or later, or Podman 4.5 or later with netavark 1.6 or later
 extends_documentation_fragment:
   - overlay.ovn.attributes
+attributes:
+  action_group:
+    description: Use C(group/overlay.ovn.ovn) in C(module_defaults) to set O(timeout) once.
+    support: full
+    membership:
+      - overlay.ovn.ovn
 options:
   docker_networks:
     description:
@@ -45,6 +51,11 @@ options:
     type: str
     choices: [present, absent]
     default: present
+  timeout:
+    description:
+      - The maximum time to wait for each command, in seconds.
+    type: int
+    default: 120
 seealso:
   - module: overlay.ovn.container_info
 """

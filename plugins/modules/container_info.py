@@ -16,6 +16,18 @@ description:
 extends_documentation_fragment:
   - overlay.ovn.attributes
   - overlay.ovn.attributes.info
+attributes:
+  action_group:
+    description: Use C(group/overlay.ovn.ovn) in C(module_defaults) to set O(timeout) once.
+    support: full
+    membership:
+      - overlay.ovn.ovn
+options:
+  timeout:
+    description:
+      - The maximum time to wait for each command, in seconds.
+    type: int
+    default: 120
 seealso:
   - module: overlay.ovn.container_driver
 """
@@ -44,10 +56,10 @@ findings:
   elements: dict
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.containers.task import run_container_info
+from ansible_collections.overlay.ovn.plugins.module_utils.containers.task import INFO_ARGUMENTS, run_container_info
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
-TASK = Task({}, run_container_info)
+TASK = Task(INFO_ARGUMENTS, run_container_info)
 
 
 def main() -> None:

@@ -18,12 +18,13 @@ from .records import DOCKER, DRIVER, PODMAN, RUNTIMES, holding_namespace, read_n
 from .runtimes import Docker, Podman, Runtime
 from .status import PROBLEMS, driver_findings, nic_finding, nic_states
 
+INFO_ARGUMENTS = {"timeout": {"type": "int", "default": 120}}
 ARGUMENTS = {
+    **INFO_ARGUMENTS,
     **{f"{runtime}_networks": {"type": "list", "elements": "str", "default": []} for runtime in RUNTIMES},
     "detached_nics": {"type": "list", "elements": "str", "default": []},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
-TIMEOUT = 120
 NETWORK_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 # The values of --network that select a mode instead of a network.
 MODES = {DOCKER: {"bridge", "container", "default", "host", "none"},
@@ -32,7 +33,7 @@ MODES = {DOCKER: {"bridge", "container", "default", "host", "none"},
 
 def run_container_driver(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     """Run the container_driver module and return its result."""
-    host = Host(check_mode, TIMEOUT)
+    host = Host(check_mode, params["timeout"])
     wanted = {runtime: _wanted_networks(runtime.name, params) for runtime in (Docker(host), Podman(host))}
     faults = [Fault(f"{runtime.name}_networks", text) for runtime, names in wanted.items() if names for text in _errors(runtime, names)]
     if faults:
@@ -78,9 +79,9 @@ def _apply(runtime: Runtime, names: list[str]) -> None:
         runtime.remove_driver()
 
 
-def run_container_info(_params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+def run_container_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Run the container_info module and return its result."""
-    host = Host(True, TIMEOUT)
+    host = Host(True, params["timeout"])
     nics: list[dict[str, str]] = []
     findings: list[Finding] = []
     for runtime in (Docker(host), Podman(host)):

@@ -34,5 +34,5 @@ def test_rejected(monkeypatch: pytest.MonkeyPatch, runtime: type[Runtime], info:
     monkeypatch.setattr(runtime, "networks", {"lan": "macvlan"})
     option = f"{runtime.name}_networks"
     with pytest.raises(InvalidInput) as error:
-        run_container_driver({"docker_networks": [], "podman_networks": [], "detached_nics": [], "state": "present", option: [network]}, True)
+        run_container_driver({"docker_networks": [], "podman_networks": [], "detached_nics": [], "state": "present", "timeout": 60, option: [network]}, True)
     assert [(fault.path, value in fault.message) for fault in error.value.faults] == [(option, True)]
