@@ -149,7 +149,8 @@ def compare(context: Context) -> Result:
 def _report_simulation(context: Context, result: Result) -> None:
     if result.get("failed"):
         context.lines.append(f"{result['msg']} ovn_expectations will be verified after the change is applied.")
-    context.lines += [line for each in result.get("expectations", ()) for line in each["changes"]]
+    if changes := [line for each in result.get("expectations", ()) for line in each["changes"]]:
+        context.lines += ["Changed reachability results:", *changes]
 
 
 def _predict(networks: Networks) -> bool:

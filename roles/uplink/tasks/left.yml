@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Detach the host from uplinks that it no longer uses
+- name: Detach the host from deleted or disabled uplinks
   overlay.ovn.uplink:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item.name }}"

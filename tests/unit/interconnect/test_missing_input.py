@@ -25,7 +25,7 @@ def test_only_an_empty_list_prunes_the_peerings(peered: list[Site], tmp_path_fac
         ovn_interconnect_northbound_connection=[east.ic_nb.endpoint], ovn_interconnect_southbound_connection=[east.ic_sb.endpoint])
     # The role has no public variable for the local sockets of a central host.
     local = {"northbound": [east.nb.endpoint], "southbound": [east.sb.endpoint]}
-    sockets = {"__common_central": {**local, "admin": local, **dict.fromkeys(("addresses", "places"), {"central": "198.18.0.1"})}}
+    sockets = {"local": local, "__common_db": "{{ lookup('overlay.ovn._settings', 'db') | combine({'central': {'admin': local}}, recursive=true) }}"}
     for variables, gateways in (({"ovn_interconnect_peers": [east.entry]}, 2), ({}, 2), ({"ovn_interconnect_peers": []}, 0)):
         run = cloud.play("site.yml", "--tags", "ovn_interconnect", "-e", json.dumps({**sockets, **variables}))
         assert run.status == 0 and len({"east1", "east2"}.intersection(column(east.nb, "HA_Chassis", "chassis_name"))) == gateways, run.text

@@ -99,4 +99,5 @@ def test_dns_zones_are_deleted_only_by_an_empty_list(cloud: Cloud, variables: di
     cloud.variables.update(variables, scale_answers={"ansible.builtin.find": found})
     run = cloud.play("dns.yml", "-e", "ovn_dns_group=ovn_central")
     deletes = variables.get("ovn_dns_zones") == []
-    assert (run.status, bool(run.on("file")), "WARNING: ovn_dns_zones" in run.text) == (0, deletes, not deletes), run.text
+    deleted = any("lab.example.zone" in str(each["args"]) for each in run.modules)
+    assert (run.status, deleted, "ovn_dns_zones is not defined" in run.text) == (0, deletes, not deletes), run.text

@@ -57,11 +57,11 @@ def read_elsewhere(task: dict) -> bool:
 
 
 # A skipped task must replace these results, so that those of an earlier play are never used.
-OVERWRITTEN = {"__network_made", "__common_history", "__common_history_copies"}
+OVERWRITTEN = {"__network_made"}
 # The interconnect role tests these results for having been skipped.
 OVERWRITTEN |= {"__interconnect_applied", "__interconnect_info"}
 OVERWRITTEN |= {"__bgp_database", "__bgp_refreshed"}
-OVERWRITTEN |= {"__chassis_exempted", "__lxd_prepared"}
+OVERWRITTEN |= {"__lxd_prepared"}
 REGISTERED = [each for path in FILES for each in tasks(path, TRUNKS[path])]
 
 

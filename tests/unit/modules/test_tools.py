@@ -31,7 +31,7 @@ def test_a_change_is_rehearsed_made_and_taken_back(cloud):
     foreseen = cloud.play("site.yml", "--check", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_plan_graph": str(cloud.folder / "plan.svg")}))
     said = " ".join(foreseen.text.split())
     assert foreseen.status == 0 and "not met after this change: c0 reaches c1 (tcp port 80)" in said, said
-    assert "Show changed reachability results" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()
+    assert "Changed reachability results" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()
     refused = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_rehearse": "required"}))
     assert refused.status != 0 and "The planned change would break this reachability expectation. Nothing was changed." in " ".join(refused.text.split())
     del CLOSED["ovn_expectations"]

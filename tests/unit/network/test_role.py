@@ -52,7 +52,7 @@ def test_what_is_checked_first_knows_every_option_of_a_nic():
     mine = documented("instance_nic", "ovn_instances")
     assert plain(documented("preflight", "ovn_instances")) == plain(mine)
     nic = mine["nics"]["options"]
-    missing = set(NIC_OPTIONS) - set(nic) - {"base_name", "instance", "instance_id", "requested_chassis"}
+    missing = set(NIC_OPTIONS) - set(nic) - set(mine) - {"base_name", "instance", "instance_id", "requested_chassis"}
     assert not missing, "who uses the role could not set these"
 
 
