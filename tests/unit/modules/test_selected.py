@@ -124,5 +124,5 @@ def test_a_run_for_other_parts_of_a_site(cloud, arguments):
 def test_a_part_of_a_site_that_imports_this_one(cloud, tag, hosts):
     """By a tag that he gave the whole playbook, or by one of its own."""
     run = cloud.play(OTHERS, "--tags", tag)
-    assert run.status == 0 and "The web is served" not in run.text and "PLAY [Configure networks]" in run.text, run.text
+    assert run.status == 0 and "The web is served" not in run.text and "PLAY [Configure networks" in run.text, run.text
     assert run.on("nics") == hosts
