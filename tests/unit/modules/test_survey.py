@@ -55,9 +55,9 @@ def test_the_survey_covers_every_host_task_and_only_hosts_with_work_run_them(clo
     }
     first = site(cloud)
     surveyed = [(check["type"], each["host"], desired(check["args"])) for each in first.modules for check in each["args"].get("checks", ())]
-    applied = host_modules(first)
+    applied = [("services", host, args["config"]) if name == "_host_config" else (name, host, args) for name, host, args in host_modules(first)]
     assert {name for name, _host, _args in applied} == {
-        "host_integration", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"}
+        "host_integration", "services", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"}
     for name, host, arguments in applied:
         assert host == "h0"
         assert (name, host, desired(arguments)) in surveyed, f"add {name} with these arguments to the role's checks"
