@@ -15,12 +15,14 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.drift import _entry
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import _altered
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import missing_chassis
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import DOCUMENT
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
 
-from ...support.cloud import PLACE, UPLINK, Cloud, instance, network
+from ...support.cloud import UPLINK, Cloud, instance, network
+from ...support.planning import Inventory
 from .test_status import attend
 from .test_support import dead
 
-yaml = pytest.importorskip("yaml")
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 # What a person does by hand, another manager beside us, and a host that was only deleted from the inventory.
 BY_HAND = (
@@ -98,9 +100,8 @@ def test_who_was_evacuated_need_not_be_there():
 
 
 def test_all_that_site_makes_is_compared():
-    made, compared = (task["overlay.ovn.networks"] for name in ("networks", "drift")
-                      for task in yaml.safe_load((PLACE / "roles" / "network" / "tasks" / f"{name}.yml").read_text()) if "overlay.ovn.networks" in task)
-    assert {name for name in made if name.startswith(("network", "uplinks"))} <= compared.keys(), "Hand it to networks in drift.yml, too."
+    """Both playbooks take their resources from this property."""
+    assert Networks(Inventory({"h0": {}}).site()).resources.keys() == DOCUMENT.keys()
 
 
 def test_a_first_option_of_its_kind_does_not_make_an_entry_new():
