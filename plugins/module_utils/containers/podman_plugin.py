@@ -20,9 +20,9 @@ INFO = {"version": "1.0.0", "api_version": "1.0.0"}
 def main() -> None:
     """Answer the request on the command line."""
     try:
-        print(json.dumps(_answer(sys.argv[1:])))
+        sys.stdout.write(json.dumps(_answer(sys.argv[1:])) + "\n")
     except (OSError, OvnError) as exc:
-        print(json.dumps({"error": str(exc)}))
+        sys.stdout.write(json.dumps({"error": str(exc)}) + "\n")
         raise SystemExit(1) from exc
 
 

@@ -65,7 +65,9 @@ def require_known_chassis(context: Context) -> None:
 def require_no_memberships(context: Context) -> None:
     """Fail if a chassis is still a gateway for routers that the collection does not manage."""
     settings = Maintenance(context.site)
-    for each in () if settings.dry_run else context.module("chassis_membership_info", context.site.db.connections)["chassis"]:
+    if settings.dry_run:  # pylint: disable=using-constant-test
+        return
+    for each in context.module("chassis_membership_info", context.site.db.connections)["chassis"]:
         if each["name"] in settings.chassis and each["member_of"]:
             raise PlanError(
                 f"Chassis {each['name']} is still a gateway in {', '.join(each['member_of'])}, which this collection did not create. Remove the "

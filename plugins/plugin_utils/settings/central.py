@@ -202,7 +202,7 @@ class Member(Central):
         # Old options may be why a server has no leader, and restarting it costs the cluster nothing.
         restarts = [{"name": UNITS[each["name"]], "state": "restarted", "triggers": [] if each["name"] in self.member["behind"] else [self.options_file]}
                     for each in self.member["databases"] if each["status"] and not each["leader"] and not self.steps]
-        return {**self.config, "units": [*restarts, *units], **({"firewall": []} if self.bootstraps else {})}
+        return {**self.config, "units": [*restarts, *units], **({"firewall": []} if self.bootstraps else {})}  # pylint: disable=using-constant-test
 
     @exported
     def after_join(self) -> Config:

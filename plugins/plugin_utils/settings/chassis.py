@@ -81,9 +81,9 @@ class Chassis(RoleSettings):
         found = checks([{"names": host.chassis_packages}], "packages") if host.manages_packages else []
         if host.manages_services:
             found += checks([{"component": "chassis"}], "host_integration") + checks([{"units": self.services}], "services")
-        if self.service_key:
+        if self.service_key:  # pylint: disable=using-constant-test
             found += checks([{"path": self.service_key, "owner": host.service_user}], "file")
-        if self.ssl:
+        if self.ssl:  # pylint: disable=using-constant-test
             found += checks([self.ssl], "ovs_ssl", ovs_connection=host.ovs_connection)
         found += checks([self.arguments], "chassis")
         for module, variable in OVS_OBJECTS.items():

@@ -170,4 +170,4 @@ def plan_changes(context: Context) -> Result:
         plan = plan_databases(DatabaseHosts(feature.databases, site.hostvars), request)
     except InvalidInput as exc:
         raise PlanError(f"{exc.reason} The interconnection was not changed.") from None
-    return plan if feature.database_hosts else {**plan, "endpoints": feature.external_endpoints}
+    return plan if feature.database_hosts else {**plan, "endpoints": feature.external_endpoints}  # pylint: disable=using-constant-test
