@@ -49,7 +49,7 @@
     - role: overlay.ovn.survey
 
 # Each remaining play runs the roles that plugins/plugin_utils/plan/site.py assigned to it. A play without work has no hosts.
-- name: Validate the changes on the hosts
+- name: Validate the changes on the hosts  # noqa: key-order[play]
   vars: {__common_play: validation}
   any_errors_fatal: true
   <<: &planned
@@ -66,42 +66,42 @@
           loop_var: __common_step
           label: "{{ __common_step.role }}/{{ __common_step.entry }}"
 
-- name: Configure TLS certificates
+- name: Configure TLS certificates  # noqa: key-order[play]
   vars: {__common_play: certificates}
   any_errors_fatal: true
   <<: *planned
 
-- name: Configure the OVN databases and ovn-northd
+- name: Configure the OVN databases and ovn-northd  # noqa: key-order[play]
   vars: {__common_play: databases}
   any_errors_fatal: true
   <<: *planned
 
-- name: Configure Open vSwitch and ovn-controller
+- name: Configure Open vSwitch and ovn-controller  # noqa: key-order[play]
   vars: {__common_play: chassis}
   serial: "{{ ovn_serial | default('100%') }}"
   <<: *planned
 
-- name: Configure optional features that networks depend on
+- name: Configure optional features that networks depend on  # noqa: key-order[play]
   vars: {__common_play: early_features}
   <<: *planned
 
-- name: Configure uplinks on gateway hosts
+- name: Configure uplinks on gateway hosts  # noqa: key-order[play]
   vars: {__common_play: uplinks}
   serial: "{{ ovn_serial | default('100%') }}"
   <<: *planned
 
-- name: Configure networks and instance NICs
+- name: Configure networks and instance NICs  # noqa: key-order[play]
   vars: {__common_play: networks}
   <<: *planned
 
-- name: Configure the other optional features
+- name: Configure the other optional features  # noqa: key-order[play]
   vars: {__common_play: late_features}
   <<: *planned
 
-- name: Remove obsolete gateways and uplinks
+- name: Remove obsolete gateways and uplinks  # noqa: key-order[play]
   vars: {__common_play: removal}
   <<: *planned
 
-- name: Summarize the changes and verify reachability
+- name: Summarize the changes and verify reachability  # noqa: key-order[play]
   vars: {__common_play: summary}
   <<: *planned

@@ -14,7 +14,6 @@ author:
 description:
   - Compares the NICs that O(overlay.ovn.nic#module:container) reserved with the containers of the host, and checks the network drivers.
 extends_documentation_fragment:
-  - overlay.ovn.attributes
   - overlay.ovn.attributes.info
 attributes:
   action_group:

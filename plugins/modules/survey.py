@@ -53,7 +53,7 @@ options:
         choices: [packages, services, file, port, host_config, host_integration,
                   pki_info, pki_certificate, cluster_info, health_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
                   ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw, addresses,
-                  bgp_speaker, container_driver, backup_timer, metrics_timer]
+                  bgp_speaker, container_driver, published_ports, backup_timer, metrics_timer]
       args:
         description:
           - The arguments of the check, such as the package names for a V(packages) check. If O(checks[].type) is a module name, pass the

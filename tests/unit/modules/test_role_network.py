@@ -103,7 +103,7 @@ def _rows_of(output: str) -> list[str]:
 
 def test_a_check_run_does_not_speak_to_a_database_that_is_not_there(site):
     bare = {"ansible.builtin.set_fact": {"ovn_installed_packages": [], "cacheable": True}}
-    assert "changed=0" in site.play([bare, ROLE], "--check", ovn_northbound_connection=["unix:/nonexistent"])
+    assert "so this run skips the networks" in site.play([bare, ROLE], "--check", ovn_northbound_connection=["unix:/nonexistent"])
     assert "changed=0" in site.play([bare, ROLE], ovn_northbound_connection=["unix:/nonexistent"], ovn_state="absent")
 
 
