@@ -49,6 +49,7 @@
     - role: overlay.ovn.survey
 
 # Each remaining play runs the roles that plugins/plugin_utils/plan/site.py assigned to it. A play without work has no hosts.
+# ansible-lint reads the merged keys as the first keys of a play, so its key-order rule is disabled for these plays.
 - name: Validate the changes on the hosts  # noqa: key-order[play]
   vars: {__common_play: validation}
   any_errors_fatal: true
