@@ -243,6 +243,14 @@ def test_a_bridge_that_carries_another_network_too_does_not_keep_the_uplink(host
     assert host.external_ids == {MAPPINGS: "FOREIGN:br-ex"} and "patch-out" in host.names("Port")
 
 
+def test_the_plan_does_not_depend_on_the_patch_ports_of_ovn_controller(host):
+    host.card("eth1")
+    host.run("uplink", **PHYSICAL)
+    without = host.run("uplink", True, **ABSENT)["plan"]
+    host.run("port", bridge=BRIDGE, name="patch-out", type="patch", options={"peer": "patch-in"}, external_ids=LOCALNET)
+    assert host.run("uplink", True, **ABSENT, force=True)["plan"] == without
+
+
 def test_networks_that_were_just_removed_are_waited_for(host):
     host.card("eth1")
     host.run("uplink", **PHYSICAL)

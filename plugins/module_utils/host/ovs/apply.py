@@ -9,7 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, nullcontext
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ...connect import Connection
 from ...errors import HalfDone, NotReached, Refused, Unreachable, having_done
@@ -22,6 +22,7 @@ from ...reconcile.engine import Counter, Outcome, reconcile
 from ...reconcile.summary import summary, together
 from ..links.actions import Step
 from ..links.executor import TakenBack, carry_out, require_privilege
+from .bridges import LOCALNET
 from .reopen import closed_want
 
 NEXT_CFG = Counter("Open_vSwitch", "next_cfg")
@@ -106,7 +107,7 @@ def apply_host(
     else:
         done = _do(session, params, program, before, after, notes, reopened)
         outcome = outcome if notes != Notes() or reopened else done
-    rows = outcome.result()
+    rows = _report(outcome)
     steps = before + after
     return {
         "changed": outcome.changed or bool(steps),
@@ -114,6 +115,14 @@ def apply_host(
         "diff": [step.diff() for step in before] + rows["diff"] + [step.diff() for step in after],
         "commands": _commands(before) + rows["commands"] + _commands(after),
     }
+
+
+def _report(outcome: Outcome) -> dict:
+    """Leave ovn-controller's patch ports out of a deleted bridge. It removes them at a time of its own, which a dry run cannot predict."""
+    changes = outcome.plan.changes
+    patches = {uuid for each in changes if each.implied and each.columns.keys() >= {"external_ids", "interfaces"}
+               and LOCALNET in each.columns["external_ids"].old for uuid in (each.uuid, *each.columns["interfaces"].old)}
+    return replace(outcome, plan=replace(outcome.plan, changes=[each for each in changes if each.uuid not in patches])).result()
 
 
 def _do(session: Session, params: dict, program: Program, before: list[Step], after: list[Step], notes: Notes, reopened: list[str]) -> Outcome:

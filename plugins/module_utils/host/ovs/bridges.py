@@ -18,6 +18,9 @@ from ..links.links import OVS_LINK, Links
 
 MAPPINGS = "ovn-bridge-mappings"
 
+# ovn-controller's mark on both ends of the patch that binds a localnet port to its bridge.
+LOCALNET = "ovn-localnet-port"
+
 
 def mapping(network: str, bridge: str | None):
     """The host's row with one entry among its bridge mappings; None takes it out, the others stay."""

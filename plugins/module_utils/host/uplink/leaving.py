@@ -13,15 +13,13 @@ from ..links.actions import Step
 from ..links.links import Link, Links
 from ..links.names import uplink_pair
 from ..links.steps import delete_step
-from ..ovs.bridges import ports_of
+from ..ovs.bridges import LOCALNET, ports_of
 from .record import find_link, restore_steps
 from .rows import CurrentWiring, is_mapped, read_wiring
 from .spec import Uplink
 from .startup_delay import end_startup_delay
 
-# ovn-controller's mark on both ends of the patch that binds a localnet port to its bridge.
-LOCALNET = "ovn-localnet-port"
-# How often to look whether it has let go: seconds.
+# How often to look whether ovn-controller has removed its patch ports, in seconds.
 LOOK = 0.2
 
 
