@@ -54,6 +54,7 @@ class Validation:
 def validate(context: Context) -> None:
     """Fail if the resources are invalid. If the northbound database is not available, only the inventory is validated."""
     site = context.site
+    site.db = site.db.current
     is_new = site.db.detected.get("reachable") and not site.db.detected["host"] and not site.variables.is_set("ovn_northbound_connection")
     read = stored.read_all(context, timeout=2 if is_new else 5)
     networks, available = Networks(site), "document" in read

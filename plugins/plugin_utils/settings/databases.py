@@ -116,6 +116,14 @@ class Databases:
         values["OVN_VERIFY_HOST"] = str(self._variables.value("ovn_verify_host", "")).lower()
         return {name: value for name, value in values.items() if value}
 
+    @property
+    def current(self) -> Databases:
+        """The settings that work now. They differ while the databases have not yet been switched to a new value of ovn_tls."""
+        databases = Databases(self._variables, self._hosts, self._run)
+        if self.detected.get("host"):
+            databases.tls = self.detected["tls"]
+        return databases
+
     @exported
     def admin_credentials(self) -> dict[str, str]:
         return {name: CENTRAL_FILES + file for name, file in CREDENTIAL_FILES.items()}

@@ -6,4 +6,4 @@
     step: plan.networks.validate
   run_once: true
   delegate_to: "{{ __common_db.host }}"
-  environment: "{{ __common_db.credentials }}"
+  environment: "{{ lookup('overlay.ovn._settings', 'db.current.credentials') }}"
