@@ -38,8 +38,6 @@ CHANGES = [
     ("ovn_metrics", False, "delete"),
     ("ovn_central_backup_schedule", "yearly", "backup"),
     ("ovn_central_backup_keep", 3, "backup"),
-    ("ovn_instances", [], "destroy NIC net1 c1 eth0"),
-    ("ovn_tls", False, "delete OVN_Southbound listener"),
 ]
 # On one host, these affect only the run itself.
 NO_CHANGES = {"ovn_wait": "hv", "ovn_wait_timeout": 90, "ovn_undo_keep": 40, "ovn_prune_max_deletes": 5, "ovn_simulate": "never", "ovn_manage_packages": False}
@@ -63,7 +61,7 @@ def applied() -> dict[str, Any]:
     return json.loads(APPLIED.read_text(encoding="utf-8")) if APPLIED.exists() else {"ovn_prune": True, "ovn_prune_allow_empty": True}
 
 
-def run(name: str, *options: str, **variables: Any) -> dict[str, Any]:
+def run(name: str, *options: str, preview: bool = False, **variables: Any) -> dict[str, Any]:
     """Run a playbook, compare its summary with the recap and the host, and return ovn_plan."""
     before = host_state()
     done = run_playbook_command(["ansible-playbook", "-i", str(INVENTORY), *options, "-e", json.dumps({**applied(), **variables}),
@@ -73,7 +71,7 @@ def run(name: str, *options: str, **variables: Any) -> dict[str, Any]:
     plan = json.JSONDecoder().raw_decode(done.text.partition("\tRUN: ")[2])[0]["ovn_plan"]
     print(name, *options, *plan["lines"], sep="\n  ")
     assert plan["changed"] == any(done.changed.values())
-    assert (host_state() != before) == (plan["changed"] and "--check" not in options)
+    assert (host_state() != before) == (plan["changed"] and not preview and "--check" not in options)
     return plan
 
 
@@ -91,6 +89,17 @@ def test_a_bare_host() -> None:
 def test_a_changed_variable(name: str, value: Any, expected: str) -> None:
     APPLIED.write_text(json.dumps({**applied(), name: value}), encoding="utf-8")
     preview_and_apply(expected)
+
+
+def test_a_deletion_while_the_transport_changes() -> None:
+    APPLIED.write_text(json.dumps({**applied(), "ovn_tls": False, "ovn_instances": []}), encoding="utf-8")
+    preview_and_apply("delete OVN_Southbound listener", "destroy NIC net1 c1 eth0")
+
+
+def test_a_preview_is_summarized_like_a_dry_run() -> None:
+    for name, variables in (("undo", {"ovn_undo": "last"}), ("decommission", {"ovn_hosts": "host1", "ovn_evacuate_force": True})):
+        plan = run(name, preview=True, **variables)
+        assert plan["changed"] and plan["lines"][-1] == "This was a dry run. Nothing was changed."
 
 
 def test_variables_that_change_nothing() -> None:

@@ -11,6 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import 
 
 from ..settings.exports import exported
 from ..settings.site import RoleSettings
+from ..summary import journal
 from . import stored
 from .step import Context, PlanError
 
@@ -48,9 +49,11 @@ def require_no_instances(context: Context) -> None:
                         f"in the inventory and run site.yml), or pass -e ovn_evacuate_nics=stop. {UNTOUCHED}")
 
 
-def require_known_chassis(context: Context) -> None:
+def start_decommissioning(context: Context) -> None:
     """Fail if a host is no chassis, or is registered under another name than its ovn_system_id."""
     site = context.site
+    if Maintenance(site).dry_run:  # pylint: disable=using-constant-test
+        journal.start_preview()
     stored.membership(context)
     known = Maintenance(site).known
     for host, name in system_ids(site.hostvars, site.hosts.named).items():

@@ -10,6 +10,7 @@ from pathlib import PurePath
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import change_keeper
 
+from ..summary import journal
 from .step import Context, PlanError, Result
 
 
@@ -31,4 +32,6 @@ def select_history(context: Context) -> Result:
         elif additional and variables.flag("ovn_undo_since") and additional[0] > PurePath(change).name:
             raise PlanError(f"The undo history on host {source} is incomplete: host {host} has additional records of changes made after {change}. "
                             f"Roll the changes back one by one, without ovn_undo_since. {UNTOUCHED}")
-    return {"host": source, "dry_run": site.run.check_mode or not variables.flag("ovn_undo_confirm")}
+    if dry_run := site.run.check_mode or not variables.flag("ovn_undo_confirm"):
+        journal.start_preview()
+    return {"host": source, "dry_run": dry_run}

@@ -98,6 +98,15 @@ def orphans(resources: Iterable[Mapping[str, Any]], lines: Iterable[str]) -> Non
     run_state.save("run/journal.orphans", {"orphans": list(resources), "orphan_lines": list(lines)})
 
 
+def start_preview() -> None:
+    """Record that the playbook lacks its confirmation variable, and therefore runs its changes in check mode."""
+    run_state.save("run/journal.preview", True)
+
+
+def is_preview() -> bool:
+    return run_state.load("run/journal.preview", False)
+
+
 def plan_id(value: str) -> None:
     """Record the ID of the plan."""
     run_state.save("run/journal.id", value)

@@ -103,8 +103,8 @@ class Recorder:
             self._add([journal.Change(self.host, [change])] if change else [])
 
     def _applies(self) -> bool:
-        """Return false for a task that only compares or previews."""
-        return self._task.changed_when != [False] and bool(self._variables.get("ansible_check_mode") or not self._task.check_mode)
+        """Return false for a task that only compares."""
+        return self._task.changed_when != [False] and bool(self._variables.get("ansible_check_mode") or not self._task.check_mode or journal.is_preview())
 
     def _changed(self, result: Result) -> bool:
         return self._applies() and not (result.get("failed") or result.get("skipped")) and bool(result.get("changed") or self._task.changed_when == [True])

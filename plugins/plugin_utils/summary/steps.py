@@ -15,7 +15,7 @@ def publish(context: Context) -> Result:
     """Return the summary as the custom statistic ovn_plan, which AWX stores as a job artifact."""
     site = context.site
     hosts = [host for host in site.hosts.active if host != "localhost" or host in site.hosts.certified]
-    plan = summarize(journal.read(), hosts, site.hosts.lost, site.run.check_mode)
+    plan = summarize(journal.read(), hosts, site.hosts.lost, site.run.check_mode or journal.is_preview())
     run_state.discard(journal.UNREPORTED)
     approval = {"ovn_plan_id": plan["id"]} if "id" in plan and site.run.publishes_plan_id else {}
     return {"ansible_stats": {"data": {"ovn_plan": plan, **approval}, "per_host": False, "aggregate": False}}

@@ -4,7 +4,7 @@
 # The hosts are not needed, and need not be in the inventory.
 - name: Verify that each host in ovn_hosts is a known chassis
   overlay.ovn._plan:
-    step: plan.maintenance.require_known_chassis
+    step: plan.maintenance.start_decommissioning
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 
