@@ -50,19 +50,27 @@ def load() -> Model | None:
     return Model(**json.loads(MODEL.read_text())) if MODEL.exists() else None
 
 
-def _start(playbook: str, *options: str, collections: Path | None = None) -> subprocess.Popen[str]:
+def _collections_path(checkout: str) -> str:
+    link = STATE / "baseline/ansible_collections/overlay/ovn"
+    link.parent.mkdir(parents=True, exist_ok=True)
+    link.unlink(missing_ok=True)
+    link.symlink_to(Path(checkout).resolve())
+    return str(link.parents[2])
+
+
+def _start(playbook: str, *options: str, checkout: str = "") -> subprocess.Popen[str]:
     environment = {
         **os.environ, "ANSIBLE_CONFIG": str(PROJECT / "molecule/lab/ansible.cfg"), "ANSIBLE_SSH_ARGS": f"-F {SSH_CONFIG}",
         "ANSIBLE_SHOW_CUSTOM_STATS": "1", "ANSIBLE_CALLBACK_RESULT_FORMAT": "json", "ANSIBLE_FORCE_COLOR": "0", "ANSIBLE_TIMEOUT": "30",
-        **({"ANSIBLE_COLLECTIONS_PATH": str(collections)} if collections else {}),
+        **({"ANSIBLE_COLLECTIONS_PATH": _collections_path(checkout)} if checkout else {}),
     }
     environment.pop("PYTHONPATH", None)
     return subprocess.Popen(["ansible-playbook", "--inventory", str(INVENTORY), f"overlay.ovn.{playbook}", *options], env=environment, text=True,
                             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, start_new_session=True)
 
 
-def run(playbook: str, *options: str, may_fail: bool = False, collections: Path | None = None) -> Output:
-    with _start(playbook, *options, collections=collections) as process:
+def run(playbook: str, *options: str, may_fail: bool = False, checkout: str = "") -> Output:
+    with _start(playbook, *options, checkout=checkout) as process:
         try:
             text = process.communicate(timeout=TIMEOUT)[0]
         finally:
@@ -86,11 +94,6 @@ def interrupt_site(tasks: int) -> None:
 
 def status(checkout: str = "") -> tuple[Output, list[dict[str, Any]]]:
     """Run the status playbook of this or another checkout, and return its output and findings."""
-    if checkout:
-        link = STATE / "baseline/ansible_collections/overlay/ovn"
-        link.parent.mkdir(parents=True, exist_ok=True)
-        link.unlink(missing_ok=True)
-        link.symlink_to(Path(checkout).resolve())
     HEALTH.unlink(missing_ok=True)
-    output = run("status", "-e", f"ovn_status_json={HEALTH}", may_fail=True, collections=STATE / "baseline" if checkout else None)
+    output = run("status", "-e", f"ovn_status_json={HEALTH}", may_fail=True, checkout=checkout)
     return output, json.loads(HEALTH.read_text())["findings"] if HEALTH.exists() else []

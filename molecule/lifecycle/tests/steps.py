@@ -34,8 +34,16 @@ class Lifecycle:
         self.counts: Counter[str] = Counter()
         if not controller.load():
             controller.save(self.model)
-            controller.run("site")
+            controller.run("site", checkout=BASELINE)
         traffic.require_working(self.model)
+
+    def update(self) -> None:
+        """Take over a site that an earlier release deployed."""
+        with traffic.undisturbed(self.model, self.model):
+            planned, done = _plan_and_apply()
+        print(*done["lines"], sep="\n")
+        _require_converged()
+        assert _changes(planned) == _changes(done), f"The dry run planned\n{planned}\nbut the run did\n{done}"
 
     def edit(self, assignment: str) -> None:
         self._apply(edited(self.model, assignment))
@@ -99,11 +107,16 @@ class Lifecycle:
             controller.save(model)
             if interrupt_after:
                 controller.interrupt_site(interrupt_after)
-            planned, done = controller.run("site", "--check").plan, controller.run("site").plan
+            planned, done = _plan_and_apply()
         _require_converged()
         self.require_healthy()
         assert done["changed"] or interrupt_after
         assert _changes(planned) == _changes(done), f"The dry run planned\n{planned}\nbut the run did\n{done}"
+
+
+def _plan_and_apply() -> tuple[dict[str, Any], dict[str, Any]]:
+    planned = controller.run("site", "--check").plan
+    return planned, controller.run("site", "-e", f"ovn_plan_id={planned['id']}").plan
 
 
 def _changes(plan: dict[str, Any]) -> dict[str, Any]:

@@ -9,11 +9,13 @@ import os
 
 import pytest
 from generator import choose
-from steps import Lifecycle
+from steps import BASELINE, Lifecycle
 
 
 def test_the_playbooks_agree_with_the_packets(capsys: pytest.CaptureFixture[str]) -> None:
     site = Lifecycle()
+    if BASELINE:
+        site.update()
     site.require_healthy()
     seed, steps = choose(os.environ, site.model)
     with capsys.disabled():
