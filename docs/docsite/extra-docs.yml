@@ -17,7 +17,6 @@ sections:
       - guide_instances
       - guide_acls
       - guide_forwards
-      - guide_peering
       - guide_interconnect
       - guide_ipsec
       - guide_bgp
@@ -26,7 +25,6 @@ sections:
     toctree:
       - guide_changes
       - guide_pruning
-      - guide_failover
       - guide_maintenance
       - guide_cluster
       - guide_health
@@ -40,7 +38,6 @@ sections:
   - title: Integration
     toctree:
       - guide_existing_ovn
-      - guide_lxd_provide
       - guide_lxd_import
       - guide_lxd
       - guide_awx
@@ -49,10 +46,8 @@ sections:
       - guide_variables
       - guide_playbooks
       - guide_modules
-      - guide_ports
       - guide_sizing
       - guide_lxd_differences
-      - guide_updating
   - title: Development
     toctree:
       - guide_architecture

@@ -27,7 +27,7 @@ pytestmark = pytest.mark.once
 
 ROOT = Path(__file__).parents[3]
 GUIDES = ROOT / "docs/docsite/rst"
-PAGES = ("tutorial", "networks", "uplinks", "managed_bridge", "instances", "acls", "forwards", "peering", "dns", "modules", "installation")
+PAGES = ("tutorial", "networks", "uplinks", "managed_bridge", "instances", "acls", "forwards", "dns", "modules", "installation")
 SYSTEM_IDS = {"host1": "host1", "host2": "host2"}
 
 
