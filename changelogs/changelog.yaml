@@ -2,4 +2,275 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 ancestor: null
-releases: {}
+releases:
+  0.1.0:
+    release_date: '2026-12-29'
+    changes:
+      release_summary: >-
+        Three commits have this version: ``7779d40`` (the oldest), ``1ff2070`` and ``f515c0d5``. The last provides deployment with RAFT and
+        TLS, networks modeled on LXD and Incus, low-level modules, managed bridges, BGP, IPsec, interconnection, upgrades, backups and
+        monitoring. The notes below apply only if you update from one of the first two.
+      security_fixes:
+        - >-
+          An ACL on one NIC could allow or block traffic to NICs in unrelated networks. Review your rules, because allow and drop rules can
+          now match less traffic. Then run ``site``, or your own tasks that define the ACLs and their networks.
+        - >-
+          Reachability checks missed paths through forwards, load balancers, NAT rules and routed prefixes.
+        - >-
+          User-supplied names were not escaped in systemd units, shell commands and zone files.
+      breaking_changes:
+        - >-
+          Both commits - First run: Do not remove resources from the inventory before ``site`` has added the label that ``ovn_prune`` needs.
+          That run also rewrites the ACL rows in one transaction, copies dynamic addresses into each port's ``addresses``, deletes empty DNS
+          rows of networks with ``dns_mode: none``, normalizes the stored settings and copies the undo history to all central hosts. On RPM
+          hosts, it restarts ``ovn-northd`` once. No switch, router or port is recreated, and NICs keep their addresses.
+        - >-
+          Both commits - ACLs: An ACL name in a rule matches only NICs in the same or a peered network. Use an address set for other NICs.
+        - >-
+          Both commits - ACLs: An egress allow rule lets traffic into another network's NIC only if the networks are peered and that NIC has
+          the same ACL. Otherwise, add an ingress rule.
+        - >-
+          Both commits - ACLs: The egress destination ``@internal`` no longer matches peered networks.
+        - >-
+          Both commits - ACLs: A network with ACLs drops packets from the uplink that have a source address in its own subnet.
+        - >-
+          Both commits - ACLs: With ``flavor: incus``, a drop rule wins over an allow rule that used to have the same priority.
+        - >-
+          Both commits - ACLs: Egress rules may not apply to a port that you added to an ACL's port group manually. Define the port as a NIC
+          with ``security_acls``.
+        - >-
+          Both commits - External interfaces: ``site`` now sets up ``bridge_external_interfaces`` and ``tunnels`` on the hosts. Remove
+          unwanted ones first.
+        - >-
+          Both commits - Rebuilt sites: Automatic addresses are allocated in list order, so a site rebuilt on an empty database can get
+          different ones. Use ``ipv4_address`` or ``target_instance`` wherever a resource refers to a NIC.
+        - >-
+          Both commits - Names: Surrounding whitespace is trimmed, so rename affected resources first. Resources that exceed the new size
+          limits can still be read and deleted.
+        - >-
+          Both commits - DNS zones: Instances get records in a network's ``dns_zone_*`` zones even with ``dns_mode: none``.
+        - >-
+          Both commits - Forwards and load balancers: Peered networks now reach internal listen addresses, and peered networks without NAT
+          reach external ones. With ``flavor: incus``, instances reach the default target of a forward in their own network. Enabling a
+          health check fails if a NIC has the source address of the probes.
+        - >-
+          Both commits - Status: New checks can fail a deployment that passed before. ``ovn_status_ignore`` excludes a check.
+        - >-
+          Both commits - Modules: ``enabled: "false"`` also disables a NIC on its host. Deleting an Open vSwitch fake bridge fails instead
+          of reporting no change. Tasks prefer a database server to its relay.
+        - >-
+          Both commits - Output: Task names and messages were reworded. Update ``--start-at-task`` arguments and scripts that match them.
+        - >-
+          Only 1ff2070 - Reachability: ``reachable: false`` and ``only: true`` also detect paths through forwards, load balancers, NAT and
+          routed prefixes. Block the reported path, or set ``direct: true``.
+        - >-
+          Only 1ff2070 - TLS: A plain TCP deployment is no longer converted to TLS while ``ovn_tls`` is unset.
+        - >-
+          Only 1ff2070 - Modules: ``diff`` and ``commands`` are returned without ``--diff`` again. Some input that works in OVN now causes a
+          warning instead of an error, unless you set ``strict: true``.
+        - >-
+          Only 1ff2070 - Status: A host that is unreachable at the start causes exit status 2 instead of 4. The text in ``ovn_faults``,
+          ``ovn_differences`` and ``ovn_drift`` was reworded.
+        - >-
+          Only 1ff2070 - RHEL: The default packages are now RDO's, but installed ``ovn25.03-*`` packages are kept. List them in
+          ``ovn_central_packages`` and ``ovn_chassis_packages``, so that new hosts get the same release and ``site`` can skip unchanged
+          hosts.
+        - >-
+          Only 1ff2070 - Umask 027: Non-root daemons could not read the certificates. Run ``chmod 755 /etc/ovn /etc/ovn/pki /etc/ovn/pki/*``
+          on such hosts, then run ``rotate``.
+        - >-
+          Only 1ff2070 - AWX: Run the ``awx`` playbook again, because it failed with HTTP 404 before completing the workflow. AWX now pulls
+          the image before every job unless you set ``ovn_awx_image_pull: missing``.
+        - >-
+          Only 7779d40 - TLS: An existing deployment keeps plain TCP, with a warning until you set ``ovn_tls``. With TLS, your own tasks and
+          ``ovn_northbound_host: localhost`` need ``ssl:`` endpoints and a client certificate.
+        - >-
+          Only 7779d40 - Results: Diffs list resources before rows, and large results are truncated unless you set ``report_rows: -1``.
+        - >-
+          Only 7779d40 - Empty runs: A playbook fails if ``--limit``, ``--tags`` or the inventory leaves it nothing to run.
+        - >-
+          Only 7779d40 - Drift: Until ``site`` has run, ``drift`` reports the new boot units and interface aliases as missing.
+        - >-
+          Only 7779d40 - Database validation: Modules reject syntax that OVN cannot parse, an output or gateway port of another router, a
+          NIC in a full subnet, and BFD on a missing port or disabled router, which would crash ``ovn-northd``. Evacuating the last gateway,
+          or excluding an address that is in use, requires ``force``.
+        - >-
+          Only 7779d40 - Host validation: ``ovs_port`` and ``ovs_bond`` reject interfaces that have an IP address or belong to a Linux
+          bridge or bond. The integration bridge cannot change while NICs are attached. Zone files and the system ID file must not be
+          symbolic links.
+  0.2.0:
+    release_date: '2026-12-29'
+    changes:
+      release_summary: >-
+        This release connects Docker and Podman containers, publishes ports on a host's own address, prepares live migrations and can apply
+        only an approved plan. It closes several ways around ACLs, which takes effect when you run ``site``. Read the porting guide first,
+        and also that of 0.1.0 if you installed commit ``7779d40`` or ``1ff2070``. The update procedure is in
+        ``docs/docsite/rst/guide_installation.rst``.
+      major_changes:
+        - >-
+          Docker and Podman - with the NIC types ``docker`` and ``podman``, ``--network NAME`` and Compose give a container its NIC at every
+          start, without a playbook run.
+        - >-
+          Health checks - ``status`` groups findings by cause, and detects lost flows, frozen daemons, missing certificates, broken uplinks
+          and blocked tunnels without BFD.
+        - >-
+          Live migration - with ``migrate_to``, traffic follows a virtual machine to its new host.
+        - >-
+          Plans - every playbook that makes changes ends with a summary of deletions, restarts, gateway moves and failed hosts. A dry run of
+          ``site`` prints a plan ID, and ``ovn_plan_id`` applies only that plan.
+        - >-
+          Port security - ``port_security`` limits a NIC to its own addresses, and ``shared_addresses`` reserves virtual IP addresses.
+        - >-
+          Published ports - a forward with ``host`` publishes ports on the address of a gateway that has a managed bridge.
+      minor_changes:
+        - >-
+          Files on hosts are replaced atomically, and keep their SELinux labels.
+        - >-
+          Forwards follow the address of a NIC with ``target_instance`` and ``target_device``.
+        - >-
+          More LXD and Incus input is accepted, such as the lease time ``1d``, the range ``::100-::200`` and pasted ``lxc network show``
+          output. Several harmless mistakes cause a warning instead of an error.
+        - >-
+          Playbooks plan their work in Python, so they run fewer tasks. For tuning, see ``ovn_gather_network_facts`` and
+          ``ovn_module_launcher``.
+        - >-
+          site - warn about ports that ufw blocks, overlapping routes, and features whose settings disappeared.
+        - >-
+          upgrade - restart daemons that use a replaced library.
+      breaking_changes:
+        - >-
+          ACLs - egress rules, ACL names and ``@internal`` now allow or block all direct traffic of a NIC, including link-local, broadcast
+          and multicast packets, and its routed prefixes.
+        - >-
+          ACLs - ``@external`` no longer matches direct traffic between NICs, their routed prefixes, the router's address, external
+          interfaces, or neighbors reached through the router, **as with l3only or the network's own forwards and load balancers**. Add
+          ``@internal`` or an ACL name to rules that must allow them.
+        - >-
+          ACLs - replies to ``allow-stateless`` traffic always need a rule. Use ``allow`` to reach a forward in the same network or a peer.
+        - >-
+          ACLs - a network with ACLs drops packets from the uplink that have a source in its routed prefixes or arrive through a peer's
+          router.
+        - >-
+          Automatic addresses - a new NIC skips addresses that an existing forward, load balancer, DHCP option or allow rule refers to. If
+          an earlier task refers to the address of a later NIC, set its ``ipv4_address``.
+        - >-
+          AWX - run the ``awx`` playbook again, so that the workflow applies only the approved plan.
+        - >-
+          BGP - if the ``bgp`` role installed FRR and nothing else uses it, run ``systemctl disable --now frr``.
+        - >-
+          Booleans - ``y`` and ``t`` are now true, and an invalid value is an error. Roles read both as false, so check ``ovn_tls`` and
+          ``ovn_prune`` first.
+        - >-
+          Comma-separated options - spaces in values such as ``virtual-parents`` are removed, so every item takes effect.
+        - >-
+          Gateways - a new one must pass a tunnel test, which also connects to hosts outside ``--limit``. ``ovn_gateway_tunnel_test=false``
+          skips it.
+        - >-
+          Health checks - the new checks can fail a site that passed before, and send ARP probes on the uplinks. Copy ``ovn.rules.yml`` to
+          Prometheus again for two new alerts.
+        - >-
+          Incus clusters - a failed connection by 0.1.0 may have erased the server settings. Do not restart Incus before ``site`` has
+          checked the members, and review ``incus config show``.
+        - >-
+          Managed bridges - from the next reboot on, Docker drops forwarded traffic again, so make the bridge's ``DOCKER-USER`` rules
+          persistent.
+        - >-
+          Missing input - an undefined variable no longer deletes resources or DNS zones, or disconnects a site. Set the list to ``[]``, or
+          ``ovn_interconnect_site`` to ``""``. A list that refers to an undefined variable is an error.
+        - >-
+          Output - task names and the summary's lines about hosts changed, and every playbook that makes changes publishes ``ovn_plan``.
+          Update scripts that match them.
+        - >-
+          Packages - library updates no longer restart OVN through needrestart. Restart it with ``upgrade``, which now also upgrades held
+          OVN packages.
+        - >-
+          Reachability - ``reachable: false`` and ``only`` can fail where they passed before. Block a neighbor by its ACL name instead of
+          its addresses. A new warning names senders that need ``port_security``.
+        - >-
+          Restarts - the first ``site`` run restarts dnsmasq on managed bridges and, where SELinux or AppArmor applies, the interconnection
+          databases and the BGP daemon.
+        - >-
+          Routes - new conflicts between peers are errors. Existing ones cause a warning, and can capture traffic until you correct them.
+        - >-
+          Wrapper roles - variables such as ``ovn_uplink_parents`` in a wrapper role's defaults, which ``f515c0d5`` overrode, apply again.
+          Preview the update with your own playbook.
+      security_fixes:
+        - >-
+          ACLs - an instance could avoid rules with link-local, routed or forged addresses. A host on the uplink could match ``@internal``,
+          or enter through a peer network's router.
+        - >-
+          BGP - a password with a backslash or both kinds of quotes was written to the gateways' system logs. **Replace such passwords.**
+        - >-
+          Cluster firewall - modified rules were neither reported nor repaired.
+        - >-
+          Managed bridges - a bridge kept Docker from setting the ``FORWARD`` policy to ``DROP`` at boot.
+        - >-
+          NICs - a new NIC could get the address, and thus the traffic, of an existing forward target, backend, DHCP option or allow rule.
+        - >-
+          NICs - with the userspace datapath, an instance could send ARP and IPv4 packets to its host, bypassing OVN. The host side now has
+          ``arp_ignore`` and ``rp_filter`` set.
+        - >-
+          Reachability - ``reachable: false`` and ``only`` passed despite one-way delivery, if only an outage blocked the path, or if the
+          target was exposed through link-local addresses, broadcast, multicast or the router.
+        - >-
+          Routes - a NIC route could capture the traffic of another peer or site.
+        - >-
+          Templates - on ansible-core 2.16 to 2.18, text from LXD, Incus, hosts and databases could run lookups on the controller and reveal
+          BGP passwords. The inventory plugin also evaluated the names that a chassis reports.
+      bugfixes:
+        - >-
+          acl_log - read syslog files and entries after a damaged line. A date in ``until`` includes the whole day.
+        - >-
+          bgp, interconnect, uplink - adapt the daemons to AppArmor and SELinux.
+        - >-
+          central - changing ``ansible_managed`` no longer restarts the databases.
+        - >-
+          import_lxd - validate the imported variables, and name the prefixes that BGP would no longer announce.
+        - >-
+          interconnect - keep gateways that the inventory lacks, and read the string ``false`` in ``ovn_interconnect_site`` as off.
+        - >-
+          lxd - connecting an Incus cluster no longer erases its configuration, and a failed update changes no key.
+        - >-
+          network - a new gateway no longer displaces the active one on a managed bridge.
+        - >-
+          network_acl - ``allow-stateless`` no longer loses replies when another NIC has a stateful rule.
+        - >-
+          networks - a ``requested_chassis`` with several chassis is no longer read as one name.
+        - >-
+          networks - reject changes that chassis would ignore during a fail-safe upgrade or rollback.
+        - >-
+          reachability - trace stateless replies, prefixes in ``port_security``, and a backend's connections to its own listen address
+          correctly.
+        - >-
+          site - prune nothing if an inventory source cannot be parsed. Keep networks that are peered with another site, and NICs that are
+          still a target.
+        - >-
+          site - ``ovn_plan.changed`` was false for some changes, and the tag ``ovn_external_ports`` was rejected.
+        - >-
+          status - report IPsec tunnels that stopped working, and NICs that are unclaimed or whose interface is down.
+        - >-
+          teardown, decommission - stop deleted boot units, and delete empty files and directories.
+    modules:
+      - name: container_driver
+        description: Make OVN networks available to Docker and Podman.
+        namespace: ''
+      - name: container_info
+        description: Report the state of the Docker and Podman NICs of a host.
+        namespace: ''
+      - name: host_integration
+        description: Exempt the OVN services of a host from needrestart.
+        namespace: ''
+      - name: published_ports
+        description: Publish ports of OVN instances on a host's own addresses.
+        namespace: ''
+      - name: tunnel_info
+        description: Test whether the tunnels of an OVN chassis carry packets.
+        namespace: ''
+    objects:
+      role:
+        - name: containers
+          description: Make OVN networks available to Docker and Podman.
+          namespace: null
+        - name: published_ports
+          description: Publish ports of instances on a host's own addresses.
+          namespace: null

@@ -4,7 +4,7 @@
 DOCUMENTATION:
   name: _bool
   short_description: Convert a variable to a boolean as a module option would (internal)
-  version_added: 0.1.0
+  version_added: 0.2.0
   description:
     - This filter is internal to the roles of this collection and may change without notice.
   author:

@@ -33,6 +33,7 @@ DOCUMENTATION:
         - Chassis that must not be added to any network.
       type: list
       elements: str
+      version_added: 0.2.0
       default: []
 
 EXAMPLES: |

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _settings
 short_description: Read the typed settings of the collection's roles (internal)
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - This lookup is internal to the collection and may change without notice.
 options:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _builtin
 short_description: Run a built-in module and record its outcome for the summary (internal)
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - This action is internal to the collection and may change without notice. Do not use it in a task.
   - It returns the result of the module, and does not connect to a host that was unreachable earlier in the playbook.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _certificates
 short_description: Manage all certificates of a host (internal)
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.
   - It runs M(overlay.ovn.pki_certificate) for several certificates in one process.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _copy_history
 short_description: Merge the undo histories of the hosts of a delegated loop (internal)
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - This action is internal to the collection and may change without notice. Use M(overlay.ovn.undo_history) instead.
   - Each host receives the records of the hosts before it in the loop. A host that is listed again is contacted only if it lacks a record.

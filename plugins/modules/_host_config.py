@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _host_config
 short_description: Apply files, systemd units and the cluster firewall (internal)
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.
   - It stops units, updates the firewall and the files, starts units and waits for ports, in that order.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _launcher
 short_description: Start a module of this collection from transferred source code (internal)
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.
   - Ansible analyses hundreds of files to pack each module of the collection. Instead, the collection lets Ansible pack only this module,

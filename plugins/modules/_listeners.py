@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _listeners
 short_description: Apply planned changes to the database listeners (internal)
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.
   - It runs M(overlay.ovn.nb_connection) and M(overlay.ovn.sb_connection) over the Unix sockets of the host.

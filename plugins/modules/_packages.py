@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _packages
 short_description: Install the packages that a role needs (internal)
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.
   - It gathers missing distribution facts, runs M(overlay.ovn.package_facts) and installs what is missing, unless C(ovn_manage_packages)

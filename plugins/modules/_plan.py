@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _plan
 short_description: Run a planning step of the collection's roles (internal)
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - This action is internal to the collection and may change without notice. Do not use it in a task.
   - It resolves the role variables into typed settings, and calls a function that validates them or plans work. The function may read

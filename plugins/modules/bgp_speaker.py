@@ -104,6 +104,7 @@ options:
         description:
           - Whether the bridge exists only on this host. The module then warns about each prefix whose IP version has no next hop.
         type: bool
+        version_added: 0.2.0
         default: false
   routes:
     description:
@@ -147,6 +148,7 @@ changes:
   returned: success
   type: list
   elements: str
+  version_added: 0.2.0
 diff:
   description: The FRR configuration before and after the change, without passwords.
   returned: success

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: container_info
 short_description: Report the state of the Docker and Podman NICs of a host
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - overlay.ovn contributors (@overlay-ovn)
 description:

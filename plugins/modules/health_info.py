@@ -38,6 +38,7 @@ options:
       - Pings to send from named network namespaces.
     type: list
     elements: dict
+    version_added: 0.2.0
     default: []
     suboptions:
       netns:
@@ -53,6 +54,7 @@ options:
       - The uplinks to inspect if O(gather) includes V(forwarding).
     type: list
     elements: dict
+    version_added: 0.2.0
     default: []
     suboptions:
       name:
@@ -156,6 +158,7 @@ ovsdb:
   description: The C(state) of the local Open vSwitch database server, with the same values as for RV(vswitchd).
   returned: if requested and readable
   type: dict
+  version_added: 0.2.0
 forwarding:
   description:
     - Whether the integration bridge has the flows of ovn-controller, the receive counters of the tunnels, and the logical ports whose
@@ -163,6 +166,7 @@ forwarding:
     - In C(uplinks), an uplink without a bridge is V(null). C(gateway_answers) is V(null) if no ARP probe was sent.
   returned: if requested and readable
   type: dict
+  version_added: 0.2.0
   sample:
     bridge: br-int
     has_flows: true
@@ -176,6 +180,7 @@ pings:
   returned: if O(pings) is not empty
   type: list
   elements: dict
+  version_added: 0.2.0
   sample: [{answered: true, error: ""}]
 disks:
   description: The size and free space, in bytes, of the file systems that hold the databases, logs and backups.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: host_integration
 short_description: Exempt the OVN services of a host from needrestart
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Writes a file to C(/etc/needrestart/conf.d), so that package installations and library updates do not restart Open vSwitch and OVN.
     needrestart still lists the services as outdated.

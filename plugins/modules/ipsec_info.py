@@ -53,6 +53,7 @@ options:
       - The value of RV(counters) from an earlier O(check=probe) on this host. Only packets that arrived after it count as received.
         Without this option, a tunnel that has worked once counts as receiving until it gets new keys.
     type: dict
+    version_added: 0.2.0
 seealso:
   - module: overlay.ovn.ipsec_host
 """
@@ -72,6 +73,7 @@ counters:
   description: The packet counter of each security association, for O(since).
   returned: if O(check=probe)
   type: dict
+  version_added: 0.2.0
 received_from:
   description: The addresses from which this chassis has received encrypted packets.
   returned: if O(check=probe)

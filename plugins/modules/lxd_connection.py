@@ -95,6 +95,7 @@ required_members:
   returned: if the daemon is running, unless O(state=absent)
   type: list
   elements: str
+  version_added: 0.2.0
 restarted:
   description: Whether Incus was restarted.
   returned: success

@@ -540,6 +540,7 @@ options:
       - Whether NICs are limited to their own addresses, unless they set C(port_security) themselves. Disabled by default.
       - See M(overlay.ovn.network_nic) for the effects.
     type: bool
+    version_added: 0.2.0
   security_acls:
     description:
       - The names of the ACLs to apply to all NICs in the network, see M(overlay.ovn.network_acl).

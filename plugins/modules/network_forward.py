@@ -59,6 +59,7 @@ options:
       - The C(site) playbook takes the inventory name instead, and also configures the host. In your own playbook, use
         M(overlay.ovn.published_ports).
     type: str
+    version_added: 0.2.0
   volatile_listen_address:
     description:
       - Pins the automatically allocated listen address to a specific IP address. If omitted, the module chooses a free address.
@@ -83,10 +84,12 @@ options:
       - The name of the instance that is the default target, instead of O(target_address). The forward follows the address of its NIC.
       - The NIC must exist when you set the option. If it is deleted later, tasks warn, and nothing receives its traffic.
     type: str
+    version_added: 0.2.0
   target_device:
     description:
       - The name of the NIC of O(target_instance), such as V(eth0). Needed only to select a nested NIC.
     type: str
+    version_added: 0.2.0
   ports:
     description:
       - The ports to forward. Each item forwards one or more ports of the listen address to one target.
@@ -114,10 +117,12 @@ options:
         description:
           - The name of the instance to forward the ports to. The forward follows the address of its NIC.
         type: str
+        version_added: 0.2.0
       target_device:
         description:
           - The name of the NIC of O(ports[].target_instance), such as V(eth0). Needed only to select a nested NIC.
         type: str
+        version_added: 0.2.0
       target_port:
         description:
           - The destination ports on the target instance. Specify a single port, or one for each listen port in the same order. By default,

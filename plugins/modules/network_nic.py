@@ -200,6 +200,7 @@ options:
       - OVN binds the port on both chassis, and activates it on the destination when the virtual machine sends a RARP packet there, as QEMU
         does after a migration. Afterwards, set O(requested_chassis) to the destination and omit this option.
     type: str
+    version_added: 0.2.0
   port_security:
     description:
       - Whether to limit the NIC to its MAC address, assigned addresses, shared addresses and routed prefixes, and to drop its DHCP replies
@@ -207,6 +208,7 @@ options:
       - The instance must derive its IPv6 link-local and SLAAC addresses from its MAC address (EUI-64). A NIC without an IPv6 address cannot use IPv6.
       - The NIC must have an address and must not be promiscuous.
     type: bool
+    version_added: 0.2.0
   security_acls:
     description:
       - The names of the ACLs to apply to the NIC, in addition to the ACLs of its network. See M(overlay.ovn.network_acl).
@@ -243,6 +245,7 @@ options:
       - The addresses are never allocated to a NIC, pass port security, and are matched by the names of the NIC's ACLs. The instance configures them itself.
     type: list
     elements: str
+    version_added: 0.2.0
   user:
     description:
       - Custom key-value metadata for your own use. It is stored in the northbound database and has no effect on traffic.

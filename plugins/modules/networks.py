@@ -221,6 +221,7 @@ options:
     description:
       - Whether to return the ports that hosts should publish after this task, in RV(published_ports). The task then reads all networks.
     type: bool
+    version_added: 0.2.0
     default: false
   graph:
     description:
@@ -357,6 +358,7 @@ gateway_moves:
   returned: if the preferred gateway of a network changes
   type: list
   elements: dict
+  version_added: 0.2.0
   sample: [{"network": "net1", "from": "host1", "to": "host2"}]
 orphans:
   description:
@@ -408,6 +410,7 @@ orphans:
       description: The destination chassis of the NIC's live migration.
       returned: for NICs with C(migrate_to)
       type: str
+      version_added: 0.2.0
 bgp_routes:
   description: The next hop of each BGP prefix by uplink, as M(overlay.ovn.bgp_info) returns it. Check mode returns the same value.
   returned: when O(return_bgp_routes=true)
@@ -417,6 +420,7 @@ published_ports:
   description: The option C(forwards) of M(overlay.ovn.published_ports) for each chassis that publishes ports. Check mode returns the same value.
   returned: when O(return_published_ports=true)
   type: dict
+  version_added: 0.2.0
 backup_file:
   description: The path of the backup file with which you can roll back this change.
   returned: when O(backup=true) and the task wrote a change

@@ -228,10 +228,12 @@ nics:
           announced itself there. It is V(unknown) without O(sb_connection).
       returned: for NICs with C(migrate_to)
       type: dict
+      version_added: 0.2.0
 published_ports:
   description: The option C(forwards) of M(overlay.ovn.published_ports) for each chassis that publishes ports.
   returned: unless O(document_only=true)
   type: dict
+  version_added: 0.2.0
 allocations:
   description:
     - All allocated IP addresses and prefixes, in ascending order.

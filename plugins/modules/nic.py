@@ -117,6 +117,7 @@ options:
         gives the container the NIC and its O(guest_config) at each start.
       - Requires O(hwaddr), and cannot be combined with O(netns).
     type: dict
+    version_added: 0.2.0
     suboptions:
       runtime:
         description:
@@ -153,6 +154,7 @@ options:
     description:
       - With C(state=absent), fail instead of deleting a TAP device that a virtual machine has open.
     type: bool
+    version_added: 0.2.0
     default: false
   multi_queue:
     description:

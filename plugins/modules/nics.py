@@ -129,6 +129,7 @@ options:
             gives the container the NIC and its O(nics[].guest_config) at each start.
           - Requires O(nics[].hwaddr), and cannot be combined with O(nics[].netns).
         type: dict
+        version_added: 0.2.0
         suboptions:
           runtime:
             description:
@@ -165,6 +166,7 @@ options:
         description:
           - With C(state=absent), fail instead of deleting a TAP device that a virtual machine has open.
         type: bool
+        version_added: 0.2.0
         default: false
       multi_queue:
         description:
@@ -293,6 +295,7 @@ open:
   returned: success
   type: list
   elements: str
+  version_added: 0.2.0
 down:
   description:
     - The NICs that were down before the task ran, by logical switch port name. A NIC is down until ovn-controller has installed its flows.

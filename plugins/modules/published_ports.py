@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: published_ports
 short_description: Publish ports of OVN instances on a host's own addresses
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Configures the host's side of the forwards of M(overlay.ovn.network_forward) that have the C(host) option.
   - Writes DNAT rules to the nftables table C(inet overlay_ovn_bridge_published), which is loaded again at boot and when

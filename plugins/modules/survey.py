@@ -71,15 +71,18 @@ options:
         description:
           - Whether this check and the following ones run even if an earlier check found a difference.
         type: bool
+        version_added: 0.2.0
         default: false
       secret_digest:
         description:
           - A digest of the desired passwords, which the check compares with the host's. Unlike O(checks[].args), it is never logged.
         type: str
+        version_added: 0.2.0
   keep_going:
     description:
       - Run every check even if an earlier one fails or finds a difference. Warnings then stay in the result of their check.
     type: bool
+    version_added: 0.2.0
     default: false
   timeout:
     description:

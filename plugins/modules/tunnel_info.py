@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: tunnel_info
 short_description: Test whether the tunnels of an OVN chassis carry packets
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Sends test frames through the tunnels to other chassis, which discard them, and reports from which chassis packets arrive.
   - The test needs no BFD session and no logical network. It covers the tunnel addresses, firewalls and IPsec, but not the MTU.

@@ -68,6 +68,7 @@ state:
       description: The packages that would change and are on hold.
       type: list
       elements: str
+      version_added: 0.2.0
     target_ovn:
       description: The OVN version after the upgrade.
       type: str

@@ -77,6 +77,7 @@ options:
       - With O(step=record_pinning), the chassis that use version pinning. M(overlay.ovn.networks) rejects changes that they would ignore.
     type: list
     elements: str
+    version_added: 0.2.0
     default: []
   northd_version:
     description:

@@ -93,7 +93,7 @@ def _told(options: dict, indent: int) -> Iterator[str]:
         for sentence in option["description"]:
             yield from textwrap.wrap(_plain(_for_roles(sentence)), WIDTH, initial_indent=f"{margin}    - ",
                                      subsequent_indent=f"{margin}      ", break_long_words=False, break_on_hyphens=False)
-        for key in KEYS:
+        for key in (*KEYS, "version_added"):
             if key in option:
                 yield f"{margin}  {key}: {_plain(option[key])}"
         inner = option.get("options") or option.get("suboptions")

@@ -45,6 +45,7 @@ argument_specs:
         type: str
   settings:
     short_description: Validate the variables that several roles share
+    version_added: 0.2.0
     description:
       - Checks the types of these variables without contacting a host. The roles that use a variable describe its effects.
     author:

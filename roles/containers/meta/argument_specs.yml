@@ -4,6 +4,7 @@
 argument_specs:
   main:
     short_description: Make OVN networks available to Docker and Podman
+    version_added: 0.2.0
     description:
       - Installs the network drivers and creates the runtime networks for the NICs of type C(docker) or C(podman) in C(ovn_instances). The
         P(overlay.ovn.instance_nic#role) role documents and creates those NICs. The runtimes must already be installed.

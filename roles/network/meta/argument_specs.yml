@@ -589,6 +589,7 @@ argument_specs:
               - Whether NICs are limited to their own addresses, unless they set C(port_security) themselves. Disabled by default.
               - See P(overlay.ovn.network_nic#module) for the effects.
             type: bool
+            version_added: 0.2.0
       ovn_network_acls:
         description:
           - List of network ACLs (firewall rule sets). Each item accepts C(state) and the options of P(overlay.ovn.network_acl#module).
@@ -993,6 +994,7 @@ argument_specs:
           - Whether to test the tunnels of a host before it joins an HA chassis group that has an active gateway. The C(site) playbook
             also uses this variable.
         type: bool
+        version_added: 0.2.0
         default: true
       ovn_wait_timeout: *gateway_timeout
   restore:
@@ -1054,6 +1056,7 @@ argument_specs:
       ovn_decommission_confirm: *decommission_confirm
   undo:
     short_description: Roll back a change to the networks
+    version_added: 0.2.0
     description:
       - Lists the undo history or rolls back the change that C(ovn_undo) names, as the main step of the C(undo) playbook.
     author:

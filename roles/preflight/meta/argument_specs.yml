@@ -630,6 +630,7 @@ argument_specs:
               - Whether NICs are limited to their own addresses, unless they set C(port_security) themselves. Disabled by default.
               - See P(overlay.ovn.network_nic#module) for the effects.
             type: bool
+            version_added: 0.2.0
       ovn_instances:
         description:
           - List of instances (containers and virtual machines) and their NICs.
@@ -657,6 +658,7 @@ argument_specs:
                 attached on both hosts, and traffic follows the virtual machine.
               - To complete the migration, set C(host) to the destination and remove this option. To cancel it, only remove this option.
             type: str
+            version_added: 0.2.0
           state:
             description:
               - Whether the NICs of the instance should exist. V(absent) deletes all of its NICs.
@@ -912,6 +914,7 @@ argument_specs:
                     address cannot use IPv6.
                   - The NIC must have an address and must not be promiscuous.
                 type: bool
+                version_added: 0.2.0
               shared_addresses:
                 description:
                   - Virtual IPv4 or IPv6 addresses in the network's subnets that this NIC may hold, for example with keepalived. Several
@@ -920,3 +923,4 @@ argument_specs:
                     instance configures them itself.
                 type: list
                 elements: str
+                version_added: 0.2.0

@@ -4,6 +4,7 @@
 argument_specs:
   main:
     short_description: Publish ports of instances on a host's own addresses
+    version_added: 0.2.0
     description:
       - Configures a gateway host for the forwards in the northbound database whose C(host) option names it. Run the
         P(overlay.ovn.uplink#role) and P(overlay.ovn.network#role) roles first.
