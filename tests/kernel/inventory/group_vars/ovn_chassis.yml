@@ -8,5 +8,4 @@ ansible_control_path_dir: "{{ lookup('ansible.builtin.env', 'KERNEL_STATE') }}/s
 ansible_ssh_args: -o ControlMaster=auto -o ControlPersist=60
 ansible_ssh_transfer_method: piped
 ansible_pipelining: true
-# The same bytecode cache that the connection plugin of the container lab uses.
-ansible_python_interpreter: /usr/bin/env PYTHONPATH=/usr/local/lib/lab/bytecode /usr/bin/python3
+ansible_python_interpreter: /usr/local/lib/lab/python3
