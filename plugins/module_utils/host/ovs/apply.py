@@ -119,10 +119,11 @@ def apply_host(
 
 def _report(outcome: Outcome) -> dict:
     """Leave ovn-controller's patch ports out of a deleted bridge. It removes them at a time of its own, which a dry run cannot predict."""
-    changes = outcome.plan.changes
-    patches = {uuid for each in changes if each.implied and each.columns.keys() >= {"external_ids", "interfaces"}
-               and LOCALNET in each.columns["external_ids"].old for uuid in (each.uuid, *each.columns["interfaces"].old)}
-    return replace(outcome, plan=replace(outcome.plan, changes=[each for each in changes if each.uuid not in patches])).result()
+    rows = [row for below in outcome.have.descendants.values() for row in below]
+    names = {row.columns.get("name") for row in rows if LOCALNET in row.columns.get("external_ids", ())}
+    patches = {row.uuid for row in rows if row.columns.get("name") in names}
+    changes = [each for each in outcome.plan.changes if not (each.implied and each.uuid in patches)]
+    return replace(outcome, plan=replace(outcome.plan, changes=changes)).result()
 
 
 def _do(session: Session, params: dict, program: Program, before: list[Step], after: list[Step], notes: Notes, reopened: list[str]) -> Outcome:
