@@ -11,11 +11,13 @@ from contextlib import ExitStack, contextmanager
 
 from lab import Instance, comes_true, host
 from loss import pinging
-from site_model import Flow, Model
+from site_model import ROUTER, Flow, Model
 
 MTU = 1442
 # The longest gap, in seconds, that does not count as an interruption.
 GAP = 1.0
+# With a second gateway, OVN starts to use BFD, and sends no external traffic through a tunnel until its session is up.
+BFD_GAP = 5.0
 
 
 def _arrives(flow: Flow) -> bool:
@@ -47,5 +49,6 @@ def undisturbed(before: Model, after: Model) -> Iterator[None]:
         losses = [stack.enter_context(pinging(Instance(flow.netns, flow.host, "", flow.netns), {f"{flow.netns}-{flow.address}": flow.address}, "edit"))
                   for flow in flows]
         yield
-    for loss in losses:
-        loss.require_below(GAP)
+    starts_bfd = len(before.gateways) == 1 < len(after.gateways)
+    for flow, loss in zip(flows, losses):
+        loss.require_below(BFD_GAP if starts_bfd and flow.address == ROUTER else GAP)
