@@ -4,6 +4,7 @@
 # Apply only the NICs of selected instances, which is faster than site.yml: -e ovn_only=c17 (or c17,c18)
 # The NICs are attached, updated, moved or (with state: absent in ovn_instances) deleted. Their networks, ACLs and chassis must
 # already exist. Other inventory changes are not applied until site.yml runs.
+# The imported task files have no argument specification. With rolespec_validate, Ansible would load the role's for each of them.
 - name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]
@@ -13,6 +14,7 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+        rolespec_validate: false
 
 - name: Find the hosts of the selected instances
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
@@ -22,6 +24,7 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: only
+        rolespec_validate: false
 
 - name: Configure instance NICs
   vars: {__common_play: instances}
@@ -34,12 +37,14 @@
           ansible.builtin.import_role:
             name: overlay.ovn.instance_nic
             tasks_from: apply
+            rolespec_validate: false
       # The database has changed even if a NIC could not be attached.
       always:
         - name: Update the optional features that depend on NICs
           ansible.builtin.import_role:
             name: overlay.ovn.common
             tasks_from: feature_event
+            rolespec_validate: false
           vars:
             common_event: networks_changed
 
@@ -52,3 +57,4 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: summary
+        rolespec_validate: false
