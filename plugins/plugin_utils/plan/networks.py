@@ -115,7 +115,7 @@ def must_simulate(site: Site) -> bool:
 
 
 def finish(context: Context) -> Result:
-    """Report on the applied change, and return the `steps` that must follow it."""
+    """Report on the applied change, and return whether the other central hosts need `copies` of the undo history."""
     site = context.site
     networks = Networks(site)
     result = networks.applied
@@ -125,9 +125,7 @@ def finish(context: Context) -> Result:
     if "expectations" in result:
         _report_simulation(context, result)
     new_member = site.run.undo_history and not site.run.check_mode and host_values(site.hostvars, site.hosts.central, "__central_joined", "changed")
-    copies = ("backup_file" in result or new_member) and len(site.hosts.central) > 1
-    needed = (("network", "graph", "graph" in result), ("common", "replicate_history", copies))
-    return {"steps": [{"role": role, "entry": entry} for role, entry, condition in needed if condition]}
+    return {"copies": bool("backup_file" in result or new_member) and len(site.hosts.central) > 1}
 
 
 def compare(context: Context) -> Result:

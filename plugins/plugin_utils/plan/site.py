@@ -149,6 +149,8 @@ class Planner:
             if prunes or self.nics_change and any(each["state"] != PRESENT for each in self.networks.nics.entries):
                 yield Step("instance_nic", "remove")
             yield Step("network", "apply")
+            if self.site.run.check_mode and self.site.variables.is_set("ovn_plan_graph"):
+                yield Step("network", "graph")
             if routing:
                 yield Step("uplink", "ping_routers")
         if self.applies_nics:
@@ -172,8 +174,8 @@ class Planner:
         work = {**self.work, **self.features.hosts}
         yield from [f"{host}: {state.reason}." for host, state in self.states.items() if state.reason][:MAX_REASONS]
         yield from (f"The {role} role must check or update these hosts: {first_few(hosts)}." for role, hosts in work.items() if hosts)
-        if not any(work.values()):
-            yield "The configuration of all checked hosts matches the inventory."
+        if self.removals:
+            yield f"Gateways or uplinks to remove: {first_few(each['name'] for each in self.removals)}."
 
     def identity(self) -> dict[str, Any]:
         """Return everything that the plan ID covers."""

@@ -25,12 +25,8 @@
   register: __network_planned
   run_once: true
 
-- name: Save the records of the network change
-  ansible.builtin.include_role:
-    name: overlay.ovn.{{ __network_next.role }}
-    tasks_from: "{{ __network_next.entry }}"
-  loop: "{{ __network_planned.steps }}"
-  loop_control:
-    loop_var: __network_next
-    label: "{{ __network_next.entry }}"
-  run_once: true
+- name: Copy the history of network changes to all central hosts
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: replicate_history
+  when: __network_planned.copies

@@ -7,6 +7,7 @@
     content: "{{ __network_made.graph }}"
     dest: "{{ ['.' | realpath, ovn_plan_graph] | path_join }}"
     mode: "0644"
+  when: __network_made.graph is defined
   check_mode: false
   changed_when: false
   diff: false
