@@ -17,9 +17,12 @@ import ansible_collections.overlay.ovn as collection
 
 from .. import support
 from ..support.cloud import Cloud
+from ..support.long import rounds
 from ..support.pythons import pythons
 
 COLLECTIONS = str(Path(next(iter(collection.__path__))).parents[2])
+# The oldest Python, or all of them.
+PYTHONS = sorted(pythons(), key=lambda name: int(name.split(".")[1]))[:rounds(1, len(pythons()))]
 TASKS = (
     {"overlay.ovn.topology": {"topology": {"switches": [{"name": "sw0", "ports": [{"name": "p1"}]}]}}},
     {"overlay.ovn.networks": {"networks": [{"name": "net1", "network": "none"}], "network_acls": [{"name": "web"}]}},
@@ -53,7 +56,7 @@ def test_tasks_run_in_the_controllers_process(northbound, tmp_path):
     assert four_steps(northbound, tmp_path, sys.executable).count("runs in the controller's process") == 4 * len(TASKS)
 
 
-@pytest.mark.parametrize("python", pythons())
+@pytest.mark.parametrize("python", PYTHONS)
 def test_tasks_run_as_modules_with_the_pythons_that_hosts_have(northbound, tmp_path, python):
     assert "runs in the controller's process" not in four_steps(northbound, tmp_path, pythons()[python], "elsewhere")
 

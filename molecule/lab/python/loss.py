@@ -31,6 +31,7 @@ class Loss:
     sent: dict[str, int] = field(default_factory=dict)
     lost: dict[str, int] = field(default_factory=dict)
     gap: dict[str, float] = field(default_factory=dict)
+    pace: float = PACE
 
     def take(self, target: str, text: str) -> None:
         answered = sorted({int(number) for number in ANSWER.findall(text)})
@@ -38,7 +39,7 @@ class Loss:
         # The last ones may still be under way.
         known = [0, *(each for each in answered if each <= sent), max(sent, answered[-1] if answered else 0) + 1]
         missing = [after - before - 1 for before, after in zip(known, known[1:])]
-        self.sent[target], self.lost[target], self.gap[target] = sent, sum(missing), round(max(missing) * PACE, 2)
+        self.sent[target], self.lost[target], self.gap[target] = sent, sum(missing), round(max(missing) * self.pace, 2)
 
     @property
     def worst(self) -> float:
@@ -60,7 +61,7 @@ def tell(terminalreporter, scenario: str) -> None:
     """At the end of a run: its losses, beside those of the last one."""
     if not LOSSES:
         return
-    terminalreporter.section("What was lost, at 20 packets a second")
+    terminalreporter.section(f"Packet loss at {1 / LOSSES[0].pace:.0f} packets per second")
     now = {loss.what: {target: (loss.lost[target], sent, loss.gap[target]) for target, sent in loss.sent.items()} for loss in LOSSES}
     for line in write_up(scenario, now):
         terminalreporter.write_line(line)
@@ -72,13 +73,13 @@ def tell(terminalreporter, scenario: str) -> None:
 
 
 @contextmanager
-def pinging(source: Instance, targets: dict[str, str], what: str) -> Iterator[Loss]:
+def pinging(source: Instance, targets: dict[str, str], what: str, pace: float = PACE) -> Iterator[Loss]:
     """The instance pings these addresses all the time; what was lost is known afterwards."""
-    there, loss = host(source.host), Loss(what)
+    there, loss = host(source.host), Loss(what, pace=pace)
     for target, address in targets.items():
         there.check_output(
             f"systemd-run --quiet --collect --unit=ping-{target} --property=StandardOutput=truncate:/run/ping-{target} "
-            f"ip netns exec {source.netns} ping -n -i {PACE} {address}"
+            f"ip netns exec {source.netns} ping -n -i {pace} {address}"
         )
     try:
         time.sleep(0.5)

@@ -18,7 +18,7 @@ CHOICES: dict[str, tuple[Any, ...]] = {
     "port_8080_open": (False, True), "second_forward": (False, True), "third_network": (False, True), "guest_host": ("", "host1", "host2"),
     "metrics_interval": (300, 600), "standby_gateway": (True, False), "host3": ("chassis", "gateway", "central"),
 }
-SHORT = ["edit:second_forward=True", "fault:flows-flushed", "fault:bgp-stopped", "interrupt:second_forward=False:2", "reboot:host2"]
+SHORT = ["edit:second_forward=True", "fault:flows-flushed", "fault:bgp-stopped", "reboot:host2"]
 STEPS = 100
 
 

@@ -14,6 +14,8 @@ from loss import pinging
 from site_model import ROUTER, Flow, Model
 
 MTU = 1442
+# The seconds between two pings of a flow. Faster pings would take a fifth of the machine on the userspace datapath.
+PACE = 0.25
 # The longest gap, in seconds, that does not count as an interruption.
 GAP = 1.0
 # With a second gateway, OVN starts to use BFD, and sends no external traffic through a tunnel until its session is up.
@@ -46,8 +48,8 @@ def undisturbed(before: Model, after: Model) -> Iterator[None]:
     moved = {guest.address for name, guest in before.guests.items() if after.guests.get(name) != guest}
     flows = [flow for flow in before.flows() if flow in after.flows() and not flow.port and flow.address not in moved]
     with ExitStack() as stack:
-        losses = [stack.enter_context(pinging(Instance(flow.netns, flow.host, "", flow.netns), {f"{flow.netns}-{flow.address}": flow.address}, "edit"))
-                  for flow in flows]
+        losses = [stack.enter_context(pinging(Instance(flow.netns, flow.host, "", flow.netns), {name: flow.address}, name, PACE))
+                  for flow in flows for name in [f"{flow.netns}-{flow.address}"]]
         yield
     starts_bfd = len(before.gateways) == 1 < len(after.gateways)
     for flow, loss in zip(flows, losses):

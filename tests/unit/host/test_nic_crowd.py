@@ -33,6 +33,7 @@ def test_two_hundred_in_one_task(ready, namespaces):
     assert max(seconds for _changed, seconds in times) < BOUND
 
 
+@pytest.mark.long
 def test_thirty_nics_come_and_go_again_and_again_and_leave_nothing(ready, namespaces):
     def counts() -> dict:
         rows = {table: len(ready.rows(table, "_uuid")) for table in ("Bridge", "Port", "Interface")}

@@ -73,6 +73,7 @@ def site(northbound, tmp_path):
     return Site(northbound, tmp_path)
 
 
+@pytest.mark.long
 def test_the_example_is_foreseen_made_and_taken_away(site):
     nothing = site.rows()
     assert not any(nothing.values())

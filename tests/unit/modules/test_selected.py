@@ -102,7 +102,7 @@ def test_a_limit_while_the_first_central_host_is_down(cloud, monkeypatch):
     assert run.status == 0 and run.on("chassis") == ["h1"], run.text
 
 
-@pytest.mark.parametrize("playbook", PLAYBOOKS)
+@pytest.mark.parametrize("playbook", [pytest.param(name, marks=() if name in ("site.yml", "dns.yml") else pytest.mark.long) for name in PLAYBOOKS])
 def test_groups_that_are_empty(cloud, playbook):
     told = refused(cloud, playbook, "-e", "ovn_central_group=nobody", "-e", "ovn_chassis_group=nobody", "-e", "ovn_dns_group=nobody")
     assert "nobody" in told

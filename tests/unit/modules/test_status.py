@@ -81,6 +81,7 @@ def test_packages_that_the_databases_wait_for_are_a_fault(tmp_path, schema_root)
 
 
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
+@pytest.mark.long
 def test_instances_are_pinged_while_the_first_central_host_is_down(cloud, monkeypatch):
     assert cloud.play("site.yml", "--tags", "networks").status == 0
     monkeypatch.setattr(cloud, "centrals", {"central1": DOWN, "central2": {}})

@@ -17,6 +17,7 @@ pytestmark = pytest.mark.once
 TOOLS = Path(__file__).parents[2] / "tools"
 
 
+@pytest.mark.long
 def test_packages_that_are_there_first_wait_for_the_virtual_environment(tmp_path):
     """Else a second one is made in the same folder, and a newcomer's first command fails."""
     tools = tmp_path / "tests/tools"
