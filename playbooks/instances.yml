@@ -4,7 +4,7 @@
 # Apply only the NICs of selected instances, which is faster than site.yml: -e ovn_only=c17 (or c17,c18)
 # The NICs are attached, updated, moved or (with state: absent in ovn_instances) deleted. Their networks, ACLs and chassis must
 # already exist. Other inventory changes are not applied until site.yml runs.
-# The imported task files have no argument specification. With rolespec_validate, Ansible would load the role's for each of them.
+# rolespec_validate is off to save time: the imported task files have no argument specification to validate.
 - name: Validate the command-line options and inventory groups
   hosts: all:localhost
   tags: [always]

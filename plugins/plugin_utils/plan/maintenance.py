@@ -50,8 +50,9 @@ def require_no_instances(context: Context) -> None:
 
 
 def start_decommissioning(context: Context) -> None:
-    """Fail if a host is no chassis, or is registered under another name than its ovn_system_id."""
+    """Record whether this is a preview. Fail if a host is not a chassis, or is registered under another name than its ovn_system_id."""
     site = context.site
+    # pylint takes an exported property for a method.
     if Maintenance(site).dry_run:  # pylint: disable=using-constant-test
         journal.start_preview()
     stored.membership(context)

@@ -120,7 +120,8 @@ class Databases:
     def current(self) -> Databases:
         """The settings that work now. They differ while the databases have not yet been switched to a new value of ovn_tls."""
         databases = Databases(self._variables, self._hosts, self._run)
-        if self.detected.get("host"):
+        # Endpoints in the inventory already name the new transport, and need its credentials.
+        if self.detected.get("host") and not (self._given("northbound") or self._given("southbound")):
             databases.tls = self.detected["tls"]
         return databases
 

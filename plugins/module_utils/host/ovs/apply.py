@@ -118,7 +118,7 @@ def apply_host(
 
 
 def _report(outcome: Outcome) -> dict:
-    """Leave ovn-controller's patch ports out of a deleted bridge. It removes them at a time of its own, which a dry run cannot predict."""
+    """Return the result without ovn-controller's patch ports on deleted bridges. A dry run cannot predict when it removes them."""
     rows = [row for below in outcome.have.descendants.values() for row in below]
     names = {row.columns.get("name") for row in rows if LOCALNET in row.columns.get("external_ids", ())}
     patches = {row.uuid for row in rows if row.columns.get("name") in names}

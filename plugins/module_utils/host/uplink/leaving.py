@@ -19,7 +19,7 @@ from .rows import CurrentWiring, is_mapped, read_wiring
 from .spec import Uplink
 from .startup_delay import end_startup_delay
 
-# How often to look whether ovn-controller has removed its patch ports, in seconds.
+# The polling interval, in seconds, while ovn-controller removes its patch ports.
 LOOK = 0.2
 
 
