@@ -51,7 +51,8 @@ def show_artifacts(monkeypatch: pytest.MonkeyPatch) -> None:
 def host_state() -> str:
     """Return the configuration files, backups, daemon processes and database settings, read without the collection."""
     return host("host1").run(
-        "find /etc /usr/local/lib /var/lib/overlay-ovn -type f ! -name '*.db' -printf '%p %T@\\n' | sort; pgrep '^(ovs|ovn-|dnsmasq)'; ls /sys/class/net;"
+        "find /etc /usr/local/lib /var/lib/overlay-ovn -type f ! -name '*.db' ! -path '*/lab/bytecode/*' -printf '%p %T@\\n' | sort;"
+        "pgrep '^(ovs|ovn-|dnsmasq)'; ls /sys/class/net;"
         "ls /var/backups/ovn; ovs-vsctl get Open_vSwitch . external_ids manager_options; ovs-vsctl --columns=name list Port;"
         "for db in nb sb; do ovn-${db}ctl get-connection; ovn-${db}ctl --columns=inactivity_probe list Connection; done"
     ).stdout

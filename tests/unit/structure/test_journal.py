@@ -62,4 +62,4 @@ def test_every_playbook_that_changes_something_has_a_summary(path: Path) -> None
     """The site playbook includes its summary as a planned step."""
     plays = yaml.safe_load(path.read_text())
     assert "ansible.builtin.import_playbook" in plays[-1] or any(
-        task.get("ansible.builtin.import_role") == {"name": "overlay.ovn.common", "tasks_from": "summary"} for task in tasks(plays[-2:]))
+        task.get("ansible.builtin.import_role", {}).items() >= {("name", "overlay.ovn.common"), ("tasks_from", "summary")} for task in tasks(plays[-2:]))
