@@ -92,7 +92,7 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
     program = find_bgpd()
     if program is None:
         if check_mode:
-            return _result(Config(), desired)
+            return {**_result(Config(), desired), "changes": [f"start {SERVICE}"]}
         raise Refused("FRR's bgpd is not installed. Install the package frr, or use the role overlay.ovn.bgp.")
     files = {**daemon.files(program, desired), SETTINGS_FILE: json.dumps(asdict(speaker), indent=2) + "\n"}
     outdated = [path for path in ([CONFIG_FILE] if routes_only else files) if read_text(str(path)) != files[path]]

@@ -21,9 +21,13 @@
       name: frr.service
       enabled: false
     change: disable frr.service
-  when:
-    - __common_host.manages_packages and not ansible_check_mode
-    - "'frr' in ovn_bgp_packages | difference(__common_host.installed)"
+  when: __bgp_installs_frr and not ansible_check_mode
+
+- name: Report that the packaged FRR service would be disabled
+  overlay.ovn._plan:
+    step: summary.steps.predict
+    change: disable frr.service
+  when: __bgp_installs_frr and ansible_check_mode
 
 - name: Configure the BGP peers and announce the prefixes
   overlay.ovn.bgp_speaker:

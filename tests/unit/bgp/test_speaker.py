@@ -65,6 +65,11 @@ def frr(monkeypatch: pytest.MonkeyPatch) -> Frr:
     return simulated
 
 
+def test_a_dry_run_without_frr_predicts_the_start_of_the_service(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(speaker, "find_bgpd", lambda: None)
+    assert speaker.run_bgp_speaker(PARAMS, True)["changes"] == ["start overlay-ovn-bgp.service"]
+
+
 def test_frr_validates_the_configuration_before_it_is_loaded_or_written(frr: Frr) -> None:
     speaker.run_bgp_speaker(PARAMS, False)
     assert frr.steps[:3] == ["validate", "load", "write"]
