@@ -11,6 +11,8 @@ from typing import Any, NamedTuple
 from lab import CHASSIS, underlay
 
 ROUTER, FORWARD, SECOND_FORWARD = "198.18.1.1", "198.19.0.2", "198.19.0.3"
+# The NICs of a decommissioned host are not pruned.
+LOST_INSTANCE = {"name": "a3", "host": "host3", "state": "absent", "nics": [{"network": "net1", "netns": "a3"}]}
 
 
 class Guest(NamedTuple):
@@ -90,5 +92,5 @@ class Model:
             "ovn_network_forwards": [{"network": "net2", "listen_address": address, "target_address": self.guests["web"].address}
                                      for address in (FORWARD, SECOND_FORWARD)[:1 + self.second_forward]],
             "ovn_instances": [{"name": name, "host": guest.host, "nics": [{"network": guest.network, "netns": name, "ipv4_address": guest.address}]}
-                              for name, guest in self.guests.items()],
+                              for name, guest in self.guests.items()] + ([LOST_INSTANCE] if self.host3 == "central" else []),
         }

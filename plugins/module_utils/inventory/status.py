@@ -194,7 +194,8 @@ def _wrong(info: dict) -> Iterator[Finding]:
 
 def reattach(nic: dict) -> str:
     """Return the remedy for a NIC without an interface."""
-    return f"Start the instance, and run the overlay.ovn.instances playbook with -e {quote('ovn_only=' + nic['instance'])}."
+    return ("Start the instance, or list it with state: absent if it no longer exists. "
+            f"Then run the overlay.ovn.instances playbook with -e {quote('ovn_only=' + nic['instance'])}.")
 
 
 def _location(nic: dict) -> tuple[str, ...]:
