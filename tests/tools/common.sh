@@ -69,13 +69,9 @@ step() {
     printf '%s …' "$title"
     "$@" >>"$STEP_LOG" 2>&1 </dev/null &
     pid=$!
-    while kill -0 "$pid" 2>/dev/null; do
-        if [ -t 1 ]; then
-            printf '\r%s … %s s' "$title" $((SECONDS - started))
-            sleep 0.5
-        else
-            sleep 0.2
-        fi
+    while [ -t 1 ] && kill -0 "$pid" 2>/dev/null; do
+        printf '\r%s … %s s' "$title" $((SECONDS - started))
+        sleep 0.5
     done
     wait "$pid" || rc=$?
     [ -t 1 ] && printf '\r%s …' "$title"
