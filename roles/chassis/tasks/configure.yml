@@ -32,6 +32,12 @@
     - __chassis_settings.ssl | length > 0
     - not __chassis_settings.unsigned
 
+- name: Report that Open vSwitch would use the new certificate
+  overlay.ovn._plan:
+    step: summary.steps.predict
+    change: configure TLS in Open vSwitch
+  when: __chassis_settings.unsigned and __chassis_settings.ssl | length > 0
+
 - name: Register the chassis in the southbound database
   overlay.ovn.chassis:
     wait: true

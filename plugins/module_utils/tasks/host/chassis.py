@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 from dataclasses import replace
 
 from ...arguments import APPEND, OPEN_VSWITCH, REPLACE, STATE, TLS, endpoints, merge
@@ -58,6 +59,7 @@ ARGUMENTS = merge(
 )
 # Settings that ovs-vswitchd reads only when it starts.
 READ_AT_START = ("hw-offload",)
+UNCHECKED = "Could not check whether another host has this system-id or tunnel address"
 
 
 def run_chassis(params: dict, check_mode: bool) -> dict:
@@ -83,6 +85,8 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
         require_endpoints("remote", list(chassis.remote), "to check for duplicate chassis. Set remote.")
     connection = Connection.of(params)
     known, unasked = _ask_southbound(connection, chassis)
+    if unasked and check_mode and params["certificate"] and not os.path.exists(params["certificate"]):
+        unasked = [f"{UNCHECKED}: the certificate {params['certificate']} does not exist yet."]
     south = by_remote(connection, chassis.remote)
     faults = identity_faults(chassis, now, known) + override_faults(chassis)
     impossible = release_faults(params, version) + moving_faults(session, now, chassis.bridge)
@@ -141,4 +145,4 @@ def _ask_southbound(connection: Connection, chassis: Chassis) -> tuple[list[Know
     except Unreachable as exc:
         if connection.sb:
             raise
-        return None, [f"Could not check whether another host has this system-id or tunnel address: {exc.reason}"]
+        return None, [f"{UNCHECKED}: {exc.reason}"]
