@@ -59,6 +59,8 @@ def test_live_migration() -> None:
         for name in ("vmlinuz", "guest.cpio.gz"):
             subprocess.run([KERNEL_LAB, "exec", number, "dd", f"of=/srv/{name}", "status=none"], input=(FILES / name).read_bytes(), check=True)
     guest.start()
+    # As the manual says: the network has a forward, and the test connects just before the migration.
+    sh("host2", "sysctl net.netfilter.nf_conntrack_tcp_timeout_syn_sent=5")
     assert guest.migrate("host1", "host2") <= 0.5
     sh("host2", "virsh destroy vm1")
 

@@ -56,4 +56,5 @@ def test_migration_needs_one_other_source(source: str | None) -> None:
 def test_ingress_only_acl_causes_a_warning(egress: list[dict[str, str]], options: dict[str, Any], warns: bool) -> None:
     acl = {"name": "web", "ingress": [{"action": "allow"}], "egress": egress}
     result = compiled({"networks": [NETWORK], "network_acls": [acl], "network_nics": [{**NIC, "security_acls": ["web"], **options}]})
-    assert any("hv1" in each for each in result.document.notices) == warns
+    assert any("hv1" in each and "egress" in each for each in result.document.notices) == warns
+    assert any("nf_conntrack_tcp_timeout_syn_sent" in each for each in result.document.notices)

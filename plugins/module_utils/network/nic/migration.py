@@ -21,7 +21,7 @@ def binding_options(nic: Nic, document: Document) -> dict[str, str | None]:
 
 
 def check_migration(nic: Nic, document: Document, reading: Reading) -> None:
-    """Validate the option migrate_to, and warn about ACLs that depend on the connection tracking state of the source."""
+    """Validate the option migrate_to, and warn about connections that depend on the connection tracking state of the source."""
     if not nic.migrate_to:
         return
     if not nic.chassis or nic.chassis == nic.migrate_to or "," in nic.chassis + nic.migrate_to:
@@ -34,6 +34,13 @@ def check_migration(nic: Nic, document: Document, reading: Reading) -> None:
             f"The ACLs of NIC {nic.instance} {nic.device} restrict {' and '.join(filtered)} traffic. Connection tracking does not migrate to "
             f"{nic.migrate_to}, so an open connection can stall or be reset if its next packet is allowed only as a reply. "
             "To keep such connections, allow both of their directions until the migration is complete."
+        )
+    former = document.former_nic(nic.identity)
+    if not reading.is_remembered and not (former and former.migrate_to == nic.migrate_to):
+        # The destination tracks the copy of each SYN but sees no reply, and Linux rejects further packets until that entry expires.
+        document.notices.append(
+            f"In a network with ACLs, forwards or load balancers, TCP connections that {nic.instance} accepts in the two minutes before it migrates "
+            f"can stall. To reduce this to five seconds, run 'sysctl net.netfilter.nf_conntrack_tcp_timeout_syn_sent=5' on {nic.migrate_to} now."
         )
 
 
