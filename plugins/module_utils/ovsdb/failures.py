@@ -27,6 +27,11 @@ class Failure:
     remedy: str = ""
     connected: bool = True
 
+    @property
+    def closed(self) -> bool:
+        """Whether the server accepted the connection and then closed it."""
+        return isinstance(self.error, (ConnectionResetError, BrokenPipeError, NotSent, ssl.SSLEOFError, ssl.SSLZeroReturnError))
+
     def __str__(self) -> str:
         return f"{self.endpoint}: {reason(self.error)}{self.remedy and f' ({self.remedy})'}"
 

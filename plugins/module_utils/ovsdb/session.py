@@ -247,12 +247,15 @@ class Session:
         # A relay that has lost its source keeps its connections and answers reads from old data.
         if self.is_relay and self._transport and self.is_usable():
             return self._transport
-        started, share = time.monotonic(), FIRST_WORD
+        started, share, retried = time.monotonic(), FIRST_WORD, False
         while self._transport is None:
             hurried = len(self.endpoints) > 1 and 2 * share * len(self.endpoints) < deadline - time.monotonic()
             failures = self._try_each(deadline, share if hurried else None)
             if hurried and _any_silent(failures):
                 share *= 2
+            elif hurried and not retried and any(each.closed for each in failures):
+                # When a RAFT leader fails, the other members close their client connections too.
+                retried = True
             elif self._transport is None:
                 self._read_only.clear()
                 # A last round that is too short would only hear nothing, and hide what the servers said before.
