@@ -17,6 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils import events, heartbe
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, NotReached, OutcomeUnknown, Unreachable
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import session as sessions
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Tls, parse_endpoint, parse_endpoints
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.replica import await_change
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.server_state import RelayDisconnected
@@ -188,3 +189,17 @@ def test_invalid_uses_of_a_cluster_id(remote):
     with pytest.raises(InvalidInput) as caught:
         parse_endpoints([remote], "nb_connection")
     assert [fault.path for fault in caught.value.faults] == ["nb_connection"]
+
+
+def test_servers_that_all_close_the_first_connection_are_tried_again(database, line, connect, monkeypatch):
+    server_role, closed = sessions.server_role, set()
+
+    def close_once(transport, endpoint, *rest):
+        if endpoint not in closed:
+            closed.add(endpoint)
+            raise ConnectionResetError("the server closed the connection")
+        return server_role(transport, endpoint, *rest)
+
+    database.task(nb.LOGICAL_SWITCH, name="old")
+    monkeypatch.setattr(sessions, "server_role", close_once)
+    assert ours(connect(f"{line.endpoint},{database.endpoint}")) == {"old"} and len(closed) == 2
