@@ -57,4 +57,4 @@ def test_ingress_only_acl_causes_a_warning(egress: list[dict[str, str]], options
     acl = {"name": "web", "ingress": [{"action": "allow"}], "egress": egress}
     result = compiled({"networks": [NETWORK], "network_acls": [acl], "network_nics": [{**NIC, "security_acls": ["web"], **options}]})
     assert any("hv1" in each and "egress" in each for each in result.document.notices) == warns
-    assert any("nf_conntrack_tcp_timeout_syn_sent" in each for each in result.document.notices)
+    assert any("nf_conntrack_tcp_timeout_syn_sent" in each for each in result.document.notices) == ("migrate_to" not in options)

@@ -202,4 +202,4 @@ def test_servers_that_all_close_the_first_connection_are_tried_again(database, l
 
     database.task(nb.LOGICAL_SWITCH, name="old")
     monkeypatch.setattr(sessions, "server_role", close_once)
-    assert ours(connect(f"{line.endpoint},{database.endpoint}")) == {"old"} and len(closed) == 2
+    assert ours(connect(f"{line.endpoint},{database.server.endpoint}")) == {"old"} and len(closed) == 2
