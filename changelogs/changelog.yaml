@@ -219,6 +219,8 @@ releases:
           BGP passwords. The inventory plugin also evaluated the names that a chassis reports.
       bugfixes:
         - >-
+          A task that connects at the moment when the RAFT leader fails now waits for the next leader.
+        - >-
           Plans no longer count the patch ports of ``ovn-controller`` among the deletions of a bridge.
         - >-
           acl_log - read syslog files and entries after a damaged line. A date in ``until`` includes the whole day.
