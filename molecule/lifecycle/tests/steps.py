@@ -11,6 +11,7 @@ import shlex
 import subprocess
 import time
 from collections import Counter
+from functools import cached_property
 from typing import Any
 
 import controller
@@ -67,7 +68,13 @@ class Lifecycle:
         self.diagnose_and_repair(FAULTS[name])
         self.require_healthy()
 
+    @cached_property
+    def baseline_noise(self) -> Findings:
+        """What the earlier release reports on the healthy site, such as rows that it does not know."""
+        return controller.status(BASELINE)[1] if BASELINE else []
+
     def diagnose_and_repair(self, fault: Fault) -> None:
+        noise = self.baseline_noise
         _execute(fault.hosts, fault.damage)
         try:
             time.sleep(fault.delay)
@@ -75,8 +82,8 @@ class Lifecycle:
             output, findings = controller.status()
             self.counts.update({"injected": 1, "lost traffic": bool(lost), "detected": output.rc != 0, "named first": _names(fault, findings)})
             if BASELINE:
-                earlier, its_findings = controller.status(BASELINE)
-                self.counts.update({"detected by the baseline": earlier.rc != 0, "named first by the baseline": _names(fault, its_findings)})
+                its_findings = [each for each in controller.status(BASELINE)[1] if each not in noise]
+                self.counts.update({"detected by the baseline": bool(its_findings), "named first by the baseline": _names(fault, its_findings)})
         finally:
             _execute(fault.hosts, fault.manual)
         causes = [each for each in findings if not each["caused_by"]]
