@@ -76,10 +76,12 @@ def run(name: str, *options: str, preview: bool = False, **variables: Any) -> di
     return plan
 
 
-def preview_and_apply(*expected: str) -> None:
+def preview_and_apply(*expected: str) -> list[dict[str, Any]]:
     preview = run("site", "--check")
-    for plan in (preview, run("site", ovn_plan_id=preview["id"])):
+    plans = [preview, run("site", ovn_plan_id=preview["id"])]
+    for plan in plans:
         assert plan["changed"] and not [text for text in expected if text not in " ".join(plan["lines"])]
+    return plans
 
 
 def test_a_bare_host() -> None:
@@ -90,6 +92,23 @@ def test_a_bare_host() -> None:
 def test_a_changed_variable(name: str, value: Any, expected: str) -> None:
     APPLIED.write_text(json.dumps({**applied(), name: value}), encoding="utf-8")
     preview_and_apply(expected)
+
+
+def test_objects_on_a_bridge_that_the_same_run_creates() -> None:
+    host("host1").check_output("ip link add eth2 type veth peer name peer2 && ip link add eth3 type veth peer name peer3")
+    variables = applied()
+    for name, item in {
+        "ovn_ovs_bridges": {"name": "br-ex", "datapath_type": "netdev"},
+        "ovn_ovs_bonds": {"name": "bond0", "bridge": "br-ex", "interfaces": ["eth2", "eth3"], "bond_mode": "active-backup"},
+        "ovn_ovs_patches": {"name": "a-ex", "bridge": "br-a", "peer": "ex-a", "peer_bridge": "br-ex"},
+        "ovn_uplinks": {"name": "BONDED", "parent": "br-ex", "ipv4_gateway": "198.18.6.1/24", "ipv4_ovn_ranges": ["198.18.6.100-198.18.6.199"]},
+        "ovn_networks": {"name": "net2", "network": "BONDED", "ipv4_address": "10.173.3.1/24", "ipv4_nat": True, "ipv6_address": "none"},
+    }.items():
+        variables[name] = [*variables.get(name, ()), item]
+    APPLIED.write_text(json.dumps(variables), encoding="utf-8")
+    dry, real = preview_and_apply("Bridge br-ex", "bond0", "a-ex", "network net2")
+    assert "attach uplink BONDED to br-ex" in " ".join(dry["lines"])
+    assert dry["lines"][0] == real["lines"][0]
 
 
 def test_a_deletion_while_the_transport_changes() -> None:

@@ -8,10 +8,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from .. import run_state
+from ..settings.networks import PREDICTED_UPLINKS
 from ..settings.uplinks import Uplinks
 from ..settings.work import Work
 from ..summary import journal
 from ..survey import checks
+from .chassis import needs_new_bridge
 from .step import Context, PlanError, Result
 
 
@@ -34,12 +37,16 @@ def prepare(context: Context) -> Result:
     # The networks of a decommissioned host stay, on other gateways. In check mode, all networks stay.
     removal = {"state": "absent", "force": site.run.check_mode or site.variables.flag("__uplink_decommissioned")} if site.run.removing else {}
     wanted = [context.with_defaults("uplink", {**each, **removal}) for each in uplinks.arguments]
-    predicted = [change for uplink in wanted for change in _changes(uplink)] if site.host.missing and not site.run.removing else []
-    for change in predicted:
-        journal.predict(site.host.name, change)
+    predicted = [] if site.run.removing else [each for each in wanted if site.host.missing or needs_new_bridge(context, "uplink", each)]
+    for uplink in predicted:
+        for change in _changes(uplink):
+            journal.predict(site.host.name, change)
+    applied = [] if site.host.missing else [each for each in wanted if each not in predicted]
+    if predicted and not site.host.missing:
+        run_state.append(PREDICTED_UPLINKS, [site.host.system_id, [each["name"] for each in predicted]])
     if site.host.missing:
         context.lines.append(f"Open vSwitch is not installed on {site.host.name} yet, so this run skips its uplinks.")
-    return {"changed": bool(predicted), "packages": [] if site.run.removing else uplinks.packages, "uplinks": [] if site.host.missing else wanted}
+    return {"changed": bool(predicted), "packages": [] if site.run.removing else uplinks.packages, "uplinks": applied}
 
 
 def _changes(uplink: dict[str, Any]) -> Iterator[str]:

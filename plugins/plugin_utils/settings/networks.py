@@ -25,6 +25,8 @@ from .work import Work
 UNMODIFIED = ("network_address_sets", "network_acls", "network_load_balancers", "network_peers")
 APPLIED = "__network_made"
 REJECTED_GATEWAYS = "run/rejected-gateways"
+# Pairs of a chassis and the uplinks that a dry run cannot attach on it, because their parent is a new bridge.
+PREDICTED_UPLINKS = "run/predicted-uplinks"
 
 
 class Networks(RoleSettings):
@@ -51,7 +53,11 @@ class Networks(RoleSettings):
     @cached_property
     def attached_gateways(self) -> dict[str, list[str]]:
         """The chassis that attached all their uplinks in this run, by uplink."""
-        return uplinks.wired_gateways(self.work.hostvars("uplink", self.site.hosts.gateways), self.site.hosts.gateways)
+        gateways = uplinks.wired_gateways(self.work.hostvars("uplink", self.site.hosts.gateways), self.site.hosts.gateways)
+        for chassis, names in sorted(run_state.items(PREDICTED_UPLINKS)):
+            for name in names:
+                gateways.setdefault(name, []).append(chassis)
+        return gateways
 
     @cached_property
     def assumed_gateways(self) -> dict[str, list[str]]:

@@ -18,6 +18,13 @@
   loop: "{{ ovn_ovs_bridges | default([]) }}"
   loop_control:
     label: "{{ item.name }}"
+  register: __chassis_bridges
+
+- name: Plan the bonds and patch ports
+  overlay.ovn._plan:
+    step: plan.chassis.prepare_ports
+    bridges: "{{ __chassis_bridges.results }}"
+  register: __chassis_ports
 
 - name: Configure Open vSwitch bonds
   overlay.ovn.ovs_bond:
@@ -38,7 +45,7 @@
     other_config: "{{ item.other_config | default(omit) }}"
     external_ids: "{{ item.external_ids | default(omit) }}"
     state: "{{ item.state | default(omit) }}"
-  loop: "{{ ovn_ovs_bonds | default([]) }}"
+  loop: "{{ __chassis_ports.ovs_bond }}"
   loop_control:
     label: "{{ item.name }}"
 
@@ -50,7 +57,7 @@
     peer: "{{ item.peer }}"
     peer_bridge: "{{ item.peer_bridge }}"
     state: "{{ item.state | default(omit) }}"
-  loop: "{{ ovn_ovs_patches | default([]) }}"
+  loop: "{{ __chassis_ports.ovs_patch }}"
   loop_control:
     label: "{{ item.name }}"
 

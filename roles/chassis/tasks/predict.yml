@@ -3,5 +3,4 @@
 ---
 - name: Report that the host would become a chassis
   overlay.ovn._plan:
-    step: summary.steps.predict
-    change: add bridge {{ ovn_integration_bridge | default('br-int') }} and register chassis {{ __common_host.system_id }}
+    step: plan.chassis.predict_installation

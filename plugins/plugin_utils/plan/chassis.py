@@ -1,0 +1,66 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Predict the changes that modules cannot compute in check mode, because Open vSwitch or one of its bridges does not exist yet."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from .. import run_state
+from ..settings.chassis import OVS_OBJECTS
+from ..summary import journal
+from .step import Context, Result
+
+CREATIONS = {
+    "ovs_bridge": "add bridge {name}",
+    "ovs_bond": "add bond {name} to bridge {bridge}",
+    "ovs_patch": "add patch ports {name} and {peer} between bridges {bridge} and {peer_bridge}",
+    "ovs_manager": "add OVSDB manager {target}",
+}
+BRIDGE_OPTIONS = ("bridge", "peer_bridge", "parent")
+
+
+def predict_installation(context: Context) -> Result:
+    """Report what the chassis role creates on a host without Open vSwitch."""
+    host, variables = context.site.host, context.site.variables
+    journal.predict(host.name, f"add bridge {variables.value('ovn_integration_bridge', 'br-int')} and register chassis {host.system_id}")
+    for module, variable in OVS_OBJECTS.items():
+        for each in variables.value(variable) or ():
+            if each.get("state") != "absent":
+                _predict(context, module, each)
+    return {"changed": True}
+
+
+def prepare_ports(context: Context) -> Result:
+    """Return the items for `ovs_bond` and `ovs_patch` that the modules can apply, and report the others.
+
+    The option `bridges` contains the results of the ovs_bridge module.
+    """
+    site = context.site
+    added = [each["item"]["name"] for each in context.options["bridges"] if each["plan"]["kinds"].get("Bridge", {}).get("add")]
+    run_state.save(f"run/new-bridges-{site.host.name}", added if site.run.check_mode else [])
+    result: Result = {"changed": False, "ovs_bond": [], "ovs_patch": []}
+    for module in ("ovs_bond", "ovs_patch"):
+        for each in site.variables.value(OVS_OBJECTS[module]) or ():
+            if needs_new_bridge(context, module, {**each, "ovs_connection": site.host.ovs_connection}):
+                _predict(context, module, each)
+                result["changed"] = True
+            else:
+                result[module].append(each)
+    return result
+
+
+def needs_new_bridge(context: Context, module: str, arguments: Mapping[str, Any]) -> bool:
+    """Return whether a module fails only because it refers to bridges that this dry run would create."""
+    added = run_state.load(f"run/new-bridges-{context.site.host.name}", [])
+    options = {name for name in BRIDGE_OPTIONS if arguments.get(name) in added}
+    faults = context.try_module(module, arguments).get("faults", []) if options else []
+    return bool(faults) and all(fault["path"] in options for fault in faults)
+
+
+def _predict(context: Context, module: str, arguments: Mapping[str, Any]) -> None:
+    """An item that lacks a required option is rejected by the real run."""
+    names = {option: arguments.get(option) for option in ("name", "peer", "target", *BRIDGE_OPTIONS)}
+    journal.predict(context.site.host.name, CREATIONS[module].format(**names))
