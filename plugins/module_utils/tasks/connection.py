@@ -30,14 +30,29 @@ PAUSE = 0.1
 HEARD = "bound_port"
 
 
-def run_nb_connection(params: dict, check_mode: bool) -> dict:
+def write_nb_connection(params: dict, check_mode: bool) -> dict:
+    """Write the row without waiting for the server to listen."""
     want = entry_want(CONNECTION, params)
-    result = apply_rows(params, TaskOptions.of(params, check_mode), lambda _: want)
-    return _heard(result, Connection.of(params).northbound, params, check_mode)
+    return apply_rows(params, TaskOptions.of(params, check_mode), lambda _: want)
+
+
+def write_sb_connection(params: dict, check_mode: bool) -> dict:
+    """Write the row without waiting for the server to listen."""
+    return southbound_work(SB_CONNECTION)(params, check_mode)
+
+
+def run_nb_connection(params: dict, check_mode: bool) -> dict:
+    return _heard(write_nb_connection(params, check_mode), Connection.of(params).northbound, params, check_mode)
 
 
 def run_sb_connection(params: dict, check_mode: bool) -> dict:
-    return _heard(southbound_work(SB_CONNECTION)(params, check_mode), Connection.of(params).southbound, params, check_mode)
+    return _heard(write_sb_connection(params, check_mode), Connection.of(params).southbound, params, check_mode)
+
+
+def await_listener(northbound: bool, params: dict, check_mode: bool) -> dict:
+    """Wait for the status of a row that was just written, and warn if the server does not listen."""
+    connection = Connection.of(params)
+    return _heard({"changed": True}, connection.northbound if northbound else connection.southbound, params, check_mode)
 
 
 def _heard(result: dict, connect: Callable[[], Session], params: dict, check_mode: bool) -> dict:

@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.connection import NB_TASK, SB_TASK
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.database_listeners import run_listeners
 from ansible_collections.overlay.ovn.plugins.modules import sb_ssl
 
 from ...support import ports
@@ -58,6 +59,15 @@ def test_a_port_that_is_taken_is_told(following, taken_port):
 def test_where_the_server_listens_nothing_is_told(following, free_port, host):
     result = connect(following, target=f"ptcp:{free_port}:{host}")
     assert result["changed"] and "warnings" not in result
+    socket.create_connection(("127.0.0.1", free_port), 5).close()
+
+
+def test_several_listeners_are_written_together_and_each_is_checked(following, free_port, taken_port, monkeypatch):
+    monkeypatch.setenv("OVN_NB_DB", following.server.endpoint)
+    free, taken = (f"ptcp:{port}:127.0.0.1" for port in (free_port, taken_port))
+    step = {"name": "OVN_Northbound", "role": "", "inactivity_probe": 60000, "owner": "ansible", "state": "present", "before": None}
+    result = run_listeners({"listeners": [{**step, "target": taken}, {**step, "target": free}]}, check_mode=False)
+    assert [warning.split()[1] for warning in result["warnings"]] == [taken] and len(result["changes"]) == 2
     socket.create_connection(("127.0.0.1", free_port), 5).close()
 
 
