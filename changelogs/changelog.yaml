@@ -229,6 +229,8 @@ releases:
         - >-
           central - changing ``ansible_managed`` no longer restarts the databases.
         - >-
+          chassis, uplink - a dry run no longer fails for a bond, patch port or uplink on an Open vSwitch bridge that the same run creates.
+        - >-
           import_lxd - validate the imported variables, and name the prefixes that BGP would no longer announce.
         - >-
           interconnect - keep gateways that the inventory lacks, and read the string ``false`` in ``ovn_interconnect_site`` as off.
@@ -254,6 +256,8 @@ releases:
           status - report IPsec tunnels that stopped working, and NICs that are unclaimed or whose interface is down.
         - >-
           teardown, decommission - stop deleted boot units, and delete empty files and directories.
+        - >-
+          uplink - a router that does not answer the gateway's ping no longer fails the run.
     modules:
       - name: container_driver
         description: Make OVN networks available to Docker and Podman.

@@ -181,6 +181,7 @@ plugin_routing:
     _certificates: {action_plugin: overlay.ovn._launcher}
     _host_config: {action_plugin: overlay.ovn._launcher}
     _listeners: {action_plugin: overlay.ovn._launcher}
+    _ping_routers: {action_plugin: overlay.ovn._launcher}
     acl_log_info: {action_plugin: overlay.ovn._launcher}
     backup_timer: {action_plugin: overlay.ovn._launcher}
     bgp_speaker: {action_plugin: overlay.ovn._launcher}
