@@ -171,9 +171,11 @@ class Planner:
 
     def lines(self) -> Iterator[str]:
         """Yield the reasons for the work, and the hosts of each role."""
-        work = {**self.work, **self.features.hosts}
+        roles: dict[tuple[str, ...], list[str]] = {}
+        for role, hosts in {**self.work, **self.features.hosts}.items():
+            roles.setdefault(tuple(hosts), []).append(role)
         yield from [f"{host}: {state.reason}." for host, state in self.states.items() if state.reason][:MAX_REASONS]
-        yield from (f"The {role} role must check or update these hosts: {first_few(hosts)}." for role, hosts in work.items() if hosts)
+        yield from (f"Roles that must check or update {first_few(hosts)}: {', '.join(names)}." for hosts, names in roles.items() if hosts)
         if self.removals:
             yield f"Gateways or uplinks to remove: {first_few(each['name'] for each in self.removals)}."
 
