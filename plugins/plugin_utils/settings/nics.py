@@ -70,8 +70,8 @@ class Nics(RoleSettings):
         site = self.site
         halves, wanted = nics.host_halves(self.entries), nics.nics_to_attach(self.entries, ports, predicted)
         all_pruned = run_state.load(PRUNED, []) if Work(site).plan else []
-        # Without moves, a run for a few instances can wait in the task that attaches them.
-        stays = bool(site.run.only) and all(
+        # Without moves, the task that attaches the NICs can also wait for them.
+        stays = all(
             each["state"] != nics.LEFT and self.places.get(each["lsp"], each["chassis"]) == each["chassis"] and each["nic"].get("type") != "tap"
             for each in self.entries)
         shares = {}
