@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -14,6 +15,8 @@ from ..cluster.control import ask
 from ..ovsdb.transport import RpcError
 
 NORTHD, CONTROLLER = "ovn-northd", "ovn-controller"
+# The key in external_ids with which ovn-controller records that it sets flow-restore-wait.
+MANAGED_RESTORE = "ovn-managed-flow-restore-wait"
 VERSION = re.compile(r"\d+\.\d+\.\d+")
 
 
@@ -47,6 +50,17 @@ def find_daemon(run_folder: str, name: str, timeout: float) -> Daemon | None:
         if version := VERSION.search(ask(socket, timeout, "version") or ""):
             return Daemon(socket, timeout, version[0])
     return None
+
+
+def awaits_flow_restore(vswitchd: Daemon | None, other_config: Mapping[str, str], external_ids: Mapping[str, str]) -> bool:
+    """Return whether flow-restore-wait blocks new connections, now or after the next restart of ovs-vswitchd.
+
+    Some ovn-controller releases, such as 26.03.1, keep the flag set on gateways and clear it briefly after each restart. ovs-vswitchd then
+    starts its revalidator threads and ignores the flag.
+    """
+    if other_config.get("flow-restore-wait") != "true":
+        return False
+    return not (external_ids.get(MANAGED_RESTORE) == "true" and vswitchd and "revalidators:" in vswitchd.ask("memory/show"))
 
 
 def select(socket: Path, timeout: float, database: str, *operations: dict[str, Any]) -> list[list[dict[str, Any]]]:

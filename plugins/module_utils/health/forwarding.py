@@ -12,6 +12,7 @@ from typing import Any
 
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
+from .daemons import awaits_flow_restore, find_daemon
 from .openflow import open_bridge
 from .probes import answers_arp, is_local
 from .tunnels import tunnel_interfaces
@@ -51,7 +52,9 @@ class Switch:
         with open_bridge(self._folder / f"{self._name}.mgmt", self._timeout) as bridge:
             has_flows = bridge.default_flows() > 0 and self._tunnels.keys() <= {flow.in_port for flow in bridge.flows(table=0)}
             packets = bridge.received_packets()
-        return {"bridge": self._name, "has_flows": has_flows, "flow_restore_wait": self._root["other_config"].get("flow-restore-wait") == "true",
+        vswitchd = find_daemon(str(self._folder), "ovs-vswitchd", self._timeout)
+        return {"bridge": self._name, "has_flows": has_flows,
+                "flow_restore_wait": awaits_flow_restore(vswitchd, self._root["other_config"], self._root["external_ids"]),
                 "counters": {address: packets.get(port, 0) for port, address in self._tunnels.items()}}
 
     def nics_down(self) -> Iterator[tuple[str, Row]]:

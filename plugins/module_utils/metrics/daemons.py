@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from ..cluster.status import read_northd
-from ..health.daemons import CONTROLLER, NORTHD, VERSION, Daemon, find_daemon, select
+from ..health.daemons import CONTROLLER, NORTHD, VERSION, Daemon, awaits_flow_restore, find_daemon, select
 from ..health.openflow import open_bridge
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS
@@ -104,8 +104,8 @@ def switch_metrics(settings: dict[str, Any]) -> Iterator[Sample]:
                      interface=row["name"], remote_ip=dict(row["options"][1]).get("remote_ip", ""))
     yield sample("controller_integration_bridge_geneve_ports", "Number of Geneve tunnel ports on the host.", len(geneve))
     yield sample("controller_integration_bridge_patch_ports", "Number of patch ports on the host, counting both ends of each pair.", len(patches))
-    yield sample("vswitchd_flow_restore_wait", "Whether flow-restore-wait is set, which stops the forwarding of new connections.",
-                 dict(roots[0]["other_config"][1]).get("flow-restore-wait") == "true")
+    yield sample("vswitchd_flow_restore_wait", "Whether flow-restore-wait stops the forwarding of new connections.",
+                 awaits_flow_restore(vswitchd, dict(roots[0]["other_config"][1]), keys))
     socket = Path(folder, f"{keys.get('ovn-bridge', 'br-int')}.mgmt")
     with open_bridge(socket, timeout) as bridge:
         yield sample("controller_integration_bridge_default_flows", "Number of table-miss flows on the integration bridge. It is 0 after a flush.",

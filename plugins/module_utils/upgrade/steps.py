@@ -19,6 +19,7 @@ from ..cluster.exchange import locked
 from ..cluster.places import DATABASES, Places, places
 from ..cluster.status import ask_status
 from ..errors import OvnError
+from ..health.daemons import MANAGED_RESTORE
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
 from ..system.files import create_directory, write_file
@@ -68,7 +69,6 @@ ARGUMENTS = {
 }
 RULES = {"required_if": [("step", "start", ("name",))]}
 SWITCH_SCHEMA = Path("/usr/share/openvswitch/vswitch.ovsschema")
-MANAGED_RESTORE = "ovn-managed-flow-restore-wait"
 END_RESTORE = ("remove", "Open_vSwitch", ".", "other_config", "flow-restore-wait")
 STOPPED = "The upgrade stopped here. Fix the cause and run the playbook again, or roll back with -e ovn_upgrade_rollback=true."
 UNITS, DROP_IN = Path("/run/systemd/system"), "overlay-ovn-upgrade.conf"

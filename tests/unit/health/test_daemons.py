@@ -6,10 +6,14 @@
 from __future__ import annotations
 
 import signal
+import subprocess
+from contextlib import ExitStack
 
 import pytest
 
+from ...support.chassis import Vswitchd
 from ...support.deployment import Deployment, appctl
+from ...support.servers import Server
 from .conftest import UPLINK, expect, inspect, run
 
 
@@ -40,6 +44,30 @@ def test_flushed_flows_are_reported_even_after_later_changes(site: Deployment) -
     expect(site, "error flows-missing hv1")
     site.chassis[1].appctl("bridge/reconnect")
     expect(site)
+
+
+@pytest.mark.each_release
+def test_flow_restore_wait_is_harmless_while_ovn_controller_manages_it(short_path, schema_root) -> None:
+    def vsctl(command: str) -> None:
+        subprocess.run(["ovs-vsctl", f"--db={server.endpoint}", "--timeout=60", *command.split()], check=True)
+
+    def waits() -> bool:
+        return inspect(short_path, "forwarding")["forwarding"]["flow_restore_wait"]
+
+    with ExitStack() as stack:
+        server = Server(short_path, schema_root, "Open_vSwitch")
+        stack.callback(server.stop)
+        (short_path / "db.sock").symlink_to(server.socket)
+        (short_path / "ovs-vswitchd.ctl").symlink_to(short_path / "vswitchd.ctl")
+        vsctl("--no-wait init -- set Open_vSwitch . other_config:flow-restore-wait=true external_ids:ovn-managed-flow-restore-wait=true")
+        stack.callback(Vswitchd(short_path, schema_root, server, ("--enable-dummy",)).stop)
+        vsctl("add-br br-int -- set Bridge br-int datapath_type=dummy")
+        assert waits()
+        for value in ("false", "true"):
+            vsctl(f"set Open_vSwitch . other_config:flow-restore-wait={value}")
+            assert not waits()
+        vsctl("remove Open_vSwitch . external_ids ovn-managed-flow-restore-wait")
+        assert waits()
 
 
 @pytest.mark.once
