@@ -135,7 +135,7 @@ def test_a_stopped_service() -> None:
 @pytest.mark.parametrize(("name", "variables", "expected"), [
     ("backup", {}, "/var/backups/ovn"),
     ("undo", {"ovn_undo": "last", "ovn_undo_confirm": True}, "add NIC net1"),
-    ("teardown", {"ovn_teardown_central": True}, "network net1"),
+    ("teardown", {"ovn_teardown_central": True, "ovn_instances": QUICK_START["ovn_instances"]}, "network net1"),
 ])
 def test_other_playbooks(name: str, variables: dict[str, Any], expected: str) -> None:
     plan = run(name, **variables)
