@@ -104,7 +104,7 @@ def test_objects_on_a_bridge_that_the_same_run_creates() -> None:
         "ovn_uplinks": {"name": "BONDED", "parent": "br-ex", "ipv4_gateway": "198.18.6.1/24", "ipv4_ovn_ranges": ["198.18.6.100-198.18.6.199"]},
         "ovn_networks": {"name": "net2", "network": "BONDED", "ipv4_address": "10.173.3.1/24", "ipv4_nat": True, "ipv6_address": "none"},
     }.items():
-        variables[name] = [*variables.get(name, ()), item]
+        variables[name] = [*variables.get(name, QUICK_START.get(name, ())), item]
     APPLIED.write_text(json.dumps(variables), encoding="utf-8")
     dry, real = preview_and_apply("Bridge br-ex", "bond0", "a-ex", "network net2")
     assert "attach uplink BONDED to br-ex" in " ".join(dry["lines"])
@@ -112,8 +112,11 @@ def test_objects_on_a_bridge_that_the_same_run_creates() -> None:
 
 
 def test_a_deletion_while_the_transport_changes() -> None:
-    APPLIED.write_text(json.dumps({**applied(), "ovn_tls": False, "ovn_instances": []}), encoding="utf-8")
-    preview_and_apply("delete OVN_Southbound listener", "destroy NIC net1 c1 eth0")
+    kept = {name: applied()[name][:1] for name in ("ovn_uplinks", "ovn_networks")}
+    APPLIED.write_text(json.dumps({**applied(), **kept, "ovn_tls": False, "ovn_instances": []}), encoding="utf-8")
+    plans = preview_and_apply("delete OVN_Southbound listener", "NIC net1 c1 eth0", "uplink BONDED", "network namespace c1")
+    dry, real = ([line for line in plan["lines"] if "to destroy" in line] for plan in plans)
+    assert dry[0] == real[0] and all("ovn-bridge-mappings" in lines[1] for lines in (dry, real))
 
 
 def test_a_preview_is_summarized_like_a_dry_run() -> None:
@@ -134,7 +137,7 @@ def test_a_stopped_service() -> None:
 
 @pytest.mark.parametrize(("name", "variables", "expected"), [
     ("backup", {}, "/var/backups/ovn"),
-    ("undo", {"ovn_undo": "last", "ovn_undo_confirm": True}, "add NIC net1"),
+    ("undo", {"ovn_undo": "last", "ovn_undo_confirm": True}, "NIC net1 c1 eth0"),
     ("teardown", {"ovn_teardown_central": True, "ovn_instances": QUICK_START["ovn_instances"]}, "network net1"),
 ])
 def test_other_playbooks(name: str, variables: dict[str, Any], expected: str) -> None:

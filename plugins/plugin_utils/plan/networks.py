@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import
 from .. import run_state
 from ..features import hooks
 from ..prune import IDENTITY
-from ..settings.networks import APPLIED, Networks
+from ..settings.networks import APPLIED, VALIDATION, Networks
 from ..settings.nics import PRUNED
 from ..settings.site import Site
 from ..summary import journal
@@ -40,7 +40,7 @@ class Validation:
 
     @classmethod
     def load(cls) -> Validation:
-        return cls(**run_state.load("run/validation", {}))
+        return cls(**run_state.load(VALIDATION, {}))
 
     @property
     def differs(self) -> bool:
@@ -74,17 +74,15 @@ def validate(context: Context) -> None:
         context.lines.append(f"{cause}, so only the inventory was validated.")
     digest = approval.digest(sorted(approval.digest(row["before"]) for row in result.get("diff", ()) if row.get("before")))
     hooks.record_prediction(site, result)
-    run_state.save("run/validation", asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest)))
+    run_state.save(VALIDATION, asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest)))
     networks.nics.distribute(result.get("network_nics", ()))
 
 
 def find_pruned_nics(context: Context) -> None:
     """Record the NICs to prune. Hosts detach them before their ports are deleted, so that an interrupted run can still find them."""
-    if context.site.db.missing:
-        return
     networks = Networks(context.site)
     listed = {each["lsp"] for each in networks.nics.entries}
-    found = context.module("networks", {**networks.site_arguments, "report_rows": 0}).get("orphans", ())
+    found = networks.pruned if context.site.db.missing else context.module("networks", {**networks.site_arguments, "report_rows": 0}).get("orphans", ())
     run_state.save(PRUNED, [each for each in found if each["status"] == "deleted" and each.get("chassis") and each["lsp"] not in listed])
 
 

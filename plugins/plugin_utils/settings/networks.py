@@ -24,6 +24,7 @@ from .work import Work
 # The resource types that the roles pass to the module as the user wrote them.
 UNMODIFIED = ("network_address_sets", "network_acls", "network_load_balancers", "network_peers")
 APPLIED = "__network_made"
+VALIDATION = "run/validation"
 REJECTED_GATEWAYS = "run/rejected-gateways"
 # Pairs of a chassis and the uplinks that a dry run cannot attach on it, because their parent is a new bridge.
 PREDICTED_UPLINKS = "run/predicted-uplinks"
@@ -44,6 +45,12 @@ class Networks(RoleSettings):
     def applied(self) -> dict[str, Any]:
         """The result of the network role in this playbook, or an empty dictionary."""
         return self.work.registered(APPLIED)
+
+    @property
+    def pruned(self) -> list[dict[str, Any]]:
+        """The orphans that were deleted. A dry run that changes the database connection knows them only from the validation."""
+        result = run_state.load(VALIDATION, {}) if self.site.db.missing else self.applied
+        return [each for each in result.get("orphans", ()) if each["status"] == "deleted"]
 
     @cached_property
     def origin(self) -> str | None:

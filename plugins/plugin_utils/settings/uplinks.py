@@ -54,7 +54,7 @@ class Uplinks(RoleSettings):
     def removals(self) -> list[dict[str, Any]]:
         """The uplinks to detach after the networks are applied. An `optional` removal may fail, because the uplink has another use."""
         site = self.site
-        pruned = [each["name"] for each in Networks(site).applied.get("orphans", ()) if each["type"] == "uplinks" and each["status"] == "deleted"]
+        pruned = [each["name"] for each in Networks(site).pruned if each["type"] == "uplinks"]
         # Networks remain on an uplink that only this host loses. In check mode, all networks remain.
         found = [{"name": name, "force": site.run.check_mode or name not in (*site.resources.absent_uplinks, *pruned), "optional": False}
                  for name in (*self.unwanted, *pruned)]

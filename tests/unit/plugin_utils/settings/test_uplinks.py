@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import APPLIED
+from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import APPLIED, VALIDATION
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.uplinks import Uplinks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.work import Work
 
@@ -56,3 +57,11 @@ def test_routers_are_pinged_through_the_bridge_behind_which_they_are():
     lessons = settings(__uplink_wired=wired, __network_made=made).pings
     assert lessons == [{"address": "198.18.1.100", "through": ["-I", "br9"], "optional": False}, {"address": "198.18.2.100", "through": [], "optional": False}]
     assert settings(__uplink_wired={**wired, "changed": False}, __network_made=made).pings == []
+
+
+@pytest.mark.parametrize(("unusable", "expected"), [(True, ["OLD"]), (False, [])])
+def test_a_dry_run_that_cannot_use_the_database_removes_the_uplinks_that_the_validation_pruned(unusable, expected):
+    uplinks = settings(ovn_uplinks=UPLINKS)
+    uplinks.site.db.missing, uplinks.site.host.missing = unusable, False
+    run_state.save(VALIDATION, {"orphans": [{"type": "uplinks", "name": "OLD", "status": "deleted"}, {"type": "uplinks", "name": "USED", "status": "in_use"}]})
+    assert [each["name"] for each in uplinks.removals] == expected
