@@ -12,6 +12,7 @@ import pytest
 from ..support.cloud import Cloud
 from ..unit.modules.test_awx import TEMPLATES
 from ..unit.modules.test_status import attend
+from ..unit.upgrade.test_plan import site
 
 TYPED = {
     "ovn_lxd_import_dir": "lxd-import",
@@ -19,6 +20,8 @@ TYPED = {
     "ovn_from": "c0", "ovn_to": "outside", "ovn_port": 80, "ovn_undo": "last", "ovn_graph": "ovn.svg", "ovn_support": "ovn.tar.gz",
     "ovn_central_backup_name": "before-the-upgrade", "ovn_restore": "before-the-upgrade",
     "ovn_status_ignore": "tunnel-mtu\ndisk-low", "ovn_status_backup_max_age": 26, "ovn_central_backup_fetch_dir": "copies",
+    "ovn_acl_log_acls": "web,", "ovn_acl_log_instances": "c0, c1", "ovn_acl_log_since": "2h", "ovn_acl_log_until": "10m",
+    "ovn_upgrade_batch_size": 2,
     "ovn_extra": "ovn_instances:\n  - {name: c9, host: h0, nics: [{network: net0, netns: c9}]}\n",
 }
 # What there is to say of one central host without TLS and without backups.
@@ -26,6 +29,11 @@ REFUSED = {
     "import_lxd": "no LXD or Incus socket",
     "central_remove": "h1 is neither a central host", "central_restore": "before-the-upgrade", "central_recover": "there is nothing to recover",
     "rotate": "there is nothing to rotate",
+}
+HOST_ANSWERS = {
+    "overlay.ovn.acl_log_info": {host: {"log_entries": []} for host in ("h0", "h1")},
+    "overlay.ovn.lxd_info": {"h1": {"failed": True, "msg": REFUSED["import_lxd"]}},
+    "overlay.ovn.upgrade_info": {host: {"state": state} for host, state in site("25.03.0", "26.03.1", central=["central"], chassis=["h0", "h1"]).items()},
 }
 
 
@@ -48,5 +56,5 @@ def answer(cloud: Cloud, question: dict) -> str | int:
 @pytest.mark.parametrize("playbook", [name for name, survey in TEMPLATES.items() if survey])
 def test_a_playbook_understands_the_answers(cloud, playbook):
     answers = {question["variable"]: answer(cloud, question) for question in TEMPLATES[playbook]}
-    run = cloud.play(f"{playbook}.yml", "--check", "-e", json.dumps({**answers, "ovn_dns_group": "ovn_central", "ovn_lxd_socket": str(cloud.folder / "none")}))
+    run = cloud.play(f"{playbook}.yml", "--check", "-e", json.dumps({**answers, "ovn_dns_group": "ovn_central", "scale_answers": HOST_ANSWERS}))
     assert (run.status != 0) == (playbook in REFUSED) and REFUSED.get(playbook, "") in run.text, run.text
