@@ -137,6 +137,7 @@ def test_each_tag_does_its_part(cloud):
 @pytest.mark.long
 def test_a_host_more_costs_a_run_no_more_than_it_did(cloud):
     """Limit the tasks and modules per unchanged host. Check the effect with "make bench-scale" before you raise a limit."""
+    cloud.register_chassis()
     cloud.variables |= {"scale_converged": [*cloud.hosts, *cloud.centrals]}
     assert cloud.play("site.yml").status == 0
     all_of_them, but_one = cloud.play("site.yml"), cloud.play("site.yml", "--limit", "!h3")

@@ -78,9 +78,9 @@ def test_the_survey_covers_every_host_task_and_only_hosts_with_work_run_them(clo
 def test_settings_of_the_central_group_are_compared(cloud):
     cloud.strangers = ["127.0.0.1"]
     cloud.variables |= {"ovn_tls": True, "scale_tls": True, "scale_converged": ["central", *cloud.hosts]}
-    assert "The central role" not in site(cloud, "--check", "--tags", "central").text
+    assert "update central: central" not in site(cloud, "--check", "--tags", "central").text
     cloud.centrals["central"]["ovn_rbac"] = False
-    assert "The central role" in site(cloud, "--check", "--tags", "central").text
+    assert "update central: central" in site(cloud, "--check", "--tags", "central").text
 
 
 @pytest.mark.long

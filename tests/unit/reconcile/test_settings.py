@@ -148,6 +148,7 @@ def test_a_key_that_ovn_does_not_know_is_doubted(database, table, column, given,
         database.task(table, strict=True, **row)
 
 
+@pytest.mark.once  # Older releases lack both keys.
 def test_the_key_that_only_one_manual_knows_is_doubted(database):
     """Ports that carry a service chain do not learn (is-nf): northd of 26.03 reads lsp_learn_fdb, and its manual names another."""
     database.task(nb.LOGICAL_SWITCH, name="s")
