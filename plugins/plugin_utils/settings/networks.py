@@ -61,8 +61,8 @@ class Networks(RoleSettings):
     def attached_gateways(self) -> dict[str, list[str]]:
         """The chassis that attached all their uplinks in this run, by uplink."""
         gateways = uplinks.wired_gateways(self.work.hostvars("uplink", self.site.hosts.gateways), self.site.hosts.gateways)
-        for chassis, names in sorted(run_state.items(PREDICTED_UPLINKS)):
-            for name in names:
+        for chassis, predicted in sorted(run_state.items(PREDICTED_UPLINKS)):
+            for name in predicted:
                 gateways.setdefault(name, []).append(chassis)
         return gateways
 
