@@ -375,7 +375,10 @@ class Schema:
         tables = {name: TableSchema(name, table) for name, table in spec["tables"].items()}
         if not all(isinstance(table.spec["columns"], dict) for table in tables.values()):
             raise TypeError(spec["name"])
-        return cls(spec["name"], spec.get("version", ""), tables)
+        version = spec.get("version", "")
+        if not re.fullmatch(r"([0-9]+\.[0-9]+\.[0-9]+)?", version):
+            raise ValueError(version)
+        return cls(spec["name"], version, tables)
 
     def __getitem__(self, table: str) -> TableSchema:
         if table not in self.tables:
