@@ -180,3 +180,13 @@ def test_a_listener_that_lost_its_marks_gets_them_back(site, kind, lost):
     damage(site, "Load_Balancer", row["name"], external_ids=["map", [list(each) for each in marks.items()]])
     assert site.apply({kind: WHOLE[kind]}, adopt=True)["changed"]
     assert site.row("Load_Balancer", row["name"])["external_ids"] == row["external_ids"]
+
+
+@pytest.mark.parametrize("state", ["present", "absent"])
+def test_a_rule_that_refers_to_a_damaged_acl_is_named_when_a_nic_rewrites_it(site, state):
+    rules = [{"action": "allow", "source": "db"}, {"action": "drop", "source": "web"}]
+    site.apply({"uplinks": [UPLINK], "networks": [network(security_acls=["db"])], "network_nics": [nic("c1", 11)],
+                "network_acls": [{"name": "web"}, {"name": "db", "ingress": rules}]})
+    site.write([op.delete("Port_Group", [["name", "==", "overlay_acl_web"]])])
+    with pytest.raises(InvalidInput, match="ACL.* web"):
+        site.apply({"network_nics": [{**(nic("c2", 12) if state == "present" else nic("c1", 11)), "state": state}]})

@@ -14,8 +14,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from ipaddress import ip_network
+from typing import Any
 
-from ...errors import sure
+from ...errors import Fault, InvalidInput, sure
 from ..base.addresses import Prefix
 from ..state.acl import Acl, Rule, Subject, member_group
 from ..state.document import Document, Network
@@ -108,6 +109,7 @@ class Selectors:
         field, document = self.field(end), self.document
         if subject.version:
             return within(f"ip{subject.version}.{field}", *subject.words)
+        self._require_stored(subject)
         if subject.kind == "set":
             base = document.address_sets[subject.words[0]].base
             return f"ip6.{field} == ${set_name(base, 6)} || ip4.{field} == ${set_name(base, 4)}"
@@ -117,6 +119,20 @@ class Selectors:
         if subject.kind == "acl":
             return self._named(end, document.acls[subject.words[0]])
         return self._internal(end) if subject.kind == "internal" else self._external(end)
+
+    def _require_stored(self, subject: Subject) -> None:
+        """Fail if a stored rule refers to a resource whose row was deleted or damaged. The rules of the task itself are already validated."""
+        document = self.document
+        kinds: dict[str, tuple[str, Any]] = {"set": ("address set", document.address_sets), "acl": ("ACL", document.acls), "peer": ("network", document.networks)}
+        if subject.kind not in kinds:
+            return
+        title, stored = kinds[subject.kind]
+        if missing := [name for name in subject.words if name not in stored]:
+            document.looks.require()
+            raise InvalidInput([Fault("", (
+                f"this change rewrites an ACL rule that refers to the {title} {missing[0]}, whose stored configuration is missing or cannot be "
+                f"read. Apply that {title} again, or remove the rule."
+            ))])
 
     def _named(self, end: str, acl: Acl) -> str:
         """Match the NICs of an ACL. Its port group is not used, because OVN ignores a rule whose group has no port on the switch."""
