@@ -21,7 +21,7 @@ from hypothesis.configuration import set_hypothesis_home_dir
 from hypothesis.errors import Unsatisfiable
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model import values
-from ansible_collections.overlay.ovn.plugins.module_utils.model.coerce import reference
+from ansible_collections.overlay.ovn.plugins.module_utils.model.coerce import COMMA_LISTS, reference
 from ansible_collections.overlay.ovn.plugins.module_utils.model.entry_schema import children_of
 from ansible_collections.overlay.ovn.plugins.module_utils.model.nb import access, balancer, meter, server
 from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound import TABLES
@@ -755,4 +755,6 @@ def normal_value(schema: Schema, option: Option, column: Column, value):
     if option.type == "list":
         return sorted(column.coerce([checked(option, each) for each in value]))
     value = column.coerce(checked(option, value))
-    return dict(sorted(value.items())) if column.is_map else value
+    if column.is_map:
+        return {key: item.replace(", ", ",") if key in COMMA_LISTS else item for key, item in sorted(value.items())}
+    return value

@@ -105,6 +105,10 @@ def test_each_nic_is_ready_or_refused(tasks, northd):
                 if "networks" in entries:
                     break
                 continue
+            # SLAAC with a prefix other than /64 is accepted with a warning, and gives NICs no address.
+            if "networks" in entries and any("ipv6_dhcp" in each for each in done.get("warnings", ())):
+                assert draw.sides[6].network.prefixlen != 64, whole
+                break
             wanted += entries.get("network_nics", [])
             assert "warnings" not in done and not run(tasks, True, **entries)["changed"], whole
         if wanted:
