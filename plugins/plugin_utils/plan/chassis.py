@@ -39,7 +39,7 @@ def prepare_ports(context: Context) -> Result:
     The option `bridges` contains the results of the ovs_bridge module.
     """
     site = context.site
-    added = [each["item"]["name"] for each in context.options["bridges"] if each["plan"]["kinds"].get("Bridge", {}).get("add")]
+    added = [each["item"]["name"] for each in context.options["bridges"] if each["changed"] and each["plan"]["kinds"].get("Bridge", {}).get("add")]
     run_state.save(f"run/new-bridges-{site.host.name}", added if site.run.check_mode else [])
     result: Result = {"changed": False, "ovs_bond": [], "ovs_patch": []}
     for module in ("ovs_bond", "ovs_patch"):
