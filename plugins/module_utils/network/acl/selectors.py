@@ -123,7 +123,9 @@ class Selectors:
     def _require_stored(self, subject: Subject) -> None:
         """Fail if a stored rule refers to a resource whose row was deleted or damaged. The rules of the task itself are already validated."""
         document = self.document
-        kinds: dict[str, tuple[str, Any]] = {"set": ("address set", document.address_sets), "acl": ("ACL", document.acls), "peer": ("network", document.networks)}
+        kinds: dict[str, tuple[str, Any]] = {
+            "set": ("address set", document.address_sets), "acl": ("ACL", document.acls), "peer": ("network", document.networks),
+        }
         if subject.kind not in kinds:
             return
         title, stored = kinds[subject.kind]
