@@ -20,7 +20,7 @@ import tarfile
 import time
 from contextlib import ExitStack
 from pathlib import Path
-from tempfile import TemporaryDirectory
+from tempfile import TemporaryDirectory, mkdtemp
 
 import yaml
 from pyroute2 import netns
@@ -34,14 +34,23 @@ ROOT = Path(__file__).resolve().parents[2]
 OVN = ROOT / ".cache/ovn/bookworm"
 TESTS = ROOT / "tests/unit/compat"
 CENTURY = 36500
-# Runs a module, with systemd units redirected to a directory.
+# Runs a module, with systemd units and configuration files redirected to a directory.
 RUNNER = """
-import importlib, sys
-prefix, units, name = "ansible_collections.overlay.ovn.plugins.", sys.argv.pop(), sys.argv.pop()
+import importlib, pathlib, sys
+prefix, root, name = "ansible_collections.overlay.ovn.plugins.", pathlib.Path(sys.argv.pop()), sys.argv.pop()
 module = importlib.import_module(f"{prefix}modules.{name}")
-if boot := sys.modules.get(f"{prefix}module_utils.host.links.boot"):
-    boot.UNITS = units
+for file, constant, value in (("host.links.boot", "UNITS", str(root / "units")), ("host.links.config_files", "ETC", root / "etc"),
+                              ("containers.records", "RECORDS", root / "etc/containers"), ("system.units", "SYSTEMCTL", "true")):
+    if loaded := sys.modules.get(f"{prefix}module_utils.{file}"):
+        setattr(loaded, constant, value)
 module.main()
+"""
+DOCKER_NETWORK = """
+import pathlib, sys
+from ansible_collections.overlay.ovn.plugins.module_utils.containers import docker_driver
+root = pathlib.Path(sys.argv[1])
+docker_driver.NETWORKS = root / "networks"
+assert docker_driver.Driver(root).answer("CreateNetwork", {"NetworkID": "a", "Options": {"com.docker.network.generic": {"network": "secure"}}}) == {}
 """
 # Prints the lines that the site playbook records on a host for the optional features of two inventories.
 OPTIONAL_ROLES = """
@@ -59,6 +68,16 @@ for origin, names in (("inventory", registry.FEATURES), ("team b", ["metrics"]))
 """
 
 
+def make_relocatable(directory: Path, placeholder: str) -> None:
+    """Replace the directory's path in its files, and make the links of enabled units relative."""
+    for path in directory.rglob("*"):
+        if path.is_symlink():
+            path.unlink()
+            path.symlink_to(f"../{path.name}")
+        elif path.is_file():
+            path.write_text(path.read_text().replace(str(directory), placeholder))
+
+
 class Recorder:
     """Runs the modules of one commit. Files go to C(output), inputs and module results to C(facts)."""
 
@@ -68,9 +87,12 @@ class Recorder:
         self.source.mkdir(parents=True)
         (self.output / "units").mkdir(parents=True)
         subprocess.run(["tar", "-xC", self.source], input=subprocess.check_output(["git", "-C", ROOT, "archive", commit]), check=True)
+        self.format_4 = self.facts["format_4"] if (self.source / "roles/containers").exists() else {}
+        for kind, resources in self.format_4.get("document", {}).items():
+            self.facts["document"][kind] += resources
 
-    def run(self, module: str, /, **arguments: object) -> dict:
-        done = subprocess.run([sys.executable, "-c", RUNNER, module, self.output / "units"], capture_output=True, text=True, check=False,
+    def run(self, module: str, root: Path | None = None, /, **arguments: object) -> dict:
+        done = subprocess.run([sys.executable, "-c", RUNNER, module, root or self.output], capture_output=True, text=True, check=False,
                               input=json.dumps({"ANSIBLE_MODULE_ARGS": {**arguments, "_ansible_diff": True}}, default=str),
                               env={**os.environ, "PYTHONPATH": str(self.work)})
         if done.returncode:
@@ -107,29 +129,46 @@ class Recorder:
             self.run(module, **change, backup=True, backup_dir=self.output / "undo", owner="topology" if module == "topology" else "ansible")
         self.save(server, "changed.db")
 
-    def host(self, stack: ExitStack) -> None:
-        """Record a host's database and units, and the commands with which the release configured its interfaces."""
-        host, guest = (f"record-{os.getpid()}-{each}" for each in ("host", "guest"))
-        for name in (host, guest):
-            netns.create(name)
-            stack.callback(netns.remove, name)
-        netns.pushns(host)
+    def _start_host(self, stack: ExitStack, setup: list[str]) -> Server:
+        """Enter a new network namespace, and start Open vSwitch in it."""
+        name, work = f"record-{os.getpid()}-host", Path(mkdtemp(dir=self.work))
+        netns.create(name)
+        stack.callback(netns.remove, name)
+        netns.pushns(name)
         stack.callback(netns.popns)
-        server = Server(self.work, OVN, "Open_vSwitch")
+        server = Server(work, OVN, "Open_vSwitch")
         stack.callback(server.stop)
         server.session().commit([{"op": "insert", "table": "Open_vSwitch", "row": {}}])
-        stack.callback(Vswitchd(self.work, OVN, server).stop)
-        subprocess.run(["sh", "-ec", "\n".join(self.facts["host_setup"])], check=True)
+        stack.callback(Vswitchd(work, OVN, server).stop)
+        subprocess.run(["sh", "-ec", "\n".join(setup)], check=True)
+        return server
+
+    def host(self, stack: ExitStack) -> None:
+        """Record a host's database and units, and the commands with which the release configured its interfaces."""
+        guest = f"record-{os.getpid()}-guest"
+        netns.create(guest)
+        stack.callback(netns.remove, guest)
+        server = self._start_host(stack, self.facts["host_setup"])
         tasks = json.loads(json.dumps(self.facts["host_tasks"]).replace("@NETNS@", guest))
         commands = [line for module, options in tasks for line in self.run(module, **options, ovs_connection=[server.endpoint])["commands"]]
         self.facts["host_commands"] = [line.replace(guest, "@NETNS@") for line in commands if line.startswith(("ip ", "sysctl "))]
         self.save(server, "host.db")
-        for path in (self.output / "units").rglob("*.service"):
-            if path.is_symlink():
-                path.unlink()
-                path.symlink_to(f"../{path.name}")
-            else:
-                path.write_text(path.read_text().replace(str(path.parent), "@UNITS@"))
+        make_relocatable(self.output / "units", "@UNITS@")
+
+    def container_host(self, stack: ExitStack) -> None:
+        """Record the files and the database of a host with a managed bridge, published ports and container NICs."""
+        if not self.format_4:
+            return
+        root = self.output / "container-host"
+        (root / "units").mkdir(parents=True)
+        server = self._start_host(stack, self.format_4["host_setup"])
+        for module, options in self.format_4["host_tasks"]:
+            result = self.run(module, root, **options, **({} if module == "published_ports" else {"ovs_connection": [server.endpoint]}))
+            if "container" in options:
+                stack.callback(netns.remove, f"overlay-{result['name']}")
+        subprocess.run([sys.executable, "-c", DOCKER_NETWORK, root], env={**os.environ, "PYTHONPATH": str(self.work)}, check=True)
+        self.save(server, "container-host.db")
+        make_relocatable(root, "@ROOT@")
 
     def interconnection(self, stack: ExitStack) -> None:
         """Record the northbound databases of two peered sites, and the databases that they share."""
@@ -170,7 +209,7 @@ def main(commit: str) -> None:
     os.environ["PATH"] = f"{OVN / 'bin'}:{os.environ['PATH']}"
     with TemporaryDirectory() as work:
         recorder = Recorder(commit, Path(work))
-        for record in (recorder.databases, recorder.interconnection, recorder.host):
+        for record in (recorder.databases, recorder.interconnection, recorder.host, recorder.container_host):
             with ExitStack() as stack:
                 record(stack)
         recorder.host_records()

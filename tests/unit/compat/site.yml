@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The input of tests/tools/record_release.py. Every release must accept it. Each archive in data/ holds its own copy.
+# The input of tests/tools/record_release.py. Later releases must accept it. Each archive in data/ holds its own copy.
 ---
 document:
   uplinks:
@@ -124,6 +124,49 @@ host_tasks:
 
 # An upgrade that has started.
 upgrade: {name: upgrade-1, previous_packages: {ovn-host: 23.03.1-1~deb12u2}}
+
+# Since 0c3bb8c4: port security, migrations, published ports and containers. The resources are added to the document above.
+format_4:
+  document:
+    uplinks:
+      - {name: br1, type: bridge, managed: true, ipv4_address: 10.8.0.1/24, ipv4_ovn_ranges: [10.8.0.100-10.8.0.199]}
+    networks:
+      - {<<: *red, name: secure, network: br1, ipv4_address: 10.7.0.1/24, ipv6_address: "fd42:7::1/64", ipv6_nat: false, port_security: true}
+    network_nics:
+      - {network: secure, instance: s1, shared_addresses: [10.7.0.100]}
+      - {network: secure, instance: s2, shared_addresses: [10.7.0.100], ipv4_routes: [10.21.0.0/24]}
+      - {network: secure, instance: s3, port_security: false}
+      - {network: secure, instance: vm1, requested_chassis: host1, migrate_to: host2}
+    network_forwards:
+      - network: secure
+        host: host1
+        listen_address: 198.18.0.11
+        ports: [{protocol: tcp, listen_port: "80", target_instance: s1, target_port: "8080"}]
+  host_setup:
+    - ip link add eth0 up type veth peer name eth0-wire
+    - ip address add 198.18.0.11/24 dev eth0
+    - sysctl -w net.ipv4.ip_forward=0
+  host_tasks:
+    - [ovs_bridge, {name: br-int, datapath_type: netdev}]
+    - - uplink
+      - name: br1
+        parent: br1
+        datapath_type: netdev
+        managed_bridge: {ipv4_address: 10.8.0.1/24, ipv4_ovn_ranges: [10.8.0.100-10.8.0.199], ipv4_nat: true, dns_nameservers: [198.18.0.1]}
+    - - published_ports
+      - forwards: [{listen_address: 198.18.0.11, bridge: br1, router_address: 10.8.0.100, ports: [{protocol: tcp, listen_port: ["80"]}]}]
+    - - nic
+      - iface_id: recorded-docker
+        hwaddr: "00:16:3e:00:07:02"
+        container: {runtime: docker, name: s1, network: secure}
+        guest_config: {addresses: [10.7.0.2/24], routes: [{to: 0.0.0.0/0, via: 10.7.0.1}], nameservers: [10.8.0.1], search: [ovn]}
+        wait: false
+    - - nic
+      - iface_id: recorded-podman
+        hwaddr: "00:16:3e:00:07:03"
+        container: {runtime: podman, name: s2, network: secure}
+        guest_config: {addresses: [10.7.0.3/24], routes: [{to: 0.0.0.0/0, via: 10.7.0.1}], nameservers: [10.8.0.1], search: [ovn]}
+        wait: false
 
 # Only 7779d40 accepted all of these.
 questionable:
