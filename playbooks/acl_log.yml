@@ -4,7 +4,7 @@
 # Show the ACL log entries of all chassis in time order, with ACL and instance names. Changes nothing on the hosts.
 # Filter them with, for example, -e ovn_acl_log_acls=web -e ovn_acl_log_instances=c1 -e ovn_acl_log_since=10m.
 - name: Validate the command line and inventory
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

@@ -7,7 +7,7 @@
 #   -e ovn_central_backup_fetch_dir=DIR   also copy the backup to this directory on the controller
 # To restore a backup, run central_restore.yml.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

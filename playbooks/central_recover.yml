@@ -5,7 +5,7 @@
 # keep them powered off. The playbook shows whose data it would use and what may be lost.
 # To recover, add -e ovn_central_confirm=true. Afterwards run site.yml.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

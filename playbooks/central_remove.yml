@@ -6,7 +6,7 @@
 # Afterwards delete the host from ovn_central and run site.yml, which also joins a replacement host.
 # A host that is also a chassis remains one until you run decommission.yml.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

@@ -5,7 +5,7 @@
 # The playbook shows which rows would be deleted, recreated or reverted. To restore, add -e ovn_central_confirm=true.
 # Rows keep their UUIDs, and traffic keeps flowing. The central hosts may be newly installed. Repeat an interrupted run.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

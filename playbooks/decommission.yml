@@ -10,7 +10,7 @@
 # A chassis in gateway groups that this collection did not create is removed only if you list them in ovn_evacuate_ha_chassis_groups or
 # ovn_evacuate_router_ports.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:
@@ -41,7 +41,7 @@
           gather_subset: ["!all", min, network]
 
 - name: Verify that optional features no longer need the hosts
-  hosts: ovn_chosen
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   tasks:
     - name: Read which optional features are configured on the host
@@ -69,7 +69,7 @@
       run_once: true
 
 - name: Remove the OVN configuration from reachable hosts
-  hosts: ovn_chosen
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   vars:
     ovn_state: absent
@@ -126,7 +126,7 @@
       run_once: true
 
 - name: Summarize the changes
-  hosts: "{{ ovn_central_group | default('ovn_central') }}:ovn_chosen"
+  hosts: "{{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen') }}"
   gather_facts: false
   tasks:
     - name: Show and publish the summary

@@ -4,7 +4,7 @@
 # Serve the DNS zones of the networks (ovn_dns_zones). Run the playbook again, or on a schedule, to add records for new instances.
 # Use -e ovn_state=absent to stop serving the zones.
 - name: Validate the inventory and command-line options
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

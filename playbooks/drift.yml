@@ -4,7 +4,7 @@
 # List the differences between the inventory, the northbound database and the hosts, with the owner of each row where it is known.
 # Fails if there is any difference, so it can be used for monitoring. Changes nothing, even without --check.
 - name: Validate the command line and inventory
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

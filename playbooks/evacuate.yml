@@ -11,7 +11,7 @@
 # To move an instance, change its host in ovn_instances and run site.yml first.
 # site.yml skips evacuated hosts until you run return_to_service.yml.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:
@@ -53,7 +53,7 @@
           gather_subset: ["!all", min, network]
 
 - name: Fail over gateways to other hosts
-  hosts: ovn_chosen
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   tasks:
     - name: Verify that this collection manages the ovn-controller service
@@ -85,7 +85,7 @@
         common_event: networks_changed
 
 - name: Detach NICs and stop ovn-controller if requested
-  hosts: ovn_chosen
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   tasks:
     - name: Detach instance NICs
@@ -101,7 +101,7 @@
       when: ovn_evacuate_services | default('keep') == 'stop'
 
 - name: Summarize the changes
-  hosts: "{{ ovn_central_group | default('ovn_central') }}:ovn_chosen"
+  hosts: "{{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen') }}"
   gather_facts: false
   tasks:
     - name: Show and publish the summary

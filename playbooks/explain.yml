@@ -4,7 +4,7 @@
 # Trace a connection, and show why it fails and how to fix it: -e ovn_from=c1 -e ovn_to=www -e ovn_port=443.
 # Sends no packet and changes nothing.
 - name: Validate the command line and inventory
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

@@ -4,7 +4,7 @@
 # Draw the networks and their hosts to ovn.html, or to the file set with -e ovn_graph=FILE (.svg for an image, .mmd for Mermaid).
 # With -e ovn_graph_source=inventory, the graph is drawn from the inventory and no host is contacted.
 - name: Validate the command line and inventory
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

@@ -5,7 +5,7 @@
 # The playbook reads the hosts in the group ovn_lxd. To select one standalone host or the members of one cluster: -e ovn_hosts=HOST,HOST
 # The files are written to the directory lxd-import. To use another directory: -e ovn_lxd_import_dir=PATH
 - name: Validate the selection of LXD or Incus hosts
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   vars:

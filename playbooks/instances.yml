@@ -6,7 +6,7 @@
 # already exist. Other inventory changes are not applied until site.yml runs.
 # rolespec_validate is off to save time: the imported task files have no argument specification to validate.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:
@@ -15,6 +15,8 @@
         name: overlay.ovn.common
         tasks_from: selected
         rolespec_validate: false
+      vars:
+        common_needs_tunnels: false
 
 - name: Find the hosts of the selected instances
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

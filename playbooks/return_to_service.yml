@@ -6,7 +6,7 @@
 # created since. It waits until each host is the active gateway wherever it has the highest priority, then reattaches instance NICs.
 # A host whose services or uplinks fail does not become a gateway.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:
@@ -25,7 +25,7 @@
         tasks_from: select_hosts
 
 - name: Gather host facts
-  hosts: "{{ ovn_central_group | default('ovn_central') }}:ovn_chosen"
+  hosts: "{{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen') }}"
   gather_facts: false
   tasks:
     - name: Gather facts
@@ -36,7 +36,7 @@
 
 # The databases may speak TLS since the host was away.
 - name: Configure TLS certificates
-  hosts: ovn_chosen
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   tasks:
     - name: Issue and install host certificates
@@ -45,14 +45,14 @@
         tasks_from: issue_certificates
 
 - name: Start chassis services and attach uplinks
-  hosts: ovn_chosen
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   roles:
     - role: overlay.ovn.chassis
     - role: overlay.ovn.uplink
 
 - name: Add the evacuated gateways back to their HA chassis groups
-  hosts: ovn_chosen
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   tasks:
     - name: Add the host back to its HA chassis groups
@@ -63,7 +63,7 @@
 - name: Configure instance NICs
   vars:
     __common_origin: "{{ ovn_origin | default('inventory', true) }}"
-  hosts: ovn_chosen
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   tasks:
     - name: Apply the NICs and update optional features
@@ -81,7 +81,7 @@
             common_event: networks_changed
 
 - name: Summarize the changes
-  hosts: "{{ ovn_central_group | default('ovn_central') }}:ovn_chosen"
+  hosts: "{{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen') }}"
   gather_facts: false
   tasks:
     - name: Show and publish the summary

@@ -4,7 +4,7 @@
 # Replace the keys and certificates of all hosts without dropping connections. Repeat an interrupted run.
 # After a host was compromised, add -e ovn_rotate=authorities to replace the CAs too, which invalidates all previous certificates.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

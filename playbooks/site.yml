@@ -15,7 +15,7 @@
 # To update chassis and uplinks in batches, for changes that interrupt traffic: -e ovn_serial=1 (or 20%)
 # To use other group names: -e ovn_central_group=NAME -e ovn_chassis_group=NAME -e ovn_gateways_group=NAME
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

@@ -6,7 +6,7 @@
 # To write the findings of the health checks to a file on the controller, add -e ovn_status_json=FILE.
 # To ping addresses beyond the uplink as well, add -e ovn_status_outside=ADDRESS[,ADDRESS...].
 - name: Validate the command line and inventory
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

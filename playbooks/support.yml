@@ -5,7 +5,7 @@
 # Writes ovn-support-DATE.tar.gz, or the file set with -e ovn_support=FILE. Secrets are redacted; names and addresses are not.
 # Changes nothing on the hosts. Unreachable hosts are listed in the bundle.
 - name: Validate the command line and inventory
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

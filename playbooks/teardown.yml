@@ -8,7 +8,7 @@
 # bridges and Open vSwitch configuration that site.yml did not create are kept.
 # The central services and the remaining database contents are kept unless you pass -e ovn_teardown_central=true.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

@@ -7,7 +7,7 @@
 # A rollback is recorded in the history, so it can be rolled back too.
 # Revert the change in the inventory as well, or the next run of site.yml applies it again.
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

@@ -7,7 +7,7 @@
 #   -e ovn_upgrade_stop_after=PHASE   pause after a phase of the plan
 #   -e ovn_upgrade_rollback=true      return to the versions from before the last upgrade
 - name: Validate the command-line options and inventory groups
-  hosts: all:localhost
+  hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
   tasks:

@@ -9,7 +9,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_ids
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instances_on
 
+from .. import run_state
 from ..settings.exports import exported
+from ..settings.hosts import CHOSEN
 from ..settings.site import RoleSettings
 from ..summary import journal
 from . import stored
@@ -35,6 +37,16 @@ class Maintenance(RoleSettings):
     @exported
     def dry_run(self) -> bool:
         return self.site.run.check_mode or not self.variables.flag("ovn_decommission_confirm")
+
+
+def choose(context: Context) -> None:
+    """Record the chassis in ovn_hosts for the later plays. With the option `allow_unknown`, it may also name other hosts."""
+    hosts = context.site.hosts
+    unknown = [] if context.options.get("allow_unknown") else [host for host in hosts.named if host not in hosts.chassis]
+    if unknown or not hosts.named:
+        problem = f"ovn_hosts: unknown chassis host {', '.join(unknown)}" if unknown else "ovn_hosts is required"
+        raise PlanError(f"{problem}. Select hosts with -e ovn_hosts=HOST[,HOST]. The chassis hosts are {', '.join(hosts.chassis)}. {UNTOUCHED}")
+    run_state.save(CHOSEN, [host for host in hosts.named if host in hosts.chassis])
 
 
 def require_no_instances(context: Context) -> None:

@@ -15,6 +15,8 @@ from .. import run_state
 from .exports import exported
 from .variables import Variables
 
+CHOSEN = "run/chosen"
+
 
 class Hosts:
     """Lists of inventory host names."""
@@ -66,6 +68,16 @@ class Hosts:
     def named(self) -> list[str]:
         """The hosts in the variable ovn_hosts."""
         return names(self._variables.value("ovn_hosts"))
+
+    @property
+    def chosen(self) -> list[str]:
+        """The chassis that ovn_hosts selected in this playbook. The group ovn_chosen also has those of earlier playbooks."""
+        return run_state.load(CHOSEN, [])
+
+    @property
+    def everyone(self) -> list[str]:
+        """The pattern of a playbook's first play. Tasks that run once use the variables of its first host, which must belong to the site."""
+        return [*filter(self._variables["groups"].get, (self.chassis_group, self.central_group)), "all", "localhost"]
 
     @cached_property
     def selected(self) -> list[str]:
