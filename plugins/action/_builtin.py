@@ -11,6 +11,7 @@ from typing import Any
 from ansible import constants as C
 from ansible.plugins.action import ActionBase
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.awx_output import display_long_result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder, Result
 
@@ -28,4 +29,5 @@ class ActionModule(ActionBase):
         task = subtask(self, f"ansible.builtin.{options['module']}", dict(options.get("args") or {}))
         result = recorder.run(lambda: run_subtask(self, task, task_vars or {}))
         recorder.builtin_finished(result, options.get("change", ""))
+        display_long_result(self._task, recorder.host, result)
         return result

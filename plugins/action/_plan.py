@@ -16,6 +16,7 @@ from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.run import failure
+from ansible_collections.overlay.ovn.plugins.plugin_utils.awx_output import display_long_result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context, PlanError, Result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain, require_resolved
@@ -47,6 +48,7 @@ class ActionModule(ActionBase):
             Recorder(self._task, task_vars).failed(result.get("msg", ""))
         elif context.lines:
             result.update(msg=context.lines, _ansible_verbose_always=True)
+        display_long_result(self._task, (task_vars or {}).get("inventory_hostname", ""), result)
         return result
 
     def _run_module(self, task_vars: dict[str, Any], own_result: Result, name: str, arguments: Mapping[str, Any]) -> Result:

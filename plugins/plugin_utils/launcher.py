@@ -20,6 +20,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
 from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNINGS
 
+from .awx_output import display_long_result
 from .summary.recorder import Recorder, Result
 
 PLUGINS = Path(__file__).parents[1]
@@ -46,6 +47,8 @@ class LauncherAction(normal.ActionModule):
         self._is_recorded = recorder.active
         result = recorder.run(lambda: self._perform(tmp, task_vars))
         recorder.module_finished(result, result.pop(OWN_WARNINGS, []))
+        # A user's playbook may read the diff of a registered result.
+        display_long_result(self._task, recorder.host, result, keep_diff=not recorder.active and bool(self._task.register))
         return result
 
     def _perform(self, tmp: str | None, task_vars: dict[str, Any] | None) -> Result:

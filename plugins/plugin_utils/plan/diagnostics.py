@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.support impo
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
 from ansible_collections.overlay.ovn.plugins.module_utils.system.files import write_file
 
-from .. import run_state
+from .. import awx_output, run_state
 from ..acl_log import acl_log_query, acl_log_report
 from ..health import observations
 from ..inventory_graph import inventory_graph
@@ -63,6 +63,8 @@ def report_drift(context: Context) -> None:
     found = drift(site.variables["__common_status"], site.variables["__network_compared"], site.hostvars, site.hosts.system_ids)
     run_state.save(OUTPUT, {"artifacts": {"ovn_differences": found["differences"]}})
     context.lines += found["others"]
+    if awx_output.is_truncated(found["differences"]):
+        context.lines += ["Configuration drift:", *found["differences"]]
 
 
 def trace(context: Context) -> Result:

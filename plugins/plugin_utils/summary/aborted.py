@@ -9,6 +9,7 @@ import multiprocessing
 import sys
 
 from .. import run_state
+from ..awx_output import wrapped
 from . import journal
 from .report import summarize
 
@@ -17,4 +18,5 @@ def print_unreported() -> None:
     """Write the changes that no summary has shown to standard error, because standard output may be JSON."""
     if multiprocessing.parent_process() is None and run_state.load(journal.UNREPORTED):
         recorded = journal.read()
-        print("Summary of the changes before the playbook ended:", *summarize(recorded, (), recorded.failures)["lines"], sep="\n  ", file=sys.stderr)
+        lines = summarize(recorded, (), recorded.failures)["lines"]
+        print("Summary of the changes before the playbook ended:", *wrapped(lines), sep="\n  ", file=sys.stderr)

@@ -5,20 +5,42 @@
 
 from __future__ import annotations
 
-from .. import run_state
+from .. import awx_output, run_state
 from ..plan.step import Context, Result
 from . import journal
+from .disruptions import disruptions
 from .report import summarize
 
 
 def publish(context: Context) -> Result:
-    """Return the summary as the custom statistic ovn_plan, which AWX stores as a job artifact."""
+    """Return the summary as the custom statistic ovn_plan, which AWX stores as a job artifact, and the `lines` to print."""
     site = context.site
     hosts = [host for host in site.hosts.active if host != "localhost" or host in site.hosts.certified]
-    plan = summarize(journal.read(), hosts, site.hosts.lost, site.run.check_mode or journal.is_preview())
+    recorded = journal.read()
+    plan = summarize(recorded, hosts, site.hosts.lost, site.run.check_mode or journal.is_preview())
     run_state.discard(journal.UNREPORTED)
     approval = {"ovn_plan_id": plan["id"]} if "id" in plan and site.run.publishes_plan_id else {}
-    return {"ansible_stats": {"data": {"ovn_plan": plan, **approval}, "per_host": False, "aggregate": False}}
+    lines = plan["lines"]
+    if awx_output.in_awx():
+        plan["disruptions"] = disruptions(recorded.changes)
+        lines = _display_for_approval(plan)
+    return {"ansible_stats": {"data": {"ovn_plan": plan, **approval}, "per_host": False, "aggregate": False}, "lines": lines}
+
+
+def _display_for_approval(plan: Result) -> list[str]:
+    """Put deletions and restarts first, print the summary if it needs several events, and return the lines that remain to print."""
+    lines = plan["lines"]
+    if plan["disruptions"]:
+        lines = ["Deletions and restarts:", *(f"  {each}" for each in plan["disruptions"]), "All changes:", *(f"  {each}" for each in lines)]
+    if not awx_output.is_truncated(lines):
+        return lines
+    awx_output.display(lines)
+    return ["The summary is printed above, and stored in the job artifact ovn_plan."]
+
+
+def show(context: Context) -> None:
+    """Print the option `lines`. Unlike the output of the debug module, AWX does not truncate them."""
+    context.lines += context.options["lines"]
 
 
 def predict(context: Context) -> Result:

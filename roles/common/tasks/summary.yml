@@ -9,5 +9,5 @@
 
 - name: Show the summary of changes
   ansible.builtin.debug:
-    msg: "{{ __common_summary.ansible_stats.data.ovn_plan.lines }}"
+    msg: "{{ __common_summary.lines }}"
   run_once: true

@@ -50,8 +50,9 @@
     ansible_become: false
 
 - name: Show the imported resources and the keys that could not be mapped
-  ansible.builtin.debug:
-    msg: "{{ __lxd_imported.report + ['Output directory: ' ~ __lxd_imported.directory] }}"
+  overlay.ovn._plan:
+    step: summary.steps.show
+    lines: "{{ __lxd_imported.report + ['Output directory: ' ~ __lxd_imported.directory] }}"
   run_once: true
 
 - name: Fail if the collection cannot take over all imported resources

@@ -20,8 +20,9 @@
   environment: "{{ __common_db.admin_credentials if __common_db.rbac else __common_db.credentials }}"
 
 - name: Show the remaining decommissioning steps
-  ansible.builtin.debug:
-    msg:
+  overlay.ovn._plan:
+    step: summary.steps.show
+    lines:
       - "Logical ports assigned to {{ item.item }} (down until you move them): {{ item.ports | join(', ') | default('none', true) }}"
       - "{{ 'Nothing was changed. To decommission the host, add -e ovn_decommission_confirm=true' if __network_maintenance.dry_run
         else 'Remove ' ~ item.item ~ ' from the inventory, or the next run of site.yml registers it as a chassis again.' }}"
