@@ -211,6 +211,8 @@ class Want:
     closed: bool = False
     # Whether it speaks of rows by their UUIDs that may have gone since: these are passed over.
     may_have_gone: bool = False
+    # For a rollback: by row UUID, the missing rows ("TABLE NAME") that it already referenced by name before the change.
+    dangling: dict[str, list[str]] = field(default_factory=dict)
     # What it comes to in the user's own words, where these are others than rows.
     entries: tuple[EntryChange, ...] | None = None
     # Validation warnings about the input. With strict they are errors.

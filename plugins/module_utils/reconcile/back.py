@@ -12,6 +12,9 @@ from ..model.table import Option, Table
 from .state.change import ColumnChange, Plan, RowChange
 from .state.have import Have
 
+# The key of Want.dangling in rollback data.
+DANGLING = "dangling_references"
+
 
 def way_back(plan: Plan, have: Have, beyond: list[RowChange]) -> dict[str, list[dict]]:
     """Return the rollback topology for C(plan) and the server's implicit changes (C(beyond)).

@@ -23,8 +23,10 @@ from ..ovsdb.session import Session
 from ..progress import PROGRESS
 from .apply import emptying, operations
 from .aside import aside
-from .back import way_back
+from .back import DANGLING, way_back
 from .checking.check import check_plan
+from .checking.names import Names
+from .checking.taken import Taken
 from .planning.holes import mend
 from .planning.plan import make_plan
 from .planning.proof import MOST_PROVEN
@@ -63,14 +65,16 @@ class Outcome:
     aside: list[RowChange] = field(default_factory=list)
     # How many rows somebody will see, if not all: putting them into words takes a fifth of a large task, and a third of its memory.
     most_rows: int | None = None
+    # The references that a rollback may leave dangling again (Want.dangling).
+    dangling: dict[str, list[str]] = field(default_factory=dict)
 
     @property
     def changed(self) -> bool:
         return bool(self.plan)
 
-    def back(self) -> dict[str, list[dict]]:
+    def back(self) -> dict:
         """The topology that takes it back."""
-        return way_back(self.plan, self.have, self.aside)
+        return {**way_back(self.plan, self.have, self.aside), **({DANGLING: self.dangling} if self.dangling else {})}
 
     def result(self) -> dict:
         """The keys that every task returns."""
@@ -191,7 +195,8 @@ class _Run:
         doubts = check_plan(plan, want, left, have, database, owner=self.owner, strict=self.strict)
         mend(plan, want, have, database)
         lost = aside(plan, have, database) if self.keeps else []
-        return Outcome(plan, have, doubts, entries=want.entries, aside=lost, most_rows=self.most_rows)
+        dangling = Taken(Names(plan, have, database), want).dangling() if self.keeps else {}
+        return Outcome(plan, have, doubts, entries=want.entries, aside=lost, most_rows=self.most_rows, dangling=dangling)
 
     def _planned(self) -> Outcome | None:
         try:

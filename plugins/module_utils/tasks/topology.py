@@ -24,6 +24,7 @@ from ..model.table import Table
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.schema import Schema
+from ..reconcile.back import DANGLING
 from ..reconcile.engine import Outcome
 from ..run import uncollected
 from . import backup
@@ -57,6 +58,7 @@ NETWORKS = Spared(ENTRY_MARKS, (nb.HA_CHASSIS, nb.GATEWAY_CHASSIS))
 @uncollected
 def run_topology(params: dict, check_mode: bool) -> dict:
     params = _taking_back(params) if params["restore"] else params
+    params = _split_dangling(params)
     keeps = is_wanted(params) and not check_mode
     kept: dict = {}
     if keeps and params["backup"]:
@@ -78,11 +80,21 @@ def _taking_back(params: dict) -> dict:
     return {**params, "owner": kept["owner"], "topology": kept["document"], "state": "merged", "adopt": False}
 
 
+def _split_dangling(params: dict) -> dict:
+    """Return the parameters with the dangling references of rollback data moved out of the topology."""
+    topology = dict(params["topology"])
+    dangling = topology.pop(DANGLING, {})
+    if not isinstance(dangling, dict) or not all(isinstance(names, list) for names in dangling.values()):
+        raise InvalidInput([Fault(f"topology.{DANGLING}", f"{dangling!r} is not a dictionary of lists. Pass the return value previous unchanged.")])
+    return {**params, "topology": topology, DANGLING: dangling}
+
+
 def _want(params: dict) -> Want:
     want = topology_want(params["topology"], params["state"])
     # A change is taken back whatever rows name each other by a text: so they did before it.
     want.closed = bool(params["restore"])
     want.limits = read_purge_limits(params)
+    want.dangling = params[DANGLING]
     want.spared = NETWORKS
     if params["state"] == "overridden":
         _require_rows(want, params)

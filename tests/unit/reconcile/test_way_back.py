@@ -152,3 +152,17 @@ def test_what_others_speak_of_by_now_stays(database, undo):
         undo({"address_sets": [{"name": "blocked", "addresses": ["10.2.0.1"]}]},
              others=lambda: database.topology({"switches": [{"name": "web", "acls": [rule]}]}))
     assert database.count("Address_Set") == 2
+
+
+def test_a_reference_that_dangled_before_the_change_dangles_again(database, undo):
+    route = {"ip_prefix": "0.0.0.0/0", "nexthop": "198.18.0.2", "output_port": "p"}
+    change = {"routers": [{"name": "r1", "ports": [{"name": "p", "mac": "00:16:3e:00:01:01", "networks": ["198.18.0.1/24"]}]}]}
+    database.topology({"routers": [{"name": "r1", "static_routes": [route]}]})
+    before = database.dump()
+    assert "output_port" in undo(change)["warnings"][0]
+    assert database.dump() == before
+    database.topology(database.topology(change, return_previous=True)["previous"])
+    assert database.dump() == before
+    with pytest.raises(InvalidInput, match="10.9.0.0/16") as caught:
+        undo(change, others=lambda: database.topology({"routers": [{"name": "r1", "static_routes": [{**route, "ip_prefix": "10.9.0.0/16"}]}]}))
+    assert len(caught.value.faults) == 1

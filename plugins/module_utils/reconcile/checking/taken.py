@@ -44,11 +44,27 @@ class Taken:
         faults: list[Fault] = []
         for (_table, uuid, name), mentions in users.items():
             # A later task may delete the referencing row, so this is only a warning, unless OVN would crash or a change is being undone.
-            fatal = mentions.vital or self.want.may_have_gone
+            fatal = mentions.vital or self.want.may_have_gone and " ".join(name) not in self.want.dangling.get(uuid, ())
             told[name, fatal] = told.get((name, fatal), 0) + 1
             if told[name, fatal] <= TOLD and uuid in labels:
                 (faults if fatal else self.names.plan.doubts).append(self._fault(lost[name], name, mentions, labels[uuid]))
         return faults
+
+    def dangling(self) -> dict[str, list[str]]:
+        """Return, by row UUID, the rows that the plan creates and that this row already references by name."""
+        coming = self.names.coming
+        places: dict[tuple[Table, Mentions], list[Name]] = {}
+        for name in coming:
+            for table, mentions in self.names.have.tables.mentions.get(name[0], ()):
+                if not mentions.loose and self.names.can_name(table.name, mentions):
+                    places.setdefault((table, mentions), []).append(name)
+        queries = [(mentions, query) for (table, mentions), names in places.items() for query in self._queries(table, mentions, names, coming)]
+        found: dict[str, set[str]] = {}
+        for (mentions, _query), rows in zip(queries, self.names.database.read_in_pieces([query for _mentions, query in queries])):
+            for row in filter(mentions.counts, rows):
+                for name in (name for each in mentions.read(row[mentions.column]) for name in each.rows if name in coming):
+                    found.setdefault(row["_uuid"], set()).add(" ".join(name))
+        return {uuid: sorted(names) for uuid, names in sorted(found.items())}
 
     def _rows(self, lost: dict[Name, RowChange]) -> Iterator[tuple[Table, Mentions, list[dict]]]:
         """The rows that may name what goes."""
