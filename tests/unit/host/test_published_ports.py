@@ -62,6 +62,27 @@ def test_translation_and_removal(host: Host, spaces: tuple[str, str], outer: str
     assert not sh("nft list ruleset") and not list(host.folder.rglob("*published*.*"))
 
 
+@pytest.mark.parametrize(("outer", "inner"), [("198.18.0.", "10.9.0."), ("fd42:18::", "fd42:9::")])
+def test_a_running_udp_stream_follows_the_rules(spaces: tuple[str, str], outer: str, inner: str) -> None:
+    family = socket.AF_INET6 if ":" in outer else socket.AF_INET
+    sh("nft 'table inet own { chain out { type nat hook output priority 0; udp dport 9 redirect; }; }'")  # keeps NAT active
+    with socket.socket(family, socket.SOCK_DGRAM) as client, socket.socket(family, socket.SOCK_DGRAM) as local:
+        client.settimeout(20)
+        local.settimeout(20)
+        client.sendto(b"unpublished", (f"{outer}11", 81))
+        publish(f"{outer}11", router_address=f"{inner}99")
+        client.sendto(b"old router", (f"{outer}11", 81))
+        publish(f"{outer}11")
+        with subprocess.Popen(["ip", "netns", "exec", spaces[1], sys.executable, "-c", SERVER], stdout=subprocess.PIPE) as server:
+            assert server.stdout and server.stdout.readline()
+            client.sendto(b"router", (f"{outer}11", 81))
+            assert client.recv(99)
+        run_published_ports({"forwards": [], "timeout": 60}, False)
+        local.bind((f"{outer}11", 81))
+        client.sendto(b"host", (f"{outer}11", 81))
+        assert local.recv(99) == b"host"
+
+
 @pytest.mark.usefixtures("spaces")
 @pytest.mark.parametrize(("protocol", "bound"), [("tcp", "0.0.0.0"), ("tcp", "::"), ("udp", "198.18.0.11"), ("udp", "::ffff:198.18.0.11")])
 def test_port_of_the_host_is_rejected(protocol: str, bound: str) -> None:

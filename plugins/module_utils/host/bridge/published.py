@@ -8,7 +8,8 @@ from __future__ import annotations
 import json
 import socket
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from ipaddress import ip_address
 from itertools import groupby
 
 from ...errors import Fault
@@ -17,6 +18,7 @@ from ...system.commands import run
 from ..links.actions import Step
 from ..links.boot import Unit, unit_steps
 from ..links.config_files import read_record, record_steps
+from .conntrack import DeleteStaleUdp
 from .nftables import load_rules, nftables_steps, table_script
 from .sockets import listening_sockets
 from .spec import Names
@@ -100,10 +102,25 @@ def _used_ports(publication: Publication) -> Iterator[int]:
 def publication_steps(publications: Sequence[Publication]) -> list[Step]:
     """Return the steps that publish exactly these ports. The record is deleted last, so that the next run completes an interrupted removal."""
     recording, rules = record_steps(NAMES.file("json"), _record(publications)), nftables_steps(NAMES, _ruleset(publications))
+    if rules:
+        rules[-1] = replace(rules[-1], actions=(*rules[-1].actions, *_udp_cleanup(publications)))
     if not publications:
         return [*unit_removal_steps(NAMES.boot_unit), *rules, *recording]
     unit = Unit(NAMES.boot_unit, "Published ports of OVN instances", (load_rules(NAMES),), after="network.target nftables.service")
     return [*recording, *rules, *unit_steps(unit)]
+
+
+def _udp_cleanup(publications: Sequence[Publication]) -> list[DeleteStaleUdp]:
+    """Return the actions that make running UDP streams follow the new rules. A port that is no longer published belongs to the host."""
+    receivers: dict[Address, dict[int, Address | None]] = {}
+    for key, ports in read_record(NAMES.file("json")).items():
+        address, protocol = key.split()
+        if protocol == "udp":
+            receivers[ip_address(address)] = dict.fromkeys(ports, ip_address(address))
+    for each in publications:
+        if each.protocol == "udp":
+            receivers.setdefault(each.address, {}).update(dict.fromkeys(each.ports, each.router))
+    return [DeleteStaleUdp(address, ports) for address, ports in receivers.items()]
 
 
 def _ruleset(publications: Sequence[Publication]) -> str:
