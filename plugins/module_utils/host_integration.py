@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The host_integration module: exempt the OVN services from needrestart, and clean up after they are removed."""
+"""The host_integration module: exempt the OVN services from needrestart, let Open vSwitch start without OVN, and clean up."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from .host_changes import Host, read
+from .system import flow_restore
 from .system.files import remove_empty_directories
 
 ROOT = Path("/")
@@ -33,8 +34,22 @@ ARGUMENTS = {
 def run_host_integration(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     """Run the host_integration module and return its result."""
     host = Host(check_mode, params["timeout"])
+    if params["component"] == "chassis":
+        _update_switch_drop_in(host, params["state"] == "present")
     (exempt_from_needrestart if params["state"] == "present" else clean_up)(host, params["component"])
     return host.result()
+
+
+def _update_switch_drop_in(host: Host, present: bool) -> None:
+    """Every chassis gets the drop-in, because any package update can install an affected OVN release."""
+    path = ROOT / flow_restore.DROP_IN_FILE
+    if present:
+        host.write(path, flow_restore.DROP_IN)
+    elif path.exists() and host.announce(f"Delete {path}."):
+        path.unlink()
+        remove_empty_directories(path.parent)
+    if host.diff and not host.check_mode and (ROOT / "run/systemd/system").is_dir():
+        host.systemd.daemon_reload()
 
 
 def _exemption_file(component: str) -> Path:

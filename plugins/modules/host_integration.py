@@ -7,12 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_integration
-short_description: Exempt the OVN services of a host from needrestart
+short_description: Integrate the OVN services of a host with needrestart and systemd
 version_added: 0.2.0
 description:
   - Writes a file to C(/etc/needrestart/conf.d), so that package installations and library updates do not restart Open vSwitch and OVN.
     needrestart still lists the services as outdated.
-  - Nothing is written on a host that has neither apt nor needrestart.
+  - That file is not written on a host that has neither apt nor needrestart.
+  - On a chassis, also adds a drop-in to C(ovs-vswitchd.service), which deletes a C(flow-restore-wait) flag that ovn-controller has set.
+    With that flag, no bridge forwards packets after a reboot until the host reaches the southbound database.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -35,7 +37,7 @@ options:
     choices: [central, chassis, interconnect]
   state:
     description:
-      - Use V(absent) after removing the component. It deletes the exemption and the collection's empty files and directories, and stops
+      - Use V(absent) after removing the component. It deletes these files and the collection's empty files and directories, and stops
         C(overlay-ovn-*) units whose unit files were deleted.
     type: str
     choices: [present, absent]

@@ -13,10 +13,9 @@ from typing import Any
 
 from ..cluster.control import ask
 from ..ovsdb.transport import RpcError
+from ..system.flow_restore import MANAGED_RESTORE
 
 NORTHD, CONTROLLER = "ovn-northd", "ovn-controller"
-# The key in external_ids with which ovn-controller records that it sets flow-restore-wait.
-MANAGED_RESTORE = "ovn-managed-flow-restore-wait"
 VERSION = re.compile(r"\d+\.\d+\.\d+")
 
 

@@ -19,9 +19,9 @@ from ..cluster.exchange import locked
 from ..cluster.places import DATABASES, Places, places
 from ..cluster.status import ask_status
 from ..errors import OvnError
-from ..health.daemons import MANAGED_RESTORE
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
+from ..system import flow_restore
 from ..system.files import create_directory, write_file
 from . import packages
 from .daemons import (
@@ -69,7 +69,6 @@ ARGUMENTS = {
 }
 RULES = {"required_if": [("step", "start", ("name",))]}
 SWITCH_SCHEMA = Path("/usr/share/openvswitch/vswitch.ovsschema")
-END_RESTORE = ("remove", "Open_vSwitch", ".", "other_config", "flow-restore-wait")
 STOPPED = "The upgrade stopped here. Fix the cause and run the playbook again, or roll back with -e ovn_upgrade_rollback=true."
 UNITS, DROP_IN = Path("/run/systemd/system"), "overlay-ovn-upgrade.conf"
 # The packaged unit stops ovn-controller without --restart, which deletes the chassis, its port bindings and its tunnels.
@@ -207,6 +206,9 @@ class Host:
             self._keep_chassis_on_stop(True)
             SYSTEMD.stop(self.params["controller_service"])
             try:
+                # Most releases would never clear the flag of their predecessor. One that uses it sets it again.
+                if flow_restore.MANAGED_RESTORE in chassis_settings():
+                    vsctl(*flow_restore.CLEAR)
                 convert_tunnels()
             finally:
                 self._restart(self.params["controller_service"], CONTROLLER)
@@ -218,9 +220,6 @@ class Host:
             self.switch()
         if self.daemons[CONTROLLER].needs_restart():
             self._do("Restart ovn-controller", restart, "controllers")
-        if self.progress.rollback and MANAGED_RESTORE in chassis_settings() and not self._controller_manages_flow_restore():
-            # An older ovn-controller never clears this key, so ovs-vswitchd would handle no packets after the next reboot.
-            self._do("Delete flow-restore-wait", partial(vsctl, *END_RESTORE, "--", "remove", "Open_vSwitch", ".", "external_ids", MANAGED_RESTORE))
 
     def databases(self) -> None:
         """Restart the database servers. A running RAFT member is stopped only while all other members are connected."""
@@ -313,12 +312,8 @@ class Host:
             # Unlike a restart, a reload restores the OpenFlow tables before the new daemon touches the datapath.
             SYSTEMD.reload(unit)
         self._wait(lambda: daemon_problems(*both) or [f"{daemon.name} still runs the previous program" for daemon in both if daemon.needs_restart()])
-        # A reload that was cut off leaves this key behind, and ovs-vswitchd then handles no packets. OVN 26.03 manages it on gateways.
-        if not self._controller_manages_flow_restore():
-            vsctl(*END_RESTORE)
-
-    def _controller_manages_flow_restore(self) -> bool:
-        return chassis_settings().get(MANAGED_RESTORE) == "true" and self.daemons[CONTROLLER].version() >= "26.03"
+        # A reload that was cut off leaves this key behind, and ovs-vswitchd then handles no packets.
+        vsctl(*flow_restore.CLEAR)
 
     def end_maintenance(self) -> None:
         """Record that the host is back in service."""

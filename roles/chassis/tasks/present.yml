@@ -9,7 +9,7 @@
     name: overlay.ovn.common
     tasks_from: prepare_tls
 
-- name: Exempt the chassis services from needrestart
+- name: Integrate the chassis services with needrestart and systemd
   overlay.ovn.host_integration:
     component: chassis
   when: __common_host.manages_services

@@ -14,6 +14,12 @@
   vars:
     ovn_central_backup_name: "{{ __upgrade_plan.backup }}"  # noqa: var-naming[no-role-prefix]
 
+# The site playbook of an earlier release did not prepare the host for the OVN release that is about to be installed.
+- name: Integrate the chassis services with needrestart and systemd
+  overlay.ovn.host_integration:
+    component: chassis
+  when: __common_host.is_chassis
+
 - name: Record the installed package versions for a rollback
   overlay.ovn.upgrade_step:
     step: start

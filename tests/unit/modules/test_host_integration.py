@@ -48,4 +48,4 @@ def test_removal_keeps_what_is_still_used(etc: Path, roles: str, kept: set[str])
     converge("chassis", "absent")
     assert [path.name for path in etc.glob("needrestart/conf.d/*")] == ["overlay-ovn-central.conf"]
     converge("central", "absent")
-    assert {path.name for path in etc.rglob("*")} == kept
+    assert {path.name for path in etc.rglob("*")} == {*kept, "systemd", "system"}

@@ -140,6 +140,19 @@ def test_failed_user_tasks_stop_the_upgrade_and_the_next_run_completes_it(site: 
     site.play("status.yml")
 
 
+def test_open_vswitch_starts_forwarding_without_the_southbound_database(site: Site) -> None:
+    """A gateway may reach the database through one of its bridges, so they must not wait for ovn-controller."""
+    ask = host("host3").check_output
+    remote = ask("ovs-vsctl get Open_vSwitch . external_ids:ovn-remote")
+    ask("ovs-vsctl set Open_vSwitch . external_ids:ovn-remote=unix:/run/missing.sock")
+    try:
+        ask("systemctl restart ovs-vswitchd")
+        assert comes_true(lambda: "revalidators" in ask("ovs-appctl memory/show")), site.target_release
+    finally:
+        ask("ovs-vsctl set Open_vSwitch . %s", f"external_ids:ovn-remote={remote}")
+    assert comes_true(lambda: C1.pings(C3.address("inet")), 60)
+
+
 def test_rollback_after_the_conversion(site: Site) -> None:
     with nothing_lost(), site.pings("rollback after the conversion"):
         site.upgrade(rollback=True)

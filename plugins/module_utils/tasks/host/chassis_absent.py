@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ...connect import Connection
 from ...errors import REST, HalfDone, InvalidInput, NotReached, OvnError, Unreachable
@@ -21,6 +21,7 @@ from ...model.edits import Entries, Merge
 from ...model.marks import LEFT_MARK
 from ...model.rows import Want
 from ...ovsdb.session import Session
+from ...system.flow_restore import FLAG, MANAGED_RESTORE
 
 # What ovs-ctl writes at each start: a host keeps its name when it leaves OVN.
 HOSTS_OWN = ("system-id", "hostname")
@@ -46,6 +47,9 @@ class South:
 def run_absent(session: Session, chassis: Chassis, now: dict, params: dict, check_mode: bool) -> dict:
     """The host's half first, or its ovn-controller would register the chassis again; then the southbound one, where somebody may
     not answer or not allow it: what the next run needs to know stays noted until it is done."""
+    if MANAGED_RESTORE in now:
+        # Without ovn-controller, nothing would clear its flag, and no bridge would forward packets after the next reboot.
+        chassis = replace(chassis, external_ids={**chassis.external_ids, MANAGED_RESTORE: None}, other_config={**chassis.other_config, FLAG: None})
     south = _south(chassis, now, params)
     planned, missed = _remove(south, params, True) if south else ({}, None)
     result = joined(_host_half(session, chassis, params, True, south.note if south and missed else None), planned)

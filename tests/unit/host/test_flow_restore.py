@@ -1,0 +1,41 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A flow-restore-wait flag that ovn-controller has left does not stop the bridges when ovs-vswitchd starts."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import subprocess
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.system.flow_restore import DROP_IN, FLAG, MANAGED_RESTORE
+
+pytestmark = pytest.mark.once
+
+
+def set_flag(host, by_controller):
+    keys = [f"other_config:{FLAG}=true", *([f"external_ids:{MANAGED_RESTORE}=true"] if by_controller else [])]
+    subprocess.run(["ovs-vsctl", f"--db={host.server.endpoint}", "--no-wait", "set", "Open_vSwitch", ".", *keys], check=True)
+
+
+def has_flag(host):
+    return FLAG in host.rows("Open_vSwitch", "other_config")[0]["other_config"]
+
+
+@pytest.mark.parametrize("by_controller, state, kept", [(True, "inactive", False), (True, "reloading", True), (False, "inactive", True)])
+def test_the_drop_in_deletes_only_the_flag_of_ovn_controller(host, by_controller, state, kept):
+    set_flag(host, by_controller)
+    (host.folder / "db.sock").symlink_to(host.server.socket)
+    shell, option, script = shlex.split(DROP_IN.partition("ExecStartPre=-")[2].replace("\\\n", " "))
+    subprocess.run([shell, option, f"systemctl() {{ echo {state}; }}; {script}"], env={**os.environ, "OVS_RUNDIR": str(host.folder)}, check=True)
+    assert has_flag(host) == kept
+
+
+@pytest.mark.parametrize("by_controller", [True, False])
+def test_removing_the_chassis_deletes_the_flag_of_ovn_controller(host, by_controller):
+    set_flag(host, by_controller)
+    host.run("chassis", state="absent")
+    assert has_flag(host) != by_controller and MANAGED_RESTORE not in host.external_ids
