@@ -20,6 +20,12 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   tasks:
+    - name: Check that no host serves another deployment
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_deployment
+        rolespec_validate: false
+
     - name: Create a backup on each central host
       ansible.builtin.import_role:
         name: overlay.ovn.central

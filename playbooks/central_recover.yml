@@ -42,6 +42,12 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
+    - name: Check that no host serves another deployment
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_deployment
+        rolespec_validate: false
+
     - name: Issue host certificates
       ansible.builtin.import_role:
         name: overlay.ovn.common

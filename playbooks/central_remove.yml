@@ -31,6 +31,12 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
+    - name: Check that no host serves another deployment
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_deployment
+        rolespec_validate: false
+
     - name: Remove the selected hosts from the RAFT clusters
       ansible.builtin.import_role:
         name: overlay.ovn.central

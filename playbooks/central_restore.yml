@@ -42,6 +42,14 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
+    - name: Check that no host serves another deployment
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_deployment
+        rolespec_validate: false
+      vars:
+        common_backups: "{{ __central_sources.sources | default([]) }}"
+
     - name: Issue host certificates
       ansible.builtin.import_role:
         name: overlay.ovn.common

@@ -34,6 +34,12 @@
         quiet: true
       run_once: true
 
+    - name: Check that no host serves another deployment
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_deployment
+        rolespec_validate: false
+
 - name: Configure DNS servers
   hosts: "{{ ovn_dns_group | default('ovn_dns') }}"
   gather_facts: false

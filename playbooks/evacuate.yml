@@ -52,6 +52,20 @@
         args:
           gather_subset: ["!all", min, network]
 
+- name: Check the deployment of the hosts
+  hosts: >-
+    {{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen')
+       + lookup('overlay.ovn._settings', 'features.hooks:Hooks.refreshed_hosts') }}
+  gather_facts: false
+  tasks:
+    - name: Check that no host serves another deployment
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_deployment
+        rolespec_validate: false
+      vars:
+        common_access_optional: "{{ ovn_evacuate_nics | default('keep') == 'keep' and ovn_evacuate_services | default('keep') == 'keep' }}"
+
 - name: Fail over gateways to other hosts
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false

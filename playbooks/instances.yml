@@ -28,6 +28,19 @@
         tasks_from: only
         rolespec_validate: false
 
+- name: Check the deployment of the hosts
+  vars: {__common_play: instances}
+  hosts: >-
+    {{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'settings.work:Work.pattern')
+       + lookup('overlay.ovn._settings', 'features.hooks:Hooks.refreshed_hosts') }}
+  gather_facts: false
+  tasks:
+    - name: Check that no host serves another deployment
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_deployment
+        rolespec_validate: false
+
 - name: Configure instance NICs
   vars: {__common_play: instances}
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"

@@ -32,6 +32,12 @@
         name: overlay.ovn.common
         tasks_from: require_root
 
+    - name: Check that no host serves another deployment
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_deployment
+        rolespec_validate: false
+
     - name: Detect installed OVN packages
       ansible.builtin.import_role:
         name: overlay.ovn.common

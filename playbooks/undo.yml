@@ -16,6 +16,18 @@
         name: overlay.ovn.common
         tasks_from: selected
 
+- name: Check the deployment of the hosts
+  hosts: >-
+    {{ [ovn_central_group | default('ovn_central')]
+       + lookup('overlay.ovn._settings', 'features.hooks:Hooks.refreshed_hosts') }}
+  gather_facts: false
+  tasks:
+    - name: Check that no host serves another deployment
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_deployment
+        rolespec_validate: false
+
 - name: Roll back a network change
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false

@@ -28,6 +28,12 @@
         module: gather_facts
         args:
           gather_subset: ["!all", min, network]
+
+    - name: Check that no host serves another deployment
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: check_deployment
+        rolespec_validate: false
   roles:
     - role: overlay.ovn.upgrade
 

@@ -533,6 +533,7 @@ options:
       - V(dnat_and_snat) creates a NAT rule that maps each proxied address to itself. This is the default with O(flavor=lxd), and is
         recommended for networks with several gateway chassis.
       - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with O(flavor=incus).
+        For subnets and IPv6, it requires OVN 23.06 or later.
     type: str
     choices: [dnat_and_snat, arp_proxy]
   port_security:

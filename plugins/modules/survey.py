@@ -44,14 +44,14 @@ options:
           - V(managed_bridges) checks that managed bridges conflict neither with each other nor with the host's interfaces and routes.
             Each item of the argument C(uplinks) has the options of M(overlay.ovn.uplink).
           - V(ufw) warns if ufw blocks ports. The argument C(ports) maps each source address to a list of ports such as V(6081/udp).
-          - V(host_config) is internal to the roles of this collection.
+          - V(host_config) and V(deployment) are internal to the roles of this collection.
           - V(addresses) returns the addresses and MTUs of the host in C(facts).
           - V(bgp_speaker) takes the options of M(overlay.ovn.bgp_speaker) without passwords, and requires O(checks[].secret_digest).
           - You can also use the name of a module in this collection. The check then runs that module in check mode.
         type: str
         required: true
         choices: [packages, services, file, port, host_config, host_integration,
-                  pki_info, pki_certificate, cluster_info, health_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
+                  pki_info, pki_certificate, cluster_info, deployment, health_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
                   ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw, addresses,
                   bgp_speaker, container_driver, published_ports, backup_timer, metrics_timer]
       args:

@@ -30,7 +30,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.table import Opt
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.schema import Atom, Column, Schema
 
 from .judged import faults
-from .settings import SAMPLES, samples_of
+from .settings import RECENT, SAMPLES, samples_of
 
 # Its tables of characters would land in the checkout.
 set_hypothesis_home_dir(Path(__file__).parents[2] / ".cache" / "hypothesis")
@@ -529,7 +529,8 @@ def strategy(table: Table, option: Option, column: Column) -> st.SearchStrategy:
     if option.keys:
         known = samples_of(option.keys.forms, SAMPLES.get((table.name, option.target), {}))
         allowed = column.key.enum or known
-        known = {key: each for key, each in known.items() if key in allowed and not key.startswith(option.preserved)}
+        known = {key: [value for value in each if value not in RECENT]
+                 for key, each in known.items() if key in allowed and not key.startswith(option.preserved)}
         return st.dictionaries(st.sampled_from(sorted(known)), st.integers(0, 9), min_size=1, max_size=3).map(
             lambda chosen: option.keys.tidy({key: known[key][number % len(known[key])] for key, number in chosen.items()}, {})
         )

@@ -82,6 +82,8 @@ LEASES: dict[int, dict[str, tuple[str, ...]]] = {
         "fqdn": SEARCHED[:1],
     },
 }
+# The samples that the collection rejects for one of the older releases under test.
+RECENT = {"0a:58:a9:fe:01:01 169.254.239.254 169.254.238.0/24", "rarp,garp,na", "10.0.0.0/8:300;fe80::/10:600;1200", "fdb,ip"}
 
 
 def samples_of(known: Forms, given: dict[str, tuple[str, ...]]) -> dict[str, tuple[str, ...]]:

@@ -31,6 +31,12 @@ def _cluster() -> dict[str, Task]:
     return {"cluster_info": Task(info.ARGUMENTS, info.run_cluster_info)}
 
 
+def _deployment() -> dict[str, Task]:
+    from ..health import deployment
+
+    return {"deployment": Task(deployment.ARGUMENTS, deployment.run_deployment)}
+
+
 def _health() -> dict[str, Task]:
     from ..health import host
 
@@ -87,6 +93,7 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     **dict.fromkeys(("packages", "services", "file", "port", "host_config", "host_integration"), _system),
     **dict.fromkeys(("pki_info", "pki_certificate"), _certificates),
     "cluster_info": _cluster,
+    "deployment": _deployment,
     "health_info": _health,
     **dict.fromkeys(("ovs_ssl", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"), _chassis),
     "managed_bridges": _chassis,

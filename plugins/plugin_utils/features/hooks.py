@@ -51,6 +51,11 @@ class Hooks(RoleSettings):
         return [host for each in features(self.site) for host in each.upgraded_hosts()]
 
     @property
+    def refreshed_hosts(self) -> list[str]:
+        """With --list-hosts and --syntax-check, Ansible provides no host variables."""
+        return [host for each in features(self.site) for host in getattr(each, "refreshed_hosts", list)()] if "hostvars" in self.variables.raw else []
+
+    @property
     def remaining(self) -> list[str]:
         """The features whose removal from this host is incomplete."""
         return [each.name for each in features(self.site) if each.remains()]

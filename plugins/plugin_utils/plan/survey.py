@@ -17,7 +17,7 @@ from ..settings.pki import Pki
 from ..settings.uplinks import Uplinks
 from ..settings.work import REGISTERS
 from ..survey import host_state
-from . import approval, control_plane, features
+from . import approval, control_plane, deployment, features
 from .networks import Validation
 from .step import Context
 
@@ -91,7 +91,8 @@ def compare(context: Context) -> None:
     stages = [stage for stage in scope.surveyed if host in scope.hosts[stage]]
     optional = features.survey_checks(site, scope.features) if "central" in scope.surveyed else {}
     checks = [{**check, "stage": stage} for stage in stages for check in STAGES[stage][0](site).checks()]
-    survey = context.module("survey", {"checks": [*checks, *(check for own in optional.values() for check in own)]})
+    survey = context.module("survey", {"checks": [*checks, *(check for own in optional.values() for check in own), deployment.check(site)]})
+    deployment.record(site, survey["checks"].pop()["result"])
     state = host_state(survey, stages)
     for of_feature in (host_state(survey, [name]) for name in optional):
         state.update(converged=state["converged"] + of_feature["converged"], reason=state["reason"] or of_feature["reason"])

@@ -135,6 +135,7 @@ argument_specs:
           encap_df_default:
             description:
               - Whether to set the Don't Fragment (DF) bit on tunnel packets. The Open vSwitch default is V(true).
+              - Requires OVN 22.09 or later.
             type: bool
           set_local_ip:
             description:

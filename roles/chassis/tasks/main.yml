@@ -1,5 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Check that no host serves another deployment, unless the playbook already did
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: check_deployment
+  when: lookup('overlay.ovn._settings', 'plan.deployment:Verification.pending')
+
 - name: Configure or remove the chassis according to ovn_state
   ansible.builtin.include_tasks: "{{ ovn_state | default('present') }}.yml"

@@ -86,6 +86,12 @@ argument_specs:
           - Whether to change the address or protocol of the databases even if this disconnects chassis that are not part of the run.
         type: bool
         default: false
+      ovn_deployment_force:
+        description:
+          - Whether to change a host even if it is a chassis or central host of another OVN deployment. Can be set per host.
+        type: bool
+        default: false
+        version_added: 0.2.0
       ovn_pki_folder:
         description:
           - Directory on the CA host that stores the certificate authorities.

@@ -1,6 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Check that no host serves another deployment, unless the playbook already did
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: check_deployment
+  when: lookup('overlay.ovn._settings', 'plan.deployment:Verification.pending')
+
 - name: Plan the uplinks of the host
   overlay.ovn._plan:
     step: plan.uplinks.prepare

@@ -66,7 +66,7 @@ def test_check_mode_rejects_a_playbook_as_task_file_and_an_unknown_group(cloud: 
 def test_central_remove_stops_the_database_metrics(cloud: Cloud) -> None:
     play = yaml.safe_load((PLACE / "playbooks/central_remove.yml").read_text())[-2]
     variables = {"__central_removal": {"answering": ["a", "d", "e"]}, "ovn_metrics": True, "scale_optional_roles": {"d": ["metrics"]}}
-    run = cloud.play([{**play, "hosts": "all", "tasks": play["tasks"][1:], "vars": variables}])
+    run = cloud.play([{**play, "hosts": "all", "tasks": play["tasks"][-1:], "vars": variables}])
     timers = {each["host"]: [each["args"].get(name) for name in ("state", "central", "chassis")]
               for each in run.modules if each["module"].endswith("metrics_timer")}
     assert (run.status, timers) == (0, {"a": ["absent", None, None], "d": [None, None, True]}), run.text

@@ -241,7 +241,7 @@ KEYS = (
     Key("encap_ip_default", "ovn-encap-ip-default", check=tunnel_address, since="24.09"),
     _flag("encap_csum", "ovn-encap-csum"),
     Key("encap_tos", "ovn-encap-tos", check=type_of_service),
-    _flag("encap_df_default", "ovn-encap-df_default"),
+    _flag("encap_df_default", "ovn-encap-df_default", since="22.09"),
     _flag("set_local_ip", "ovn-set-local-ip", until="24.03", instead="it always sets the local IP address of tunnels"),
     _flag("enable_flow_based_tunnels", "ovn-enable-flow-based-tunnels", since="26.03"),
     Key("transport_zones", "ovn-transport-zones", "list", "str"),

@@ -61,10 +61,14 @@ def release_warnings(params: dict, version: str | None) -> list[str]:
 def release_faults(params: dict, version: str | None) -> list[Fault]:
     """What cannot work with the host's ovn-controller."""
     here = release(version)
-    if not here or here <= release(STT_UNTIL) or "stt" not in (params["encap_type"] or []):
-        return []
-    return [Fault("encap_type", f"OVN {STT_UNTIL} was the last release with stt tunnels, and this host's ovn-controller is {version}. "
-                                "Use geneve.")]
+    faults = []
+    if here > release(STT_UNTIL) and "stt" in (params["encap_type"] or []):
+        faults.append(Fault("encap_type", f"OVN {STT_UNTIL} was the last release with stt tunnels, and this host's ovn-controller is {version}. "
+                                          "Use geneve."))
+    if here == release("25.09") and re.search("[,-]", addresses := ",".join(params["evpn_local_ip"] or ())):
+        faults.append(Fault("evpn_local_ip", f"{addresses!r} needs OVN 26.03 or newer; this host's ovn-controller {version} would disable EVPN. "
+                                             "Upgrade OVN, or set one address without a VNI."))
+    return faults
 
 
 def pinning_faults(current: dict[str, str], desired: dict[str, str]) -> list[Fault]:

@@ -76,6 +76,9 @@ class Bgp(Feature):
             return list(among) if self.speakers else []
         return self.hosts(among)
 
+    def refreshed_hosts(self) -> list[str]:
+        return self.speakers
+
     def network_options(self) -> dict[str, Any]:
         return {"return_bgp_routes": True} if self.speakers else {}
 

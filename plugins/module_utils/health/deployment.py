@@ -1,0 +1,163 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Find the OVN deployment that a host serves, as a database server and as a chassis.
+
+The ID of a deployment is the UUID of its SB_Global row. Every deployment has one, and backups, relays and RAFT operations preserve it.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import ssl
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import closing, suppress
+from pathlib import Path
+from typing import Any
+
+from ..arguments import OPEN_VSWITCH_CONNECTION, TLS
+from ..cluster.configuration import RESTORE_MARKER
+from ..cluster.files import CLUSTERED, read_file, read_log, records
+from ..cluster.places import ARGUMENTS as PLACES
+from ..errors import InvalidInput
+from ..ovsdb import operations as op
+from ..ovsdb.endpoint import Endpoint, Tls, parse_endpoints
+from ..ovsdb.transport import RpcError, TlsFileError, Transport
+from ..system.commands import command_output
+
+ARGUMENTS = {
+    **TLS, **OPEN_VSWITCH_CONNECTION, **PLACES,
+    "sb_connection": {"type": "list", "elements": "str", "default": []},
+    "backup": {"type": "path"},
+    # Without these, the host's files are not read.
+    "database_folder": {"type": "path"},
+    "ovs_file": {"type": "path"},
+}
+Tables = dict[str, list[dict[str, Any]]]
+TLS_FILES = ["ca_cert", "certificate", "private_key"]
+SWITCH = {"Open_vSwitch": ["external_ids"], "SSL": TLS_FILES, "Interface": ["external_ids"], "Port": ["external_ids"]}
+IDENTITY = {"SB_Global": ["_uuid"]}
+MEMBERS = {**IDENTITY, "Chassis": ["name", "other_config"], "Encap": ["chassis_name", "ip"], "Datapath_Binding": ["_uuid"]}
+CONNECT_SECONDS = 3
+
+
+def run_deployment(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+    """Return the host's own `database`, its `chassis` settings, the `target` database at sb_connection, and the `backup`."""
+    client, target = _Client(params["timeout"]), _endpoints(params["sb_connection"])
+    switch = client.read(_endpoints(params["ovs_connection"]), "Open_vSwitch", SWITCH) or _read_switch_file(params["ovs_file"])
+    # Like ovn-controller, these connections do not compare the server's name with its certificate.
+    client.credentials = [Tls(each["ca_cert"], each["certificate"], each["private_key"], False) for each in (*switch.get("SSL", ()), params)]
+    chassis, database = _chassis(switch, client, target), _local_database(params, client)
+    needs_target = not chassis["uses_target"] if chassis else database and database["in_use"]
+    return {
+        "changed": False, "chassis": chassis, "database": database,
+        "target": _describe(client.read(target, "OVN_Southbound", MEMBERS)) if needs_target else None,
+        "backup": _describe(_read_southbound_file(Path(params["backup"]))) if params["backup"] else None,
+    }
+
+
+class _Client:
+    """Reads from any server that answers, even from a relay or a RAFT member without a quorum."""
+
+    def __init__(self, timeout: float) -> None:
+        self.timeout, self.credentials = timeout, [Tls()]
+        # The addresses at which a host rejected a connection or a request.
+        self.rejecting: set[str] = set()
+
+    def read(self, endpoints: Sequence[Endpoint], database: str, columns: dict[str, list[str]]) -> Tables:
+        """Return the rows in OVSDB notation, or an empty dictionary if no server provides them."""
+        for endpoint in endpoints:
+            for tls in dict.fromkeys(self.credentials):
+                try:
+                    with closing(Transport(endpoint, tls, time.monotonic() + CONNECT_SECONDS)) as transport:
+                        return _tables(columns, transport.call("transact", _query(database, columns), time.monotonic() + self.timeout))
+                except (ConnectionError, RpcError, TlsFileError, ssl.SSLError):
+                    self.rejecting.add(endpoint.host)
+                except OSError:
+                    break
+        return {}
+
+
+def _query(database: str, columns: dict[str, list[str]]) -> list[Any]:
+    return [database, *(op.select(table, [], names) for table, names in columns.items())]
+
+
+def _tables(columns: dict[str, list[str]], results: list[dict[str, Any] | None]) -> Tables:
+    return {table: (result or {}).get("rows", []) for table, result in zip(columns, results)}
+
+
+def _endpoints(texts: list[str]) -> list[Endpoint]:
+    """Return the valid endpoints. ovn-controller skips the others too."""
+    found = []
+    for item in ",".join(texts).split(","):
+        with suppress(InvalidInput):
+            found += parse_endpoints([item], "")
+    return found
+
+
+def _read_switch_file(path: str | None) -> Tables:
+    """Read the database of an Open vSwitch that is stopped."""
+    output = path and command_output("ovsdb-tool", "query", path, json.dumps(_query("Open_vSwitch", SWITCH)))
+    return _tables(SWITCH, json.loads(output)) if output else {}
+
+
+def _chassis(switch: Tables, client: _Client, target: list[Endpoint]) -> dict[str, Any] | None:
+    root, ports, interfaces = ([dict(row["external_ids"][1]) for row in switch.get(table, ())] for table in ("Open_vSwitch", "Port", "Interface"))
+    settings = root[0] if root else {}
+    name = settings.get("system-id", "")
+    remote, addresses = (settings.get(f"{key}-{name}") or settings.get(key, "") for key in ("ovn-remote", "ovn-encap-ip"))
+    if not remote:
+        return None
+    endpoints = _endpoints([remote])
+    database, servers = _describe(client.read(endpoints, "OVN_Southbound", IDENTITY)), {each.host for each in endpoints}
+    return {
+        "name": name, "addresses": addresses.split(","), "remote": remote, "id": database["id"] if database else "",
+        "uses_target": bool({(each.host, each.port) for each in endpoints} & {(each.host, each.port) for each in target}),
+        "servers": sorted(servers), "rejecting": sorted(servers & client.rejecting),
+        # Each has the form NAME@ADDRESS.
+        "peers": sorted({each["ovn-chassis-id"].partition("%")[0] for each in ports if "@" in each.get("ovn-chassis-id", "")}),
+        "has_nics": any("ovn-installed" in each for each in interfaces),
+    }
+
+
+def _local_database(params: dict[str, Any], client: _Client) -> dict[str, Any] | None:
+    """Return None during an interrupted restore, which has replaced the databases of only some hosts."""
+    folder = params["database_folder"]
+    if not folder or not os.path.isdir(folder) or os.path.exists(Path(folder, RESTORE_MARKER)):
+        return None
+    served = client.read([Endpoint("unix", f"{params['run_folder']}/ovnsb_db.sock")], "OVN_Southbound", MEMBERS)
+    database = _describe(served or _read_southbound_file(Path(folder, "ovnsb_db.db")))
+    return database and {**database, "running": bool(served)}
+
+
+def _describe(tables: Tables) -> dict[str, Any] | None:
+    """Return the ID of a southbound database, and its chassis except those of interconnected sites."""
+    if not tables.get("SB_Global"):
+        return None
+    local = {row.get("name") for row in tables.get("Chassis", ()) if ["is-remote", "true"] not in row.get("other_config", ["map", []])[1]}
+    return {
+        "id": tables["SB_Global"][0]["_uuid"][1], "in_use": bool(local or tables.get("Datapath_Binding")),
+        "chassis": sorted({f"{row['chassis_name']}@{row.get('ip')}" for row in tables.get("Encap", ()) if row.get("chassis_name", "") in local}),
+    }
+
+
+def _read_southbound_file(path: Path) -> Tables:
+    """Return the rows as they were created, up to any damage in the file. ovsdb-tool cannot query the file of a RAFT member."""
+    tables: dict[str, dict[str, dict[str, Any]]] = {table: {} for table in MEMBERS}
+    with suppress(OSError, ValueError):
+        for transaction in _transactions(path):
+            for table, rows in tables.items():
+                for uuid, row in transaction.get(table, {}).items():
+                    if row is None:
+                        rows.pop(uuid, None)
+                    else:
+                        rows.setdefault(uuid, {**row, "_uuid": ["uuid", uuid]})
+    return {table: list(rows.values()) for table, rows in tables.items()}
+
+
+def _transactions(path: Path) -> Iterator[dict[str, Any]]:
+    if read_file(path).model == CLUSTERED:
+        return (data[1] or {} for entry in read_log(path) if (data := entry.get("data") or entry.get("prev_data")))
+    return (record for _model, record in records(path))

@@ -1,0 +1,81 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Stop a run before it changes a host that serves another OVN deployment."""
+
+from __future__ import annotations
+
+from ansible.utils.display import Display
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+
+from .. import run_state
+from ..deployments import Deployment
+from ..features import hooks
+from ..settings.chassis import CERTIFICATES, Chassis
+from ..settings.site import RoleSettings, Site
+from ..summary import journal
+from ..survey import Check, checks
+from .step import Context, PlanError, Result, succeeded
+
+FORCE = "ovn_deployment_force"
+REMEDY = (
+    "Delete the host from this inventory. To move it here, first remove it with the decommission or central_remove playbook of the other "
+    f"deployment. To continue anyway, and interrupt the other deployment's use of the host, add -e {FORCE}=true. {UNTOUCHED}"
+)
+MAX_HOSTS = 20
+
+
+def _key(site: Site, name: str) -> str:
+    return f"run/deployment-{site.db.detection_key}-{name}"
+
+
+class Verification(RoleSettings):
+    """What the roles need to know when they run outside the collection's playbooks."""
+
+    @property
+    def pending(self) -> bool:
+        """Without southbound endpoints, as in a play with only the uplink role, there is no deployment to compare with."""
+        return self.site.host.name not in run_state.load(_key(self.site, "verified"), ()) and bool(self.site.db.southbound)
+
+
+def check(site: Site, backup: str | None = None) -> Check:
+    """Return the check for the survey module. A host that has no TLS settings in Open vSwitch uses those of the inventory."""
+    files = {option: Chassis(site).ssl.get(option) for option in CERTIFICATES}
+    # Another tool keeps its databases elsewhere, and those in the default places may be obsolete.
+    if site.host.manages_services:
+        files |= {"database_folder": "/var/lib/ovn", "ovs_file": None if site.host.ovs_connection else "/etc/openvswitch/conf.db"}
+    (only,) = checks([files], "deployment", sb_connection=site.db.southbound, ovs_connection=site.host.ovs_connection, backup=backup)
+    return {**only, "independent": True}
+
+
+def record(site: Site, result: Result) -> None:
+    """Save the result of a host's check."""
+    report = {key: succeeded(result).get(key) for key in ("database", "chassis", "target", "backup")}
+    run_state.save(_key(site, f"host-{site.host.name}"), {**report, "force": site.variables.flag(FORCE)})
+
+
+def inspect(context: Context) -> None:
+    """Inspect one host. The option `sources` lists the backups that are about to be restored."""
+    site = context.site
+    backup = next((each["src"] for each in context.options.get("sources", ()) if (each["host"], each["name"]) == (site.host.name, "OVN_Southbound")), None)
+    record(site, context.module("survey", {"checks": [check(site, backup)]})["checks"][0]["result"])
+
+
+def verify(context: Context) -> None:
+    """Fail if an inspected host of this play serves another deployment, unless the user forces it."""
+    site, hosts = context.site, context.site.hosts
+    reports = {host: report for host in dict.fromkeys([*hosts.certified, *hosts.active]) if (report := run_state.load(_key(site, f"host-{host}")))}
+    deployment = Deployment(reports, hosts.central, set(hosts.chassis), lambda: [address for each in hosts.identities for address in each["encap_ips"]],
+                            site.variables.is_set("ovn_southbound_connection"))
+    # Other hosts matter only if they get a client certificate, which would replace that of a central host.
+    members = {*hosts.central, *hosts.chassis, *((*hosts.clients, *hosts.dns, *hooks.northbound_clients(site)) if site.db.tls else ())}
+    affected = [host for host in hosts.active if host in reports and host in members]
+    conflicts = {host: f"{host} serves another OVN deployment: {reason}." for host in affected if (reason := deployment.conflict(host))}
+    if rejected := [host for host in conflicts if not reports[host]["force"]]:
+        raise PlanError(" ".join([*(conflicts[host] for host in rejected[:MAX_HOSTS]), REMEDY]), hosts=rejected)
+    for conflict in conflicts.values():
+        warning = f"{conflict} The run continues because {FORCE} is set. Delete the host from the other inventory, and decommission it there."
+        Display().warning(warning)
+        journal.notice(warning)
+    run_state.save(_key(site, "verified"), [*run_state.load(_key(site, "verified"), ()), *(host for host in hosts.active if host in reports)])
