@@ -11,6 +11,7 @@ from typing import Any
 from ansible import constants as C
 from ansible.plugins.action import ActionBase
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.awx_output import display_long_result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder, Result
@@ -26,6 +27,9 @@ class ActionModule(ActionBase):
         options, recorder = self._task.args, Recorder(self._task, task_vars)
         if options["module"] == "gather_facts" and C.DEFAULT_GATHERING == "smart" and (task_vars or {}).get("ansible_facts", {}).get("module_setup"):
             return {"changed": False}  # like a play's own fact gathering
+        subsets = (options.get("args") or {}).get("gather_subset")
+        if subsets and set(subsets) <= set(run_state.load(f"{run_state.GATHERED}-{recorder.host}", ())):
+            return {"changed": False, "ansible_facts": {}}
         task = subtask(self, f"ansible.builtin.{options['module']}", dict(options.get("args") or {}))
         result = recorder.run(lambda: run_subtask(self, task, task_vars or {}))
         recorder.builtin_finished(result, options.get("change", ""))

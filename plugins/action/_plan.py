@@ -18,6 +18,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.run import failure
 from ansible_collections.overlay.ovn.plugins.plugin_utils.awx_output import display_long_result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context, PlanError, Result
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.validation import require_started
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain, require_resolved
 from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
@@ -35,8 +36,10 @@ class ActionModule(ActionBase):
         options = plain(self._task.args)
         file, _dot, function = options.pop("step").rpartition(".")
         context = Context(Site(Variables(task_vars or {}, self._templar)), partial(self._run_module, task_vars or {}, result), options,
-                          tags=list(self._task.tags), with_defaults=lambda name, arguments: self._subtask(name, arguments).args)
+                          tags=list(self._task.tags), with_defaults=lambda name, arguments: self._subtask(name, arguments).args,
+                          play_variables=self._task.get_play().vars)
         try:
+            require_started(context.site)
             result.update(require_resolved(getattr(import_module(f"{STEPS}.{file}"), function)(context) or {}))
         except PlanError as exc:
             result.update(exc.result)

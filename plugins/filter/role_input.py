@@ -13,6 +13,7 @@ from ansible.errors import AnsibleFilterError
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
 from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import corrected_settings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import HostVariables
 from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
@@ -28,7 +29,7 @@ def _review_variables(hostvars: Any, hosts: Iterable[str]) -> list[dict[str, Any
     """Return the settings that have to be replaced by their canonical form."""
     corrections = []
     for host in hosts:
-        variables = hostvars.raw_get(host)
+        variables = HostVariables(hostvars).of_inventory(host)
         corrected = corrected_settings(variables)
         # A list without a value becomes [] to pass argument validation, but is no request to delete.
         if empty := [name for name in corrected if variables[name] is None]:

@@ -113,6 +113,10 @@ configuration:
     interrupted_restore:
       description: If the C(central_restore) playbook was interrupted, the name of the backup that it was restoring. Otherwise null.
       type: str
+    members:
+      description: The addresses of the RAFT members that ovn-northd connects to, in the configured order. IPv6 addresses are in brackets.
+      type: list
+      elements: str
     root:
       description: Whether the module ran as root.
       type: bool

@@ -120,6 +120,12 @@ options:
           - A NIC is kept if its C(requested_chassis) or C(migrate_to) option names a chassis outside this list.
         type: list
         elements: str
+      only:
+        description:
+          - Limits pruning to the resources with these labels, such as V(NIC net1 c1 eth0). An empty list deletes nothing.
+          - To delete only what you reviewed, pass the values of RV(orphans[].label) from a run in check mode.
+        type: list
+        elements: str
   max_deletes:
     description:
       - The maximum number of resources that O(purge) or O(prune) may delete, as a count such as V(10) or a percentage such as V(20%).
@@ -393,6 +399,7 @@ orphans:
         - V(in_use) means that another resource depends on it.
         - V(type_excluded) means that its type is not in O(prune.types).
         - V(chassis_excluded) means that it is a NIC on a chassis that is not in O(prune.chassis).
+        - V(not_selected) means that its label is not in O(prune.only).
       type: str
     used_by:
       description: The type and name of another resource that still uses this resource and prevents its deletion.

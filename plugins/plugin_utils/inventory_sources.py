@@ -8,12 +8,17 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator
 
+from ansible import constants as C
 from ansible.inventory import manager
 from ansible.utils.path import unfrackpath
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 
+from .summary import journal
 from .survey import HostVars
+
+UNSUPPORTED = ("This version of ansible-core does not show whether it parsed all inventory files, so a broken file can cause deletions. "
+               "Set any_unparsed_is_failed = true in the section [inventory] of ansible.cfg.")
 
 
 def inventory_problem(hostvars: HostVars) -> str:
@@ -21,6 +26,10 @@ def inventory_problem(hostvars: HostVars) -> str:
     # Ansible has no public interface for this.
     inventory = getattr(getattr(hostvars, "source", hostvars), "_inventory", None)
     parsed = getattr(getattr(inventory, "_inventory", None), "processed_sources", None)
+    if parsed is None or not hasattr(inventory, "_sources") or not hasattr(manager, "IGNORED"):
+        if not C.INVENTORY_ANY_UNPARSED_IS_FAILED:
+            journal.warn(UNSUPPORTED)
+        return ""
     if not parsed:
         return ""
     paths = [unfrackpath(source, follow=False) for source in getattr(inventory, "_sources", ()) if source and "," not in source]

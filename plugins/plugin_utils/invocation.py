@@ -26,6 +26,10 @@ def is_imported(playbook_dir: str) -> bool:
     return not any(name.startswith(OURS) or _folder(name) == os.path.realpath(playbook_dir) for name in started)
 
 
+def starts_at_task() -> bool:
+    return bool(context.CLIARGS.get("start_at_task"))
+
+
 def _folder(playbook: str) -> str:
     return os.path.dirname(os.path.realpath(playbook))
 

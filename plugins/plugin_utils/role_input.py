@@ -60,6 +60,13 @@ def known_names() -> frozenset[str]:
     return frozenset(declared_variables()).union(*(re.findall(r"\bovn_[a-z0-9_]*[a-z0-9]\b", source) for source in sources))
 
 
+@cache
+def defaulted_names() -> frozenset[str]:
+    """Return the settings that task files read with Jinja's default filter, which also hides a template that fails."""
+    sources = (path.read_text(encoding="utf-8") for pattern in ("roles/*/tasks/*.yml", "playbooks/*.yml") for path in ROOT.glob(pattern))
+    return frozenset(name for source in sources for name in re.findall(r"\b(ovn_(?!awx_)\w+) (?:\| default|is (?:not )?defined)", source)) - set(LISTS)
+
+
 def item_options(variable: str) -> Spec:
     """Return the argument specification of the items of a resource list."""
     if variable in DECLARED_BY:

@@ -20,6 +20,8 @@ from urllib.parse import quote
 from ansible import constants as C
 
 UNREACHABLE = "run/unreachable"
+# The prefix of the keys that list the fact subsets that this playbook has gathered from a host.
+GATHERED = "run/facts-gathered"
 
 
 def _path(key: str) -> Path:

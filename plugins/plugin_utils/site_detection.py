@@ -30,5 +30,6 @@ def detect_site(results: list[dict[str, Any]], new_site_tls: bool) -> dict[str, 
         warning = f"Cannot read the OVN configuration of {first_few(failed)}, so TLS is assumed. If the site uses plain TCP, set ovn_tls: false."
     return {
         "tls": tls, "host": host, "reachable": bool(inspected), "warning": warning,
+        **({"members": members} if host and (members := inspected[host].get("members")) else {}),
         "unprivileged": [name for name, configuration in inspected.items() if not configuration["root"]],
     }

@@ -17,6 +17,7 @@ ROLE = "overlay.ovn.central"
 # roles/central/tasks/rebuild.yml writes both while it replaces the databases.
 RECORDED_TRANSPORT = re.compile(rf"^# transport: ({TLS}|{TCP})$", re.MULTILINE)
 RESTORE_MARKER = ".overlay-ovn-restore"
+NORTHD_FILE = "/etc/ovn/ovn-northd-db-params.conf"
 
 
 def read_configuration(params: dict[str, Any]) -> dict[str, Any]:
@@ -27,6 +28,7 @@ def read_configuration(params: dict[str, Any]) -> dict[str, Any]:
     return {
         "transport": _transport(options, params["certificate_folder"]),
         "interrupted_restore": _read(Path(params["database_folder"], RESTORE_MARKER)).strip() or None,
+        "members": re.findall(r"(?:ssl|tcp):([^,\s]+):6641\b", _read(Path(NORTHD_FILE))),
         "root": os.geteuid() == 0,
     }
 

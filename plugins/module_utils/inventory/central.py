@@ -13,7 +13,7 @@ from pathlib import PurePosixPath
 from ..cluster.places import ADMIN_PORT
 from ..errors import Fault, first_few
 from .distributions import PACKAGES, lacks_central
-from .hosts import address, facts_of, reached_by, told
+from .hosts import NOTHING, address, facts_of, reached_by, told
 
 PORTS = {"northbound": 6641, "southbound": 6642}
 # Chassis certificates are accepted by the southbound database but not by the northbound database.
@@ -35,6 +35,8 @@ def central_databases(hostvars: Mapping[str, Mapping], hosts: Iterable[str], tls
 
 def _address(host: str, variables: Mapping) -> str:
     """Return ovn_central_address, otherwise the connection address, otherwise the default IPv4 address."""
+    if isinstance(variables.get("ovn_central_address"), NOTHING):
+        return ""
     return address(told(variables, "ovn_central_address", reached_by(host, variables)), variables)
 
 

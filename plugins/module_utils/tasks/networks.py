@@ -45,6 +45,7 @@ ARGUMENTS = merge(
             "delete": {"type": "bool", "default": False},
             "types": {"type": "list", "elements": "str", "choices": list(KINDS)},
             "chassis": {"type": "list", "elements": "str"},
+            "only": {"type": "list", "elements": "str"},
         }},
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},

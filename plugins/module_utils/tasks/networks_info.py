@@ -13,6 +13,7 @@ from ..errors import Fault, InvalidInput, Unreachable
 from ..model.northbound import TABLES
 from ..model.rows import Want
 from ..network.base.memory import Remembered
+from ..network.base.names import PREFIX, Names
 from ..network.base.uses import Address
 from ..network.document.allocations import address_usage
 from ..network.document.compiler import DocumentChange, survey
@@ -56,9 +57,18 @@ def run_networks_info(params: dict, connection: Connection) -> dict:
     """The result of the module."""
     result = _stored(params, connection) if params["document_only"] else _all(params, connection)
     try:
+        if connection.sb and any(each.get("tunnels") for each in result["document"]["networks"]):
+            result["tunnel_ports"] = _tunnel_ports(result["document"]["networks"], connection)
         return {**result, "membership": read_membership(connection)} if params.get("membership") else result
     except Unreachable as exc:
         return {**result, "warnings": [*result.get("warnings", ()), f"Cannot read the state of the chassis: {exc.reason}"]}
+
+
+def _tunnel_ports(networks: list[dict], connection: Connection) -> dict[str, str | None]:
+    """Return the chassis that has bound each logical port of the networks' external tunnels."""
+    bound = _southbound(connection)["bound"]
+    return {port: bound.get(port, {}).get("chassis") for network in networks for tunnel in network.get("tunnels") or ()
+            for port in Names(network.get("base_name") or PREFIX + network["name"]).tunnel_ports(tunnel)}
 
 
 def _stored(params: dict, connection: Connection) -> dict:

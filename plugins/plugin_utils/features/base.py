@@ -152,7 +152,8 @@ class Feature(RoleSettings):
     @property
     def switched_on(self) -> bool:
         """Whether the switch is set and not false. An invalid value counts as on, so that the role's validation rejects it."""
-        return is_enabled(self.variables.value(self.switch))
+        unused = not self.variables.is_resolved(self.switch) and not any(map(self.is_in, ("ovn_central", "ovn_chassis")))
+        return not unused and is_enabled(self.variables.value(self.switch))
 
     @property
     def step_options(self) -> dict[str, Any]:
@@ -163,7 +164,7 @@ class Feature(RoleSettings):
         return not {f"ovn_{self.name}", *self.tags}.isdisjoint(tags)
 
     def on(self, host: str) -> Feature:
-        """Return the feature with the variables of another host, which include no play variables."""
+        """Return the feature with the variables of another host."""
         return type(self)(Site(self.site.hostvars[host]))
 
     def is_in(self, group: str) -> bool:

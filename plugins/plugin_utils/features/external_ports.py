@@ -46,7 +46,7 @@ class ExternalPorts(Feature):
     def assign(self) -> None:
         """Record the ports of all hosts."""
         site = self.site
-        run_state.save(ASSIGNMENT, external_ports(site.resources.networks, site.stored.networks, site.hosts.system_ids, site.hosts.gateways[0]))
+        run_state.save(ASSIGNMENT, external_ports(site.resources.networks, site.stored.networks, site.hosts.system_ids, site.hosts.gateways))
 
     def drift(self, context: Context) -> Iterator[str]:
         result = context.try_module("external_ports", self.arguments)
@@ -87,10 +87,11 @@ def report_unattached(context: Context) -> None:
         journal.notice(text[0].upper() + text[1:])
 
 
-def external_ports(networks: list[dict[str, Any]], stored: dict[str, Any], system_ids: Mapping[str, str], default_host: str) -> dict[str, Any]:
+def external_ports(networks: list[dict[str, Any]], stored: dict[str, Any], system_ids: Mapping[str, str], gateways: Sequence[str]) -> dict[str, Any]:
     """Return the options of the external_ports module for each of the C(hosts), and the input path of each of the logical C(ports).
 
-    A tunnel that has a local address but no chassis is offered to all hosts. One that has neither ends on C(default_host).
+    A tunnel that has a local address but no chassis is offered to all hosts. One that has neither stays on the gateway that
+    has it, and is otherwise created on the first.
     """
     hosts: dict[str, dict[str, list[dict[str, Any]]]] = {host: {"interfaces": [], "tunnels": []} for host in system_ids}
     by_chassis = {**{host: [host] for host in system_ids}, **{chassis: [host] for host, chassis in system_ids.items()}}
@@ -110,6 +111,8 @@ def external_ports(networks: list[dict[str, Any]], stored: dict[str, Any], syste
                    f"{path}.bridge_external_interfaces[{index}]", _without(each, "chassis"))
         for index, each in enumerate(network.get("tunnels") or ()):
             if_local = bool(each.get("local") and not each.get("chassis"))
+            deployed = {stored.get("tunnel_ports", {}).get(port) for port in names.tunnel_ports(each)}
+            default_host = next((host for host in gateways if system_ids.get(host, "") in deployed), gateways[0])
             targets = list(hosts) if if_local else by_chassis.get(each.get("chassis") or system_ids.get(default_host, ""), [])
             for port, remotes in names.tunnel_ports(each).items():
                 assign("tunnels", targets, port, f"{path}.tunnels[{index}]",

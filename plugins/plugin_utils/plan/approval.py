@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS, names
 from ansible_collections.overlay.ovn.plugins.module_utils.run import VERSION
 
 from ..role_input import declared_variables
@@ -40,9 +40,10 @@ def _without_passwords(value: Any) -> Any:
 
 def host_digest(site: Site, reports: Iterable[Mapping[str, Any]]) -> str:
     """Return a digest of a host's settings, of the addresses derived from facts, and of the checks that found a difference."""
-    names = (declared_variables().keys() - IGNORED - set(LISTS)) | {"ovn_uplinks"}
-    differences = [[each["type"], each["item"], each["result"].get("plan", {}).get("kinds")] for each in reports if not each["converged"]]
-    return digest([{name: site.variables[name] for name in names if name in site.variables}, site.db.southbound, differences])
+    settings = (declared_variables().keys() - IGNORED - set(LISTS)) | {"ovn_uplinks"}
+    differences = [[each["type"], each["item"], bool(each["result"].get("failed")), each["result"].get("plan", {}).get("kinds")]
+                   for each in reports if not each["converged"]]
+    return digest([{name: site.variables[name] for name in settings if name in site.variables}, sorted(names(site.db.southbound)), differences])
 
 
 def enforce(context: Context, content: Mapping[str, Any], details: list[str]) -> None:
@@ -51,7 +52,7 @@ def enforce(context: Context, content: Mapping[str, Any], details: list[str]) ->
     # The prefix keeps YAML from reading an ID as a number.
     actual = f"plan-{digest([VERSION, content])[:12]}"
     journal.plan_id(actual)
-    if VARIABLE in site.variables and (approved := str(site.variables.value(VARIABLE, "")).strip().lower()) != actual:
-        problem = f"the approved plan is {approved}, but the inventory or the site has changed" if approved else "the variable is empty"
+    if VARIABLE in site.variables and (approved := str(site.variables.optional(VARIABLE, "")).strip().lower()) != actual:
+        problem = f"the approved plan is {approved}, but the inventory or the site has changed" if approved else "the variable is empty or undefined"
         raise PlanError([f"{VARIABLE}: {problem}. {UNTOUCHED} The current plan is {actual}:", *details,
                          f"Review it with --check --diff and without {VARIABLE}, and apply it with -e {VARIABLE}={actual}."], plan_id=actual)

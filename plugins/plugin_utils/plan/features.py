@@ -9,9 +9,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-from jinja2 import Undefined, UndefinedError
+from jinja2 import UndefinedError
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, first_few
 
 from ..features.base import ROLES, Event, Feature
 from ..features.record import line_for, lines_of
@@ -24,21 +24,8 @@ from ..survey import Check
 
 
 def enabled(site: Site, tags: Collection[str]) -> dict[str, list[str]]:
-    """Return the hosts of each feature that the tags select, or raise InvalidInput."""
-    if fault := next((fault for each in features(site) if each.switch for fault in _switch_faults(each)), None):
-        raise InvalidInput([fault])
+    """Return the hosts of each feature that the tags select."""
     return {each.name: each.hosts(site.hosts.active) for each in features(site) if each.is_selected(tags)}
-
-
-def _switch_faults(feature: Feature) -> Iterator[Fault]:
-    """Yield the values that would be misread as "off" and remove the feature."""
-    site, name = feature.site, feature.switch
-    for host in site.hosts.active:
-        if isinstance(site.hostvars[host].get(name), Undefined) and any(map(feature.on(host).is_in, ("ovn_central", "ovn_chassis"))):
-            yield Fault(name, f"the value for {host} references an undefined variable. Define that variable in the inventory, or correct its name.")
-    if site.variables.is_set(name) and feature.switched_on != feature.on(site.host.name).switched_on:
-        yield Fault(name, (f"the value {site.variables[name]!r} is a play variable, such as one in the vars of import_playbook, and cannot enable "
-                           "or disable a feature. Set it in the inventory, in group_vars or with --extra-vars."))
 
 
 def survey_checks(site: Site, hosts: Mapping[str, Collection[str]]) -> dict[str, list[Check]]:

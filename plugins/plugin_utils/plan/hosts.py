@@ -9,7 +9,8 @@ from .. import run_state
 from ..summary import journal
 from ..survey import checks
 from .detection import require_root
-from .step import Context, Result, succeeded
+from .facts import address_facts
+from .step import Context, Result
 
 
 def prepare(context: Context) -> Result:
@@ -21,7 +22,7 @@ def prepare(context: Context) -> Result:
         require_root([] if is_root else [site.host.name])
     if site.variables.flag("ovn_gather_network_facts", True):
         return {}
-    return {"ansible_facts": succeeded(context.module("survey", {"checks": checks([{}], "addresses")})["checks"][0]["result"])["facts"]}
+    return {"ansible_facts": address_facts(context)}
 
 
 def check_ports(context: Context) -> None:

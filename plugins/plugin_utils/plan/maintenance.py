@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_ids
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instances_on
 
 from .. import run_state
@@ -24,7 +23,7 @@ class Maintenance(RoleSettings):
     @exported
     def chassis(self) -> list[str]:
         """The system IDs of the hosts. A name that is not in the inventory is taken as a system ID."""
-        return list(system_ids(self.site.hostvars, self.site.hosts.named).values())
+        return list(self.site.hosts.system_ids_of(self.site.hosts.named).values())
 
     @exported
     def known(self) -> list[str]:
@@ -69,7 +68,7 @@ def start_decommissioning(context: Context) -> None:
         journal.start_preview()
     stored.membership(context)
     known = Maintenance(site).known
-    for host, name in system_ids(site.hostvars, site.hosts.named).items():
+    for host, name in site.hosts.system_ids_of(site.hosts.named).items():
         if host not in site.hosts.chassis and host not in known:
             raise PlanError(f"Chassis {host} was not found in the inventory or in the OVN databases. Check the name; it may have been removed already. "
                             f"{UNTOUCHED}")

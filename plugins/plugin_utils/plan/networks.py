@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
@@ -16,14 +17,16 @@ from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import
 from .. import run_state
 from ..features import hooks
 from ..prune import IDENTITY
-from ..settings.networks import APPLIED, VALIDATION, Networks
+from ..settings.networks import APPLIED, DELETIONS, VALIDATION, Networks
 from ..settings.nics import PRUNED
 from ..settings.site import Site
+from ..settings.work import Work
 from ..summary import journal
 from ..summary.results import describe
 from . import approval, orphans, stored
 from .step import Context, Result, succeeded
 
+PREDICTED_INPUT = "run/predicted-input"
 LABELS = {"networks": "network", "network_address_sets": "address set", "network_acls": "ACL", "network_forwards": "forward",
           "network_load_balancers": "load balancer", "network_peers": "peer", "network_nics": "NIC"}
 
@@ -78,11 +81,17 @@ def validate(context: Context) -> None:
     networks.nics.distribute(result.get("network_nics", ()))
 
 
+def save_deletions(found: Iterable[dict[str, Any]]) -> None:
+    """Limit pruning to the deleted ones of these orphans. Another run may create resources before the change is applied."""
+    run_state.save(DELETIONS, [each["label"] for each in found if each["status"] == "deleted"])
+
+
 def find_pruned_nics(context: Context) -> None:
     """Record the NICs to prune. Hosts detach them before their ports are deleted, so that an interrupted run can still find them."""
     networks = Networks(context.site)
     listed = {each["lsp"] for each in networks.nics.entries}
     found = networks.pruned if context.site.db.missing else context.module("networks", {**networks.site_arguments, "report_rows": 0}).get("orphans", ())
+    save_deletions(found)
     run_state.save(PRUNED, [each for each in found if each["status"] == "deleted" and each.get("chassis") and each["lsp"] not in listed])
 
 
@@ -91,6 +100,7 @@ def prepare(context: Context) -> Result:
     site = context.site
     networks = Networks(site)
     networks.work.expect(APPLIED)
+    run_state.save(PREDICTED_INPUT, _input_digest(site) if site.run.check_mode and not networks.work.plan else "")
     if site.db.missing:
         context.lines.append(f"The northbound database on {site.db.central_host} is not set up yet, so this run skips the networks.")
         return {"arguments": {}, "changed": not site.run.removing and _predict(networks)}
@@ -107,9 +117,25 @@ def prepare(context: Context) -> Result:
     return {"arguments": context.with_defaults("networks", arguments)}
 
 
+def has_applied_ports(networks: Networks) -> bool:
+    """Return whether the result of the network role describes the ports of the current instances.
+
+    In the user's own plays, anything may have changed since. A real run there writes the ports again, which a dry run can do only for
+    networks that exist.
+    """
+    site = networks.site
+    if not networks.work.plan and not (site.run.check_mode and run_state.load(PREDICTED_INPUT) == _input_digest(site)):
+        return False
+    return "network_nics" in networks.applied
+
+
+def _input_digest(site: Site) -> str:
+    return approval.digest([site.resources.instances, site.resources.networks, site.hosts.system_ids, site.run.only, site.run.removing, site.db.northbound])
+
+
 def must_simulate(site: Site) -> bool:
-    """Return whether a simulation is required and has not run yet."""
-    return site.run.simulation == "required" and not Validation.load().simulated
+    """Return whether a simulation is required and has not run for this input."""
+    return site.run.simulation == "required" and not (Work(site).plan and Validation.load().simulated)
 
 
 def finish(context: Context) -> Result:
@@ -152,7 +178,7 @@ def _report_simulation(context: Context, result: Result) -> None:
 
 def _predict(networks: Networks) -> bool:
     """Record the resources that a real run would add, and return whether there are any. An existing database was compared before."""
-    validation = Validation.load()
+    validation = Validation.load() if networks.work.plan else Validation()
     if validation.plan:
         journal.networks_checked()
         for found in describe(journal.NETWORKS, "networks", {}, {"plan": validation.plan}) if validation.differs else ():

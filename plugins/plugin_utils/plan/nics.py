@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import hosts_of_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT, hosts_of_nics
 
 from .. import run_state
 from ..features import hooks
@@ -18,7 +18,7 @@ from ..settings.nics import HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
 from ..summary import journal
 from . import stored, validation
-from .networks import must_simulate
+from .networks import has_applied_ports, must_simulate
 from .step import Context, PlanError, Result
 
 APPLIED = "__instance_nic_made"
@@ -35,10 +35,23 @@ def select_instances(context: Context) -> None:
                         f"To delete an instance's NICs, keep it in ovn_instances with state: absent. {UNTOUCHED}")
     stored.read_all(context)
     nics = Nics(site)
+    require_registered(nics, site.hosts.chassis)
     hosts = hosts_of_nics(nics.entries, nics.places, site.hosts.identities)
     stored.report_evacuated(context, hosts)
     plays = {"instances": Play(hosts, [], skips_evacuated=True), "summary": Play([*hosts, site.hosts.central_group], [])}
     SitePlan(plays, hosts, {"instance_nic": hosts}, stored_is_current=True).save()
+
+
+def require_registered(nics: Nics, hosts: Sequence[str]) -> None:
+    """Fail if a run that registers no chassis would move a port from a registered chassis to an unregistered one among `hosts`."""
+    registered = {each["name"] for each in nics.site.stored.membership.get("chassis", ()) if each["registered"]}
+    candidates = set(hosts) - set(nics.site.stored.evacuated)
+    for each in nics.entries:
+        place = nics.places.get(each["lsp"])
+        if each["state"] == PRESENT and each["host"] in candidates and place in registered and each["chassis"] not in registered:
+            raise PlanError(f"ovn_system_id of {each['host']} is {each['chassis']}, but no such chassis is registered, so moving "
+                            f"{each['named']['instance']} there from chassis {place} would disconnect it. Correct the variable, or run "
+                            f"overlay.ovn.site without --tags to register the chassis. {UNTOUCHED}")
 
 
 def assign(context: Context) -> None:
@@ -50,8 +63,7 @@ def prepare(context: Context) -> Result:
     """Validate the change, and return the `tasks` files that apply it and the `arguments` for the logical ports."""
     site = context.site
     networks = Networks(site)
-    # The network role writes the ports together with the networks.
-    has_ports = "network_nics" in networks.applied
+    has_ports = has_applied_ports(networks)
     writes = not has_ports and not site.db.missing
     if writes and not (networks.work.plan and networks.work.plan.stored_is_current):
         stored.networks(context)
@@ -59,8 +71,8 @@ def prepare(context: Context) -> Result:
         context.lines.append("The northbound database is not set up yet, so this run skips the affected NICs.")
     ports = networks.nics.ports(site.hosts.active) if writes else []
     arguments = networks.arguments({"network_nics": ports})
-    shares = networks.nics.distribute(networks.applied.get("network_nics", ()), site.run.check_mode)
-    detaches = not has_ports and any(share["absent"] for share in shares.values())
+    shares = networks.nics.distribute(networks.applied["network_nics"] if has_ports else (), site.run.check_mode)
+    detaches = not (has_ports and networks.work.plan) and any(share["absent"] for share in shares.values())
     # Detaching a NIC cannot be rolled back, so the database must accept the change first.
     if writes and (must_simulate(site) or detaches and not site.run.check_mode):
         context.module("networks", {**arguments, **(networks.simulation_arguments if must_simulate(site) else {})})

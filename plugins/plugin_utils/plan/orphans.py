@@ -12,8 +12,14 @@ from typing import Any
 from ansible.utils.display import Display
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_traces
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import base_names
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import PREFIX
 
 from ..settings.networks import Networks
+from ..settings.nics import Nics
+from ..settings.site import Site
+from ..settings.work import Work
 from ..summary import journal
 
 Orphan = Mapping[str, Any]
@@ -26,6 +32,10 @@ KEPT = {
         "To delete them, list them with state: absent. To hide them from this report, list them in ovn_prune_ignore."
     ),
     "in_use": "These resources were not pruned, because other resources depend on them.",
+    "not_selected": (
+        "These resources were not pruned, because they were not in this run's plan. Another run may have just created them. "
+        "Update your copy of the inventory before you prune again."
+    ),
     "type_excluded": (
         "These resources were not pruned. Pruning NICs requires the tag nics. "
         "Pruning uplinks requires the tag uplinks, and all gateway hosts must be in service."
@@ -45,6 +55,21 @@ def report(networks: Networks, found: Iterable[Orphan]) -> None:
     journal.orphans(remaining, lines(remaining, scope))
     for warning in lines([each for each in remaining if _reason(each, scope) != KEPT[each["status"]]], scope):
         Display().warning(warning)
+
+
+def report_interfaces(site: Site) -> None:
+    """Put the instance interfaces that the collection created on a host, and whose logical ports no longer exist, into the summary."""
+    work, chassis = Work(site), set(site.hosts.chassis)
+    unlisted = {host: found for host in site.hosts.active if host in chassis and (found := work.result("instance_nic", host).get("others"))}
+    if not unlisted or site.run.only or not site.stored.document:
+        return
+    nics = Nics(site)
+    known = {trace for port in (*nics.places, *(each["lsp"] for each in nics.entries)) for trace in nic_traces(port)}
+    ours = (PREFIX, *(f"{name}-" for name in base_names(site.resources.networks, site.stored.networks).values()))
+    for host, found in unlisted.items():
+        if ports := [each for each in found if each not in known and each.startswith(ours)]:
+            journal.warning(host, f"These instance interfaces have no logical port: {first_few(ports, MAX_NAMES)}. To reconnect an instance, add "
+                                  "it to ovn_instances. To delete its interface, list it there with state: absent.")
 
 
 def lines(orphans: Iterable[Orphan], scope: Mapping[str, Any]) -> Iterator[str]:

@@ -12,13 +12,12 @@ from collections.abc import Iterator
 from functools import cached_property
 from typing import Any
 
-from ansible.utils.display import Display
-
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import ROUTING_TABLES
 
 from .. import run_state
+from ..awx_output import in_awx
 from ..features import hooks
 from ..inventory_sources import inventory_problem
 from ..required_ports import required_ports
@@ -26,10 +25,13 @@ from ..settings.networks import Networks
 from ..settings.site import Site
 from ..settings.work import Play, SitePlan, Step
 from ..summary import journal
+from ..summary.progress import Planned, provisional_artifact
+from ..summary.results import resource_phrases
 from . import approval, features, gateways, orphans, stored
 from .control_plane import ControlPlane
-from .networks import Validation
-from .step import Context, PlanError
+from .networks import Validation, save_deletions
+from .nics import require_registered
+from .step import Context, PlanError, Result
 from .survey import HostState, Scope
 
 MAX_REASONS = 20
@@ -179,26 +181,41 @@ class Planner:
         if self.removals:
             yield f"Gateways or uplinks to remove: {first_few(each['name'] for each in self.removals)}."
 
+    def intentions(self, plan: SitePlan) -> Planned:
+        """Return what the summary lists as not applied if the run ends early."""
+        work = {**self.work, **self.features.hosts}
+        roles = {name: {step.role: work[step.role] for step in play.steps if work.get(step.role) and step.entry != "ping_routers"}
+                 for name, play in plan.plays.items() if name not in ("validation", "removal")}
+        writes = "networks" in self.tags and self.hosts["instance_nic"] and self.validation.differs
+        return Planned(roles, resource_phrases(self.validation.plan) if writes else [],
+                       [f"remove gateway or uplink {each['name']}" for each in self.removals if {"uplinks", "networks"} <= self.tags], self.site.run.check_mode)
+
     def identity(self) -> dict[str, Any]:
-        """Return everything that the plan ID covers."""
+        """Return everything that the plan ID covers. It does not depend on the order of the inventory's hosts."""
+        site, resources = self.site, self.networks.resources
+        networks = [{**each, "chassis": sorted(each.get("chassis") or ())} for each in resources["networks"]]
         work = {role: sorted(hosts) for role, hosts in {**self.work, **self.features.hosts}.items() if hosts}
         return {
             "tags": self.scope.tags, "work": work, "hosts": {host: state.digest for host, state in self.states.items()},
-            "groups": [self.site.hosts.central, self.site.hosts.gateways, self.site.hosts.identities, self.site.stored.evacuated],
-            "control_plane": ControlPlane.load().pending, "removals": self.removals,
-            "networks": [self.networks.resources, self.site.resources.instances, self.validation.plan.get("kinds"), self.validation.digest],
+            "groups": [sorted(each, key=str) for each in (site.hosts.central, site.hosts.gateways, site.hosts.identities, site.stored.evacuated)],
+            "control_plane": ControlPlane.load().pending, "removals": sorted(self.removals, key=str),
+            "networks": [{**resources, "networks": networks}, site.resources.instances, self.validation.plan.get("kinds"), self.validation.digest],
         }
 
 
-def create(context: Context) -> None:
+def create(context: Context) -> Result:
     """Save the plan of the site playbook, or fail if it is unsafe or was not approved."""
     site = context.site
     planner = Planner(site)
     if planner.removals and (problem := inventory_problem(site.hostvars)):
         raise PlanError(f"This run would remove gateways or uplinks, but {problem}. Correct or remove that source. {UNTOUCHED}")
+    if "nics" in planner.tags and "chassis" not in planner.tags:
+        require_registered(planner.networks.nics, planner.hosts["instance_nic"])
+    # If the database could not be read, the deletions are planned later, unless they need approval.
+    if planner.validation.plan or approval.VARIABLE in site.variables:
+        save_deletions(planner.validation.orphans)
     for warning in planner.features.warnings:
-        Display().warning(warning)
-        journal.notice(warning)
+        journal.warn(warning)
     if planner.validation.plan:
         orphans.report(planner.networks, planner.validation.orphans)
     if "networks" in planner.tags and planner.hosts["instance_nic"] and not planner.runs_networks:
@@ -210,6 +227,10 @@ def create(context: Context) -> None:
         approval.enforce(context, planner.identity(), [*context.lines, *ControlPlane.load().pending, f"Networks: {networks}"])
     for host, ports in planner.ports.items():
         run_state.save(f"run/ports-{host}", ports)
-    planner.plan().save()
+    plan = planner.plan()
+    plan.save()
+    planner.intentions(plan).save()
+    run_state.save(journal.UNREPORTED, True)
     # The validation assumed all changes, including those that the tags leave out.
     hooks.record_prediction(site, {})
+    return provisional_artifact() if in_awx() else {}

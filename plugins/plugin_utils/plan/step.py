@@ -37,6 +37,8 @@ class Context:
     tags: Sequence[str] = ()
     # Returns the arguments for a module without null values, and with the module_defaults of the play.
     with_defaults: Callable[[str, Mapping[str, Any]], Result] = field(default=lambda _module, arguments: dict(arguments))
+    # The `vars` of the play and of its import, before templating.
+    play_variables: Mapping[str, Any] = field(default_factory=dict)
 
     def module(self, name: str, arguments: Mapping[str, Any]) -> Result:
         """Run a module in check mode and return its result, or fail the task with its error. Null arguments are omitted."""

@@ -15,7 +15,7 @@ EVACUATED = "Skipping evacuated host {0}. To end its evacuation, run overlay.ovn
 def networks(context: Context) -> None:
     """Read the network configuration."""
     site = context.site
-    site.stored.save_networks(context.module("networks_info", {"instances": site.run.only or None, "document_only": True, "nb_connection": site.db.northbound}))
+    site.stored.save_networks(context.module("networks_info", {"instances": site.run.only or None, "document_only": True, **site.db.connections}))
 
 
 def membership(context: Context) -> None:

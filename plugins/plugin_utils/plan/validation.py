@@ -8,8 +8,6 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from ansible.utils.display import Display
-
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import faults
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import tls_faults
@@ -17,17 +15,27 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distribution
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, texts_for_lists
 
 from .. import run_state
-from ..invocation import Invocation, invocation_error, is_imported
+from ..invocation import Invocation, invocation_error, is_imported, starts_at_task
 from ..role_input import corrected_settings, variable_warnings
+from ..settings import play_variables
+from ..settings.chassis import OVS_OBJECTS
 from ..settings.distributions import DISTRIBUTIONS
 from ..settings.site import Site
+from ..settings.variables import require_resolved
+from ..settings.work import NOT_PLANNED, Work
 from ..summary import journal
+from .facts import DECIDED, Facts
 from .step import Context, PlanError, Result
+
+CHASSIS_SETTINGS = ("ovn_system_id", "ovn_encap_ip", "ovn_encap_type", "ovn_bridge_datapath_type", "ovn_integration_bridge", "ovn_chassis_settings",
+                    "ovn_ovs_connection", "ovn_ovs_ssl", *OVS_OBJECTS.values())
 
 
 def invocation(context: Context) -> Result:
     """Start a playbook, validate its tags, limit and groups, and return the `tasks` files that must run next."""
     run_state.start_playbook()
+    play_variables.record(context.play_variables)
+    run_state.save(DECIDED, True)
     site, value = context.site, context.site.variables.value
     hosts, imported, tags = site.hosts, is_imported(value("playbook_dir")), value("common_tags", [])
     # An importing playbook may be limited to hosts that have nothing to do with OVN.
@@ -39,17 +47,29 @@ def invocation(context: Context) -> Result:
         central_group=hosts.central_group, chassis_group=hosts.chassis_group, strings=texts_for_lists(site.hostvars, site.host.name),
     ), site.hostvars):
         raise PlanError(error)
-    raw = [site.hostvars.raw_get(host) for host in hosts.selected]
+    raw = [site.hostvars.of_inventory(host) for host in hosts.selected]
     _warn({warning for variables in raw for warning in variable_warnings(variables)})
     contacts_hosts = not site.variables.flag("common_offline") and (value("common_needs_root", True) or not site.db.external)
+    facts, runs = Facts(site), set(site.run.tags) & {"all", *tags, *context.tags} - {"always"}
+    online = runs and not site.variables.flag("common_offline")
+    if online and not facts.needed:
+        facts.require_evaluated()
     needed = {
+        "gather_facts.yml": online and facts.needed,
         "normalize.yml": any(map(corrected_settings, raw)),
         "extra.yml": value("ovn_extra"),
         # Other tags belong to an importing playbook and may select none of our plays. If they select one, its roles detect the site.
         "detect_site.yml": contacts_hosts and set(site.run.tags) & {"all", *tags},
     }
     needed["find_central.yml"] = needed["detect_site.yml"] and len(hosts.central) > 1 and set(hosts.central) - set(hosts.selected)
+    needed["identify.yml"] = needed["gather_facts.yml"]
     return {"tasks": [name for name, condition in needed.items() if condition]}
+
+
+def require_started(site: Site) -> None:
+    """Fail in a play that depends on the first tasks of its playbook, if those were skipped."""
+    if Work(site).play_name and starts_at_task() and not run_state.load(DECIDED):
+        raise InvalidInput([NOT_PLANNED])
 
 
 def inventory(context: Context) -> None:
@@ -57,6 +77,7 @@ def inventory(context: Context) -> None:
     site = context.site
     hosts, resources = site.hosts, site.resources
     _warn(variable_warnings(site.hostvars.raw_get(site.host.name), site.variables))
+    _require_host_settings(site)
     resources.validate()
     lists = {"ovn_uplinks": resources.uplinks, "ovn_networks": resources.networks, "ovn_instances": resources.instances,
              "ovn_network_forwards": resources.canonical("ovn_network_forwards"), "ovn_state": site.variables.value("ovn_state")}
@@ -67,7 +88,16 @@ def inventory(context: Context) -> None:
 
 def chassis(context: Context) -> None:
     """Require a unique system ID and tunnel address for each chassis."""
+    _require_host_settings(context.site)
     _reject(faults.chassis_faults(context.site.hosts.identities, bool(context.site.db.southbound)))
+
+
+def _require_host_settings(site: Site) -> None:
+    """Raise UndefinedError if a host of the play cannot evaluate a setting of its roles, or if that leaves the databases without an address."""
+    active = set(site.hosts.active)
+    for hosts, names in ((site.hosts.chassis, CHASSIS_SETTINGS), (site.hosts.gateways, ("ovn_uplink_parents",))):
+        require_resolved([site.hostvars[host].get(name) for host in hosts if host in active for name in names])
+    require_resolved([site.hostvars[host].get("ovn_central_address") for host in site.hosts.central if host in active or not site.db.southbound])
 
 
 def _tls_settings(site: Site) -> dict[str, Any]:
@@ -86,5 +116,4 @@ def _reject(found: Iterable[Fault]) -> None:
 
 def _warn(warnings: Iterable[str]) -> None:
     for warning in sorted(warnings):
-        Display().warning(warning)
-        journal.notice(warning)
+        journal.warn(warning)

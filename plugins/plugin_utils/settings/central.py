@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible import constants as C
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import NORTHD_FILE
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import DATABASES
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.plan import ALONE, FOUND, JOIN
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import PORTS, central_arguments, central_listeners
@@ -22,7 +23,6 @@ from .exports import exported
 from .site import RoleSettings
 
 UNIT_DIR = "/etc/systemd/system"
-NORTHD_FILE = "/etc/ovn/ovn-northd-db-params.conf"
 FIREWALL_FILE = "/etc/overlay-ovn/central-firewall.nft"
 FIREWALL_DROP_INS = {
     f"{UNIT_DIR}/ovn-ovsdb-server-sb.service.d/overlay-ovn-guarded.conf": files.SOUTHBOUND_DROP_IN.format(rules=FIREWALL_FILE),

@@ -9,15 +9,14 @@ import os
 from functools import cached_property
 from typing import Any
 
-from jinja2 import Undefined
-
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_databases, northbound_hosts
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import manages
 
 from .. import run_state
 from .exports import exported
 from .hosts import Hosts
 from .run import PKI_DIR, Run
-from .variables import Variables
+from .variables import Variables, require_resolved
 
 # The hosts whose listeners or client certificate only check mode predicted. They stay unusable in later playbooks of the process.
 UNUSABLE = "detected/unusable"
@@ -41,6 +40,13 @@ class Databases:
         """The result of detect_site(), or an empty dictionary until the central hosts have been inspected."""
         return run_state.load(self.detection_key, {})
 
+    @property
+    def options_files(self) -> dict[str, str]:
+        """The central hosts whose services the roles manage, each with its ovn_central_options_file or an empty string."""
+        hostvars, name = self._variables.hostvars, "ovn_central_options_file"
+        return {host: hostvars[host].optional(name) or self._variables.optional(name, "") for host in self._hosts.central
+                if manages(hostvars[host], "services")}
+
     @exported
     def external(self) -> bool:
         """Whether northbound tasks work without access to the central hosts."""
@@ -63,8 +69,14 @@ class Databases:
 
     @exported
     def central(self) -> dict[str, Any]:
-        """The addresses and endpoints of the central hosts, as central_databases() returns them."""
-        return central_databases(self._variables.hostvars, self._hosts.central, self.tls)
+        """The addresses and endpoints of the central hosts, as central_databases() returns them.
+
+        The endpoints keep their deployed order, so that reordering the inventory restarts nothing.
+        """
+        found = central_databases(self._variables.hostvars, self._hosts.central, self.tls)
+        deployed = self.detected.get("members", [])
+        hosts = sorted(found["places"], key=lambda host: [*deployed, found["places"][host]].index(found["places"][host]))
+        return central_databases(self._variables.hostvars, hosts, self.tls) if hosts != self._hosts.central else found
 
     @exported
     def northbound(self) -> list[str] | str:
@@ -130,6 +142,6 @@ class Databases:
         return {name: CENTRAL_FILES + file for name, file in CREDENTIAL_FILES.items()}
 
     def _given(self, database: str, default: Any = None) -> Any:
-        """Return the endpoints in the inventory. They count as unset while they depend on facts that were not gathered."""
-        given = self._variables.value(f"ovn_{database}_connection", default)
-        return default if isinstance(given, list) and any(isinstance(each, Undefined) for each in given) else given
+        """Return the endpoints in the inventory. A playbook that contacts no host neither uses them nor has facts."""
+        read = self._variables.optional if self._variables.flag("common_offline") else self._variables.value
+        return require_resolved(read(f"ovn_{database}_connection", default))

@@ -15,7 +15,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import
 from .. import run_state
 from .exports import exported
 from .site import RoleSettings
-from .variables import plain
 
 OUTPUT = "run/diagnostics-output"
 
@@ -25,12 +24,8 @@ class Diagnostics(RoleSettings):
 
     @exported
     def needs_facts(self) -> bool:
-        """Whether this central host's facts may be needed to find a reachable host, the addresses or the value of a variable."""
-        if not self.site.host.is_central:
-            return False
-        templates: list[Any] = []
-        plain([value for name, value in self.variables.raw.items() if name.startswith("ovn_")], templates.append)
-        return bool(templates) or not (self.site.db.detected.get("host") and self.site.db.central["northbound"])
+        """Whether this central host's facts may be needed to find a reachable host or the addresses."""
+        return self.site.host.is_central and not (self.site.db.detected.get("host") and self.site.db.central["northbound"])
 
     @property
     def output(self) -> dict[str, Any]:

@@ -39,7 +39,7 @@ class Host:
 
     @exported
     def system_id(self) -> str:
-        return str(self._variables.value("ovn_system_id", self.name))
+        return str(self._setting("ovn_system_id", self.is_chassis, self.name))
 
     @exported
     def is_central(self) -> bool:
@@ -55,15 +55,15 @@ class Host:
 
     @cached_property
     def ovs_connection(self) -> list[str] | str | None:
-        return self._variables.value("ovn_ovs_connection")
+        return self._setting("ovn_ovs_connection", self.is_chassis)
 
     @exported
     def datapath_type(self) -> str:
-        return self._variables.value("ovn_bridge_datapath_type") or ""
+        return self._setting("ovn_bridge_datapath_type", self.is_chassis) or ""
 
     @cached_property
     def uplink_parents(self) -> dict[str, Any]:
-        return self._variables.value("ovn_uplink_parents") or {}
+        return self._setting("ovn_uplink_parents", self.is_gateway) or {}
 
     @exported
     def family(self) -> str:
@@ -92,20 +92,20 @@ class Host:
 
     @exported
     def central_packages(self) -> list[str]:
-        return self._packages("ovn_central_packages", ["ovn25.03-central", "python3-ovsdbapp"], self.distribution.central_packages)
+        return self._packages("ovn_central_packages", self.is_central, ["ovn25.03-central", "python3-ovsdbapp"], self.distribution.central_packages)
 
     @exported
     def chassis_packages(self) -> list[str]:
-        return self._packages("ovn_chassis_packages", ["ovn25.03-host", *LIBRARIES], self.distribution.chassis_packages)
+        return self._packages("ovn_chassis_packages", self.is_chassis, ["ovn25.03-host", *LIBRARIES], self.distribution.chassis_packages)
 
     @exported
     def ovs_service(self) -> str:
-        return self._variables.value("ovn_ovs_service", self.distribution.ovs_service)
+        return self._setting("ovn_ovs_service", self.is_chassis, self.distribution.ovs_service)
 
     @exported
     def controller_services(self) -> list[str]:
         """The unit that is enabled, followed by the daemon's own unit if that is another one."""
-        given = self._variables.value("ovn_controller_service")
+        given = self._setting("ovn_controller_service", self.is_chassis)
         return [given] if given else list(dict.fromkeys([self.distribution.controller_service, "ovn-controller"]))
 
     @exported
@@ -130,6 +130,10 @@ class Host:
         libraries = [name for name in self.chassis_packages if name.startswith("python3-")]
         return self._run.installs_nothing and (self.lacks_chassis or self._run.check_mode and self.lacks(libraries))
 
-    def _packages(self, variable: str, versioned: list[str], default: list[str]) -> list[str]:
+    def _setting(self, variable: str, applies: bool, default: Any = None) -> Any:
+        """Return a variable of a role. Its template must work only on the hosts that have that role."""
+        return (self._variables.value if applies or not self._hosts.chassis else self._variables.optional)(variable, default)
+
+    def _packages(self, variable: str, applies: bool, versioned: list[str], default: list[str]) -> list[str]:
         """RHEL hosts that already have the versioned packages keep them, because RDO's wrapper packages could select another release."""
-        return self._variables.value(variable, versioned if versioned[0] in self.installed else default)
+        return self._setting(variable, applies, versioned if versioned[0] in self.installed else default)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import cached_property
 from typing import Any
 
@@ -103,7 +104,16 @@ class Hosts:
     @cached_property
     def system_ids(self) -> dict[str, str]:
         """The chassis name of each chassis host. This reads the variables of all hosts, so use it only in tasks that run once."""
-        return system_ids(self._variables.hostvars, self.chassis)
+        return self.system_ids_of(self.chassis)
+
+    def system_ids_of(self, hosts: Sequence[str]) -> dict[str, str]:
+        """Return the chassis names of hosts, or raise UndefinedError. Reports list a host without facts under its inventory name."""
+        hostvars = self._variables.hostvars
+        reports = self._variables.get("ansible_role_name") == "overlay.ovn.diagnostics"
+        for host in hosts:
+            if host in hostvars and (not reports or hostvars[host].get("ansible_facts", {}).get("module_setup")):
+                hostvars[host].value("ovn_system_id")
+        return system_ids(hostvars, hosts)
 
     @cached_property
     def identities(self) -> list[dict[str, Any]]:

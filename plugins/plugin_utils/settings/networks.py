@@ -25,6 +25,8 @@ from .work import Work
 UNMODIFIED = ("network_address_sets", "network_acls", "network_load_balancers", "network_peers")
 APPLIED = "__network_made"
 VALIDATION = "run/validation"
+# The labels of the resources that the run planned to prune.
+DELETIONS = "run/deletions"
 REJECTED_GATEWAYS = "run/rejected-gateways"
 # Pairs of a chassis and the uplinks that a dry run cannot attach on it, because their parent is a new bridge.
 PREDICTED_UPLINKS = "run/predicted-uplinks"
@@ -153,9 +155,11 @@ class Networks(RoleSettings):
     @cached_property
     def site_arguments(self) -> dict[str, Any]:
         """The module arguments that compare all resources with the database."""
-        value = self.variables.value
+        value, prune = self.variables.value, self.prune_scope.get("prune")
+        if prune and self.work.plan and (planned := run_state.load(DELETIONS)) is not None:
+            prune = {**prune, "only": planned}
         return {
-            **self.arguments(self.resources), "prune": self.prune_scope.get("prune"), "ignore": self.prune_scope.get("ignore"),
+            **self.arguments(self.resources), "prune": prune, "ignore": self.prune_scope.get("ignore"),
             "max_deletes": str(value("ovn_prune_max_deletes")), "allow_empty": value("ovn_prune_allow_empty"), "force": value("ovn_networks_force"),
         }
 

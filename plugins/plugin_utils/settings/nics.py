@@ -140,6 +140,7 @@ class HostNics(RoleSettings):
     def checks(self) -> list[Check]:
         """Return the checks that the survey runs. The site playbook attaches no NICs on a host that passes them."""
         calls: list[dict[str, Any]] = [{"nics": self.share["absent"]}] if self.share["absent"] else []
-        if self.share["any_present"]:
+        # A site without NICs can still have interfaces whose ports were deleted.
+        if self.share["any_present"] or not calls and "ovn_instances" in self.variables:
             calls.append({"nics": self.share["here"], "integration_bridge": self.variables.value("ovn_integration_bridge"), "partial": True})
         return checks(calls, "nics", ovs_connection=self.site.host.ovs_connection)

@@ -8,13 +8,12 @@ from __future__ import annotations
 from functools import cached_property
 from typing import Any
 
-from jinja2 import Undefined
-
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
 
 from ..role_input import resource_list
-from .variables import Variables, require_resolved
+from .hosts import Hosts
+from .variables import Variables
 
 Resource = dict[str, Any]
 
@@ -27,9 +26,19 @@ class Resources:
         self._canonical: dict[str, list[Resource]] = {}
 
     def given(self, variable: str) -> Any:
-        """Return a list as the user wrote it, or None if it is unset. A template that fails is an error, not an empty list."""
-        value = self._variables.get(variable)
-        return require_resolved(value) if isinstance(value, Undefined) else value
+        """Return a list as the user wrote it, or None if it is unset. A dedicated central host uses the lists of the chassis."""
+        variables, hosts = self._variables, Hosts(self._variables)
+        if variable not in variables and "hostvars" in variables:
+            host, chassis = variables.get("inventory_hostname"), hosts.chassis
+            if chassis and host in hosts.central and host not in chassis:
+                variables = variables.hostvars[chassis[0]]
+        return variables.value(variable)
+
+    @property
+    def extended(self) -> dict[str, dict[str, Any]]:
+        """The lists of the host common_host that ovn_extra may extend, or only common_list, in the form of hostvars."""
+        host, extra = self._variables["common_host"], str(self._variables.value("common_list") or self._variables["ovn_extra"])
+        return {host: {name: self._variables.hostvars[host].value(name) for name in LISTS if name in extra}}
 
     def canonical(self, variable: str) -> list[Resource]:
         """Return a list in canonical form, or raise InvalidInput."""

@@ -9,21 +9,22 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property
 from typing import Any
 
-from ansible.errors import AnsibleError, AnsibleUndefinedVariable
+from ansible.errors import AnsibleError
 from jinja2 import StrictUndefined, Undefined, UndefinedError
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
 from ansible_collections.overlay.ovn.plugins.module_utils.normalize import OMIT
+
+from .. import run_state
+from .play_variables import PlayVariables
 
 # These variables contain no templates and grow with the site, so they are not copied.
 LITERAL = frozenset({"groups", "ansible_facts", "ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch"})
 ENCRYPTED = ("EncryptedString", "AnsibleVaultEncryptedUnicode")
 OMITTED = object()
-
-
-class InvalidTemplate(StrictUndefined):
-    """A value that failed for another reason than an undefined variable. It never counts as unset."""
+# The hosts whose facts a template needs, but could not be gathered.
+WITHOUT_FACTS = "run/without-facts"
 
 
 def plain(value: Any, resolve: Callable[[Any], Any] | None = None) -> Any:
@@ -41,14 +42,20 @@ def plain(value: Any, resolve: Callable[[Any], Any] | None = None) -> Any:
     return next((kind(value) for kind in (bool, int, float) if isinstance(value, kind)), value)
 
 
-def require_resolved(value: Any) -> Any:
-    """Return `value`, or raise UndefinedError if it contains a template that could not be evaluated."""
+def unresolved(value: Any) -> Iterator[Undefined]:
+    """Yield the templates in a value that could not be evaluated."""
     pending = [value]
     while pending:
         if isinstance(item := pending.pop(), Undefined):
-            str(item)
+            yield item
         elif isinstance(item, (dict, list, tuple)):
             pending += item.values() if isinstance(item, dict) else item
+
+
+def require_resolved(value: Any) -> Any:
+    """Return `value`, or raise UndefinedError if it contains a template that could not be evaluated."""
+    for item in unresolved(value):
+        str(item)
     return value
 
 
@@ -82,14 +89,21 @@ class Variables(Mapping[str, Any]):
         return len(self.raw)
 
     def value(self, name: str, default: Any = None) -> Any:
-        """Return a variable, or `default` if it is undefined or null."""
+        """Return a variable, or `default` if it is undefined or null. Raise UndefinedError if it is a template that fails."""
         value = self.get(name)
-        if isinstance(value, InvalidTemplate):
+        if isinstance(value, Undefined):
             require_resolved(value)
-        return default if value is None or isinstance(value, Undefined) else value
+        return default if value is None else value
+
+    def optional(self, name: str, default: Any = None) -> Any:
+        """Return a variable of a host that does not use it, or `default` even if it is a template that fails."""
+        return self.value(name, default) if self.is_resolved(name) else default
+
+    def is_resolved(self, name: str) -> bool:
+        return next(unresolved(self.get(name)), None) is None
 
     def is_set(self, name: str) -> bool:
-        return self.value(name) is not None
+        return self.get(name) is not None
 
     def flag(self, name: str, default: bool = False) -> bool:
         """Return a boolean variable, or raise InvalidInput with its name."""
@@ -97,7 +111,7 @@ class Variables(Mapping[str, Any]):
 
     @cached_property
     def hostvars(self) -> HostVariables:
-        return HostVariables(self.raw.get("hostvars", {}), self._parent_templar)
+        return HostVariables(self.raw.get("hostvars", {}), self._parent_templar, self.raw)
 
     @cached_property
     def templar(self) -> Any:
@@ -109,25 +123,43 @@ class Variables(Mapping[str, Any]):
         except (AnsibleError, UndefinedError) as exc:
             if type(exc).__name__ == "AnsibleValueOmittedError":
                 return OMITTED
-            kind = StrictUndefined if isinstance(exc, (AnsibleUndefinedVariable, UndefinedError)) else InvalidTemplate
-            return kind(hint=f"{name}: a template cannot be evaluated: {str(exc).rstrip('.')}. Correct the variable. {UNTOUCHED}")
+            where = f" for {self.raw['inventory_hostname']}" if "inventory_hostname" in self.raw else ""
+            return StrictUndefined(hint=f"{name}: a template cannot be evaluated{where}: {str(exc).rstrip('.')}. {_remedy()} {UNTOUCHED}")
+
+
+def _remedy() -> str:
+    if hosts := sorted(set(run_state.items(WITHOUT_FACTS))):
+        return f"The facts of {first_few(hosts)} could not be gathered. If the variable needs them, restore the connection or set a literal value."
+    return "Correct the variable."
 
 
 class HostVariables(Mapping[str, Variables]):
-    """Ansible's hostvars, with each host loaded once. They include neither role defaults nor play variables."""
+    """Ansible's hostvars, with each host loaded once, and with the play and role variables of `task`."""
 
-    def __init__(self, source: Mapping[str, Any], templar: Any = None) -> None:
+    def __init__(self, source: Mapping[str, Any], templar: Any = None, task: Mapping[str, Any] | None = None) -> None:
         self.source = source
-        self._templar = templar
+        self._templar, self._task = templar, task or {}
         self._hosts: dict[str, Variables] = {}
+        self._inventory: dict[str, Mapping[str, Any]] = {}
 
     def __getitem__(self, host: str) -> Variables:
         if host not in self._hosts:
             if host not in self.source:
                 raise KeyError(host)
-            raw = getattr(self.source, "raw_get", self.source.__getitem__)(host)
-            self._hosts[host] = Variables({**raw, "hostvars": self.source}, self._templar)
+            self._hosts[host] = Variables({**self._play.apply(host, self.of_inventory(host)), "hostvars": self.source}, self._templar)
+            self._hosts[host].hostvars = self
         return self._hosts[host]
+
+    @cached_property
+    def _play(self) -> PlayVariables:
+        host = self._task.get("inventory_hostname", "")
+        return PlayVariables(self._task, self.of_inventory(host) if host and host in self.source else {})
+
+    def of_inventory(self, host: str) -> Mapping[str, Any]:
+        """Return the variables of a host before templating, without those of the play."""
+        if host not in self._inventory:
+            self._inventory[host] = getattr(self.source, "raw_get", self.source.__getitem__)(host)
+        return self._inventory[host]
 
     def __contains__(self, host: object) -> bool:
         return host in self.source

@@ -11,11 +11,15 @@ from dataclasses import asdict, dataclass, field
 from functools import cached_property
 from typing import Any
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+
 from .. import run_state
+from ..summary import progress
 from .site import RoleSettings
 
 # The variable in which each role registers its main result.
 REGISTERS = {"chassis": "__chassis_registered", "uplink": "__uplink_wired", "instance_nic": "__instance_nic_attached"}
+NOT_PLANNED = Fault("--start-at-task", "the tasks that plan the changes were skipped. Run the whole playbook, which repeats no finished work.")
 
 
 @dataclass(frozen=True)
@@ -85,6 +89,11 @@ class Work(RoleSettings):
     def plan(self) -> SitePlan | None:
         return SitePlan.load() if self.play_name else None
 
+    def require_plan(self) -> SitePlan:
+        if not self.plan:
+            raise InvalidInput([NOT_PLANNED])
+        return self.plan
+
     @property
     def pattern(self) -> list[str]:
         """The hosts of the play. --list-hosts has no plan, and shows all OVN hosts."""
@@ -96,8 +105,10 @@ class Work(RoleSettings):
 
     @property
     def steps(self) -> list[dict[str, Any]]:
-        """The task files that the host includes in this play."""
-        steps = self.plan.plays[self.play_name].steps if self.plan else []
+        """The task files that the host includes in this play. Reading them records that the host has reached the play."""
+        steps = self.require_plan().plays[self.play_name].steps
+        host, first = self.site.host.name, "".join(self.variables.get("ansible_play_batch", ())[:1])
+        progress.start(self.play_name, first, host, self.site.hosts.lost if host == first else ())
         if len(steps) == 1:
             return [self._include(step) for step in steps if step.hosts is None or self.site.host.name in step.hosts]
         # Ansible keeps the order of included files only if all hosts include the same ones.

@@ -7,10 +7,11 @@ from __future__ import annotations
 
 import multiprocessing
 import sys
+from dataclasses import replace
 
 from .. import run_state
 from ..awx_output import wrapped
-from . import journal
+from . import journal, progress
 from .report import summarize
 
 
@@ -18,5 +19,6 @@ def print_unreported() -> None:
     """Write the changes that no summary has shown to standard error, because standard output may be JSON."""
     if multiprocessing.parent_process() is None and run_state.load(journal.UNREPORTED):
         recorded = journal.read()
-        lines = summarize(recorded, (), recorded.failures)["lines"]
+        remaining = progress.not_applied({*recorded.failures, *recorded.unreachable}, recorded.networks_checked)
+        lines = summarize(replace(recorded, plan_id=""), (), recorded.failures, progress.Planned.load().check_mode, remaining)["lines"]
         print("Summary of the changes before the playbook ended:", *wrapped(lines), sep="\n  ", file=sys.stderr)

@@ -9,6 +9,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
+from ansible.utils.display import Display
+
 from .. import run_state
 
 # These replace the host in a change that concerns the whole site.
@@ -76,6 +78,12 @@ def predict(host: str, text: str) -> None:
 def notice(text: str) -> None:
     """Record a line that the operator must act on. Duplicates are dropped."""
     run_state.append("run/journal.notices", text)
+
+
+def warn(text: str) -> None:
+    """Show a warning now, and again in the summary."""
+    Display().warning(text)
+    notice(text)
 
 
 def warning(host: str, text: str) -> None:

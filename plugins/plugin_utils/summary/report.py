@@ -19,7 +19,8 @@ MAX_NAMES = 20
 MAX_HOST_LINES = 20
 
 
-def summarize(journal: Journal, hosts: Collection[str], lost: Collection[str] = (), check_mode: bool = False) -> dict[str, Any]:
+def summarize(journal: Journal, hosts: Collection[str], lost: Collection[str] = (), check_mode: bool = False,
+              not_applied: Collection[str] = ()) -> dict[str, Any]:
     """Return the value of ovn_plan. `hosts` took part in the run, and `lost` left it because of an error."""
     totals = _totals(journal.changes)
     counts = {verb: sum(each.counts.get(verb, 0) for each in totals.values()) for verb in VERBS.values()}
@@ -33,12 +34,16 @@ def summarize(journal: Journal, hosts: Collection[str], lost: Collection[str] = 
         *journal.orphan_lines,
         *_warning_lines(journal),
         *_failure_lines(journal, lost),
+        *([f"Not {'previewed' if check_mode else 'applied'}: {'; '.join(not_applied)}."] if not_applied else []),
     ]
+    # The ID would also approve the changes that a failed dry run never showed.
+    plan_id = "" if check_mode and (lost or not_applied) else journal.plan_id
     if check_mode and journal.changes:
         lines.append("This was a dry run. Nothing was changed.")
     if check_mode and journal.plan_id:
-        lines.append(f"Plan ID: {journal.plan_id}. To apply only this plan, replace --check with -e ovn_plan_id={journal.plan_id}")
-    optional = {"orphans": journal.orphans, "id": journal.plan_id, "failed_hosts": sorted({*lost, *journal.unreachable})}
+        lines.append(f"Plan ID: {plan_id}. To apply only this plan, replace --check with -e ovn_plan_id={plan_id}" if plan_id else
+                     "This dry run is incomplete, so it has no plan ID. Correct the errors, or exclude the hosts with --limit.")
+    optional = {"orphans": journal.orphans, "id": plan_id, "failed_hosts": sorted({*lost, *journal.unreachable}), "not_applied": list(not_applied)}
     return {"changed": bool(journal.changes), **counts, "lines": lines, **{key: value for key, value in optional.items() if value}}
 
 

@@ -39,6 +39,16 @@ def describe(host: str, module: str, arguments: Json, result: Json) -> list[Chan
     return [change] if change.actions or change.counts else []
 
 
+def resource_phrases(plan: Json) -> list[str]:
+    """Return the changes in a plan of the networks module, which is empty if the database could not be read."""
+    entries, phrases = plan.get("entries"), []
+    for verb, names in _names(entries).items() if entries else ():
+        if names:
+            more = plan["entries"][verb] - len(names)
+            phrases.append(f"{verb} {', '.join(names)}" + (f" and {more} more" if more > 0 else ""))
+    return phrases or ["the network configuration"]
+
+
 def phrase(sentence: str) -> str:
     """Return a sentence such as a task name in the form of a list item."""
     text = sentence.strip().removesuffix(".")

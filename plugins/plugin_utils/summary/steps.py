@@ -6,8 +6,10 @@
 from __future__ import annotations
 
 from .. import awx_output, run_state
+from ..plan.orphans import report_interfaces
 from ..plan.step import Context, Result
-from . import journal
+from ..settings.work import Work
+from . import journal, progress
 from .disruptions import disruptions
 from .report import summarize
 
@@ -16,8 +18,11 @@ def publish(context: Context) -> Result:
     """Return the summary as the custom statistic ovn_plan, which AWX stores as a job artifact, and the `lines` to print."""
     site = context.site
     hosts = [host for host in site.hosts.active if host != "localhost" or host in site.hosts.certified]
-    recorded = journal.read()
-    plan = summarize(recorded, hosts, site.hosts.lost, site.run.check_mode or journal.is_preview())
+    if Work(site).plan:
+        report_interfaces(site)
+    recorded, lost = journal.read(), set(site.hosts.lost) & set(site.hosts.selected)
+    remaining = progress.not_applied(lost, recorded.networks_checked or site.db.missing) if lost else []
+    plan = summarize(recorded, hosts, lost, site.run.check_mode or journal.is_preview(), remaining)
     run_state.discard(journal.UNREPORTED)
     approval = {"ovn_plan_id": plan["id"]} if "id" in plan and site.run.publishes_plan_id else {}
     lines = plan["lines"]

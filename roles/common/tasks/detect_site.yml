@@ -5,13 +5,11 @@
 - name: Read the configuration of the central hosts
   overlay.ovn.cluster_info:
     configuration_only: true
-    options_file: "{{ hostvars[item].ovn_central_options_file | default(ovn_central_options_file) | default(omit) }}"
-  loop: >-
-    {{ __common_hosts.central
-       if hostvars[__common_hosts.central[0]].ovn_manage_services | default(true) | overlay.ovn._bool('ovn_manage_services') else [] }}
+    options_file: "{{ lookup('overlay.ovn._settings', 'db.options_files')[item] or omit }}"
+  loop: "{{ lookup('overlay.ovn._settings', 'db.options_files') | list }}"
   # The first host that uses TLS decides, so the remaining hosts are skipped.
   when: >-
-    item == __common_hosts.central[0]
+    item == lookup('overlay.ovn._settings', 'db.options_files') | first
     or not (__common_inspected.skipped | default(false) or __common_inspected.configuration.transport | default('') == 'tls')
   register: __common_inspected
   delegate_to: "{{ item }}"

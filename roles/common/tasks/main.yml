@@ -3,10 +3,9 @@
 ---
 # Every role depends on this one, so playbooks that only list roles detect the site too. The tag hides the task once it has no work.
 - name: Detect whether OVN is already deployed and whether it uses TLS
-  ansible.builtin.include_tasks: detect_site.yml
+  ansible.builtin.include_tasks: "{{ __common_preparation }}"
   tags: ["{{ ['never'] if lookup('overlay.ovn._settings', 'db.detected') else [] }}"]
-  when:
-    - not __common_db.detected
-    - __common_hosts.central | length > 0 and not common_offline | default(false)
-    - common_configures_hosts | default(false) or not __common_db.external
+  loop: "{{ query('overlay.ovn._settings', 'plan.facts:Facts.role_files')[0] }}"
+  loop_control:
+    loop_var: __common_preparation
   run_once: true

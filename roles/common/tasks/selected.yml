@@ -4,6 +4,7 @@
 # The first tasks of every playbook, on all hosts. Ansible itself reports success for tags, limits and groups that select nothing.
 # common_tags: the tags of the playbook. common_limit: whether it supports --limit.
 # common_needs_root: false for playbooks that only connect to the databases. common_offline: true if no host may be contacted.
+# common_needs_tunnels: false if the playbook does not use the tunnel addresses of the chassis.
 - name: Validate --tags, --limit and the inventory groups
   overlay.ovn._plan:
     step: plan.validation.invocation
@@ -18,6 +19,7 @@
   loop: "{{ __common_planned.tasks }}"
   loop_control:
     loop_var: __common_file
-  run_once: true
+  # The hosts gather their facts in parallel.
+  run_once: "{{ 'gather_facts.yml' not in __common_planned.tasks | default([]) }}"
   vars:
     common_root: "{{ common_needs_root | default(true) }}"

@@ -4,7 +4,7 @@
 # The host itself is not needed for this.
 - name: Remove the chassis from all HA chassis groups and wait for gateway failover
   overlay.ovn.chassis_membership:
-    name: "{{ __common_host.system_id }}"
+    name: "{{ lookup('overlay.ovn._settings', 'host.system_id') }}"
     state: evacuated
     ha_chassis_groups: "{{ ovn_evacuate_ha_chassis_groups | default(omit) }}"
     router_ports: "{{ ovn_evacuate_router_ports | default(omit) }}"

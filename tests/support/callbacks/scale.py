@@ -106,6 +106,9 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
         for database in ANSWERS["cluster_info"]["databases"]:
             database["remotes"] = []
             database["connections"] = [{**LISTENERS[database["name"]], "inactivity_probe": 60000, "owner": "overlay.ovn.central"}]
+    if name.endswith(".setup") and "scale_facts" in task_vars:
+        own = task_vars["scale_facts"].get(self._task.delegate_to or task_vars["inventory_hostname"], {})
+        return {"ansible_facts": {**FACTS, **own, "module_setup": True, "gather_subset": given.get("gather_subset", ["all"])}}
     if name.endswith(".survey"):
         return {**survey(given["checks"], task_vars["inventory_hostname"] in task_vars.get("scale_converged", [])),
                 "optional_roles": task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], []), **override(name, task_vars)}

@@ -80,6 +80,13 @@ def test_excluded_types_chassis_and_patterns_are_kept(site):
     assert site.info()["document"]["network_load_balancers"]
 
 
+def test_a_resource_that_was_created_after_the_review_is_kept(site):
+    reviewed = list(kept(site.apply({}, **{**PRUNE, "prune": {"delete": False}})))
+    site.apply({"network_nics": [nic("c3", 11, "net2")]})
+    assert kept(site.apply({}, **{**PRUNE, "prune": {"delete": True, "only": reviewed}})) == {
+        "uplink UPLINK": "in_use", "network net2": "in_use", "NIC net2 c3 eth0": "not_selected"}
+
+
 @pytest.mark.parametrize(("options", "path"), [
     ({"max_deletes": "11"}, "max_deletes"), ({"max_deletes": "99%"}, "max_deletes"), ({"allow_empty": False}, "allow_empty"),
     ({"origin": "task"}, "origin"), ({"origin": None}, "origin"), ({"purge": True}, "prune"),

@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 from ansible import constants
+from jinja2 import UndefinedError
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features import hooks, inspection, removal
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.ipsec.feature import Ipsec
@@ -80,13 +80,16 @@ def test_gateways_outside_the_limit_are_updated() -> None:
 
 
 @pytest.mark.parametrize("variable", SWITCHES)
-@pytest.mark.parametrize("in_play", [False, True])
-def test_a_switch_that_would_be_misread_is_rejected(variable: str, in_play: bool) -> None:
-    inventory = Inventory({"h0": {}, "h1": {} if in_play else {variable: trusted("{{ typo }}")}})
-    inventory.play[variable] = in_play
-    with pytest.raises(InvalidInput) as caught:
-        enabled(inventory.site(), ["networks"])
-    assert [fault.path for fault in caught.value.faults] == [variable]
+def test_a_switch_that_cannot_be_evaluated_is_not_off(variable: str) -> None:
+    with pytest.raises(UndefinedError, match=variable):
+        enabled(Inventory({"h0": {variable: trusted("{{ typo }}")}, "h1": {}}).site("h1"), SITE_TAGS)
+
+
+def test_features_use_the_groups_and_switches_of_the_play() -> None:
+    inventory = Inventory({"h0": {}, "h1": {}}, ovn_central_backup_schedule="daily")
+    inventory.add_group("east", ["h1"])
+    inventory.play.update(ovn_central_group="east", ovn_chassis_group="east", ovn_metrics=True)
+    assert enabled(inventory.site("h1"), ["ovn_metrics", "ovn_backup_schedule"]) == {"metrics": ["h1"], "backup_schedule": ["h1"]}
 
 
 @pytest.mark.parametrize("value", ["", None, False, "no"])

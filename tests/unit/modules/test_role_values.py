@@ -13,6 +13,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from jinja2 import UndefinedError
 
 import ansible_collections.overlay.ovn as collection
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_faults, central_listeners
@@ -73,6 +74,11 @@ def test_a_host_without_facts_does_not_end_the_run_of_all_others():
     site.stored.save_membership(membership)
     assert [(each["system_id"], each["encap_ips"]) for each in site.hosts.identities] == [
         ("host1", ["198.18.0.1"]), ("host2", []), ("host3", [])]
+    with pytest.raises(UndefinedError, match=r"ovn_system_id.*host2"):
+        gateways.leaving(Networks(site))
+    hosts["host2"]["ovn_system_id"] = "host2"
+    site = Inventory(hosts).site()
+    site.stored.save_membership(membership)
     assert not gateways.leaving(Networks(site))
 
 

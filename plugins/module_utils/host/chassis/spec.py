@@ -68,6 +68,9 @@ def _members(texts: dict, option: str) -> tuple[str, ...]:
 
 def completed(chassis: Chassis, now: dict) -> Chassis:
     """With what the host's row (C(now), its external_ids) holds of the things that the task leaves as they are."""
+    # ovn-controller tries the endpoints in random order, so another order is no reason to reconnect.
+    if chassis.remote and sorted(chassis.remote) == sorted(now.get("ovn-remote", "").split(",")):
+        chassis = replace(chassis, external_ids={**chassis.external_ids, "ovn-remote": now["ovn-remote"]})
     after = Merge(chassis.external_ids).apply(now)
     faults = [
         Fault(option, f"this option is required, because this host has no {BY_OPTION[option].key} setting yet.")

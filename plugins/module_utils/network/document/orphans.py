@@ -30,13 +30,14 @@ NICS = "network_nics"
 
 @dataclass(frozen=True)
 class PruneScope:
-    """Which orphans a task reports and which it may delete. None for C(types) or C(chassis) means no restriction."""
+    """Which orphans a task reports and which it may delete. None for C(types), C(chassis) or C(only) means no restriction."""
 
     owner: str
     origin: str
     delete: bool = False
     types: Collection[str] | None = None
     chassis: Collection[str] | None = None
+    only: Collection[str] | None = None
     allow_empty: bool = False
     # Networks that contain a row created by other means, with a description of that row.
     occupied: Mapping[Address, str] = field(default_factory=dict)
@@ -78,6 +79,18 @@ def classify(scope: PruneScope, unlisted: Mapping[Address, str], resources: Coll
     orphans = {address: _orphan(scope, address, origin, document) for address, origin in unlisted.items()}
     deleted = {address for address, orphan in orphans.items() if orphan.status == DELETED}
     kept = sorted(set(resources) - deleted)
+    _keep_dependencies(orphans, deleted, kept, resources, listed, document)
+    if scope.only is not None:
+        allowed = set(scope.only)
+        kept = sorted(address for address in deleted if _label(address) not in allowed)
+        orphans.update({address: replace(orphans[address], status="not_selected") for address in kept})
+        _keep_dependencies(orphans, deleted - set(kept), kept, resources, listed, document)
+    return [orphans[address] for address in sorted(orphans, key=lambda address: (list(KINDS).index(address[0]), address[1]))]
+
+
+def _keep_dependencies(orphans: dict[Address, Orphan], deleted: set[Address], kept: list[Address], resources: Collection[Address],
+                       listed: Collection[Address], document: Document) -> None:
+    """Mark the orphans that the C(kept) resources need as in use, and remove them from C(deleted)."""
     while kept and deleted:
         user = kept.pop()
         # The task decides about the targets of the forwards and load balancers that it lists.
@@ -87,7 +100,6 @@ def classify(scope: PruneScope, unlisted: Mapping[Address, str], resources: Coll
                 orphans[needed] = replace(orphans[needed], status="in_use", used_by=_label(user))
                 deleted.remove(needed)
                 kept.append(needed)
-    return [orphans[address] for address in sorted(orphans, key=lambda address: (list(KINDS).index(address[0]), address[1]))]
 
 
 def _target_nics(resource: Address, listed: Collection[Address], document: Document) -> list[Address]:

@@ -8,12 +8,14 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.orphans import report_interfaces
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import PlanError
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.work import Work
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from ....support.cloud import ACL, UPLINK
-from ....support.planning import SurveyedSite, trusted
+from ....support.planning import CONVERGED, SurveyedSite, trusted
 
 pytestmark = pytest.mark.once
 ACL_CHANGE = {"plan": summary([("change", "ACL", "ACL web")]), "diff": [{"before": {"match": "tcp.dst == 80"}, "after": {}}]}
@@ -33,6 +35,30 @@ def plan_id(site):
     site.plan()
     site.play["ansible_check_mode"] = False
     return journal.read().plan_id
+
+
+def test_the_plan_id_does_not_depend_on_the_order_of_hosts(site):
+    before = plan_id(site)
+    for group in site.inventory.groups.values():
+        group.hosts.reverse()
+        group.clear_hosts_cache()
+    site.inventory.reconcile_inventory()
+    assert site.site().hosts.gateways == ["h2", "h1", "h0"] and plan_id(site) == before
+
+
+def test_only_the_planned_orphans_are_pruned(site):
+    site.variables["ovn_prune"] = True
+    site.change = {**ACL_CHANGE, "orphans": [{"type": "network_acls", "name": "old", "label": "ACL old", "status": "deleted"}]}
+    site.plan()
+    assert Networks(site.site()).site_arguments["prune"]["only"] == ["ACL old"]
+
+
+def test_an_interface_without_a_port_is_reported(site, monkeypatch):
+    monkeypatch.setitem(CONVERGED, "others", ["overlay-net0-instance-lost-eth0", "port-of-another-tool"])
+    site.plan()
+    report_interfaces(site.site())
+    text = dict(journal.read().warnings)["h1"]
+    assert "instance-lost" in text and "another-tool" not in text
 
 
 def test_a_matching_site_has_no_work(site):

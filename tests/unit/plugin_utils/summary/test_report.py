@@ -101,6 +101,6 @@ def test_a_dry_run_without_a_database(monkeypatch: pytest.MonkeyPatch, tmp_path:
     run_state.save("run/validation", {"plan": with_entries(summary(deletions), deletions) if compared else {}})
     resources = SimpleNamespace(canonical=lambda name: [{"name": "net1"}] if name == "ovn_networks" else [])
     site = SimpleNamespace(db=SimpleNamespace(detected={"host": central}), resources=resources)
-    changed = _predict(SimpleNamespace(site=site, resources={"network_nics": []}))
+    changed = _predict(SimpleNamespace(site=site, work=SimpleNamespace(plan=True), resources={"network_nics": []}))
     plan = summarize(read(), ())
     assert expected in plan["lines"][0] and changed == plan["changed"] == (not read().notices)

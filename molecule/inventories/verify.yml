@@ -1,0 +1,7 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Compare the plans of equivalent inventories
+  ansible.builtin.import_playbook: ../lab/pytest.yml
+  vars:
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_inventories.py"
