@@ -42,11 +42,12 @@ nics:
   description:
     - The NICs. The states V(running), V(stopped) and V(not created) describe the container of a working NIC.
     - A NIC is V(broken) if it is missing on the host, V(disconnected) if the running container lacks it, V(outdated) if the container lacks
-      its addresses, and V(unknown) if the runtime does not answer.
+      its addresses, V(misrouted) if it lacks its routes, and V(unknown) if the runtime does not answer.
+    - C(private_names) are the names of other containers in the container's networks outside OVN.
   returned: success
   type: list
   elements: dict
-  sample: [{runtime: docker, instance: web, network: net1, state: running}]
+  sample: [{runtime: docker, instance: web, network: net1, state: running, private_names: [db]}]
 findings:
   description:
     - The problems, each with an C(id), C(severity), C(message) and C(remedy).

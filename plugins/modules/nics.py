@@ -147,6 +147,20 @@ options:
               - The name of the network in the container runtime.
             type: str
             required: true
+          order:
+            description:
+              - The position among the container's NICs, from V(0) to V(2000). The first NIC that is not isolated has the default route.
+            type: int
+            default: 0
+          isolated:
+            description:
+              - Whether the network has no uplink. Its router is then used only if the container has no default route.
+            type: bool
+            default: false
+          compose_project:
+            description:
+              - The only Docker Compose project whose containers get the NIC.
+            type: str
       guest_name:
         description:
           - The name of the interface inside the container's network namespace.

@@ -6,7 +6,7 @@ lab:
     ansible_become: false
     lab_image: full
   hosts:
-    outside: {ansible_host: 198.18.0.1}
+    outside: {ansible_host: 198.18.0.1, lab_packages: [dnsmasq-base]}
   children:
     runtimes:
       vars:

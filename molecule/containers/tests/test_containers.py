@@ -7,45 +7,19 @@ from __future__ import annotations
 
 import json
 import re
-from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
+from container_lab import CGROUPS, RUN, SCENARIO, error, play, put, sh
 from guides import GUIDES, blocks
-from lab import STATE, Run, comes_true, host, restart, run_playbook_command
+from lab import comes_true, host, restart
 
-SCENARIO = Path(__file__).parents[1]
 GUIDE = (GUIDES / "guide_containers.rst").read_text(encoding="utf-8")
 EXAMPLE, COMPOSE = blocks(GUIDE, "yaml")
 EXTENSION = yaml.safe_load((SCENARIO / "files" / "dual_stack.yml").read_text(encoding="utf-8"))
 EXTENDED = {name: yaml.safe_load(EXAMPLE)["all"]["vars"][name] + items for name, items in EXTENSION.items()}
-# runc cannot mount the control groups inside a lab host.
-CGROUPS = "/sys/fs/cgroup:/sys/fs/cgroup:ro"
-RUN = f"run --volume {CGROUPS} --cap-add NET_RAW"
 NUMBERS = {"docker1": 11, "docker2": 12, "podman1": 21, "podman2": 22}
 EACH_RUNTIME = pytest.mark.parametrize("runtime", ["docker", "podman"])
-
-
-def sh(command: str, name: str = "host1") -> str:
-    return host(name).check_output(command)
-
-
-def put(path: str, text: str) -> None:
-    host("host1").check_output(f"mkdir -p {Path(path).parent} && printf '%%s\\n' %s > {path}", text)
-
-
-def error(command: str) -> str:
-    done = host("host1").run(command)
-    assert done.rc, done.stdout
-    return done.stderr
-
-
-def play(name: str, *options: str, fails: bool = False, **variables: Any) -> Run:
-    done = run_playbook_command(["ansible-playbook", "-i", str(SCENARIO / "inventory"), *options, "-e", json.dumps(variables), f"overlay.ovn.{name}"])
-    (STATE / f"{name}.log").write_text(done.text, encoding="utf-8")
-    assert bool(done.rc) == fails, done.text[-4000:]
-    return done
 
 
 def answers(instance: str) -> bool:
@@ -98,8 +72,8 @@ def test_container_settings(runtime: str) -> None:
     sh(f"{runtime} {RUN} --detach --restart always --name {name} --network net2 app")
     assert answers(name)
     assert f"10.173.2.{NUMBERS[name]}" in sh(f"{runtime} inspect {name}")
-    settings = sh(f"{runtime} exec {name} sh -c 'ip link; ip route; ip -6 route; ping -c 1 client'")
-    for expected in ("mtu 1400", "default via 10.173.2.1", "default via fd42:173:2::1", "10.99.0.0/16 via 10.173.2.2"):
+    settings = sh(f"{runtime} exec {name} sh -c 'ip link; ip route; ip route get 198.19.0.1; ip route get fd42:99::1; ping -c 1 client'")
+    for expected in ("mtu 1400", "via 10.173.2.1 ", "via fd42:173:2::1 ", "10.99.0.0/16 via 10.173.2.2"):
         assert expected in settings
 
 

@@ -13,6 +13,7 @@ from typing import Any
 from ..errors import OvnError
 from .interfaces import configure_interface, create_interface, delete_interface
 from .records import NO_PORTS, PODMAN, DriverError, find_nic
+from .routing import add_routing_rules
 
 INFO = {"version": "1.0.0", "api_version": "1.0.0"}
 
@@ -53,12 +54,13 @@ def setup(request: dict[str, Any], netns: str) -> dict[str, Any]:
         raise DriverError(NO_PORTS)
     names = [request["container_name"], *(options.get("aliases") or ())]
     nic = find_nic(PODMAN, request["network"]["name"], names, options.get("static_mac") or "")
-    if other := set(options.get("static_ips") or ()) - {each.partition("/")[0] for each in nic.addresses}:
+    if other := set(options.get("static_ips") or ()) - set(nic.plain_addresses):
         raise DriverError(f"{min(other)} is not an address of {nic}. Remove --ip and --ip6, and set the address in ovn_instances.")
     name = options["interface_name"]
     create_interface(nic, name, netns)
     try:
         configure_interface(nic, name, netns)
+        add_routing_rules(nic, name, netns)
     except OvnError:
         delete_interface(name, netns)
         raise

@@ -24,6 +24,10 @@ class DriverError(OvnError):
     """A request of the container runtime cannot be served. The runtime shows the message to its user."""
 
 
+class NicInUse(DriverError):
+    """Another container has the NIC."""
+
+
 class ContainerNic(NamedTuple):
     """The record of one NIC. A route is a destination and an optional next hop."""
 
@@ -36,6 +40,10 @@ class ContainerNic(NamedTuple):
     routes: Sequence[tuple[str, str | None]]
     nameservers: Sequence[str]
     search: Sequence[str]
+    # Of a container's NICs, the one with the lowest order has the default route, unless its network is isolated.
+    order: int = 0
+    isolated: bool = False
+    compose_project: str = ""
 
     def __str__(self) -> str:
         return f"the NIC of {self.instance} in network {self.network}"
@@ -48,6 +56,32 @@ class ContainerNic(NamedTuple):
         """Return the default gateway of an IP version, or an empty string."""
         return dict(self.routes).get("::/0" if version == 6 else "0.0.0.0/0") or ""
 
+    @property
+    def plain_addresses(self) -> list[str]:
+        """The addresses without their prefix lengths."""
+        return [each.partition("/")[0] for each in self.addresses]
+
+    @property
+    def specific_routes(self) -> list[tuple[str, str | None]]:
+        """The routes other than the default routes."""
+        return [(to, via) for to, via in self.routes if not (via and to.endswith("/0"))]
+
+    def matches(self, name: str, project: str) -> bool:
+        """Return whether the NIC is meant for a container with this name or alias in this Compose project."""
+        if not self.compose_project:
+            return name == self.instance
+        return project == self.compose_project and self.instance in (name, f"{project}-{name}")
+
+
+def record_files(link: str, nic: ContainerNic | None) -> dict[Path, str]:
+    """Return the files of a record, with an empty string for each that must not exist.
+
+    The first drivers skip a record with unknown keys, and are updated after the records. The optional fields therefore have their own file.
+    """
+    fields = nic._asdict() if nic else {}
+    options = {key: value for key, default in ContainerNic._field_defaults.items() if (value := fields.pop(key, default)) != default}
+    return {RECORDS / f"{link}.{suffix}": json.dumps(values, indent=2) if values else "" for suffix, values in (("options", options), ("json", fields))}
+
 
 def holding_namespace(link: str) -> str:
     """Return the name of the namespace that keeps the guest end of a veth pair away from the host's IP stack."""
@@ -59,23 +93,27 @@ def read_nics(runtime: str, network: str | None = None) -> list[ContainerNic]:
     nics = []
     for path in RECORDS.glob("*.json"):
         try:
-            nics.append(ContainerNic(**json.loads(path.read_bytes())))
+            fields = json.loads(path.read_bytes())
+            if (options := path.with_suffix(".options")).exists():
+                fields = {**fields, **json.loads(options.read_bytes())}
+            nics.append(ContainerNic(**{key: fields[key] for key in ContainerNic._fields if key in fields}))
         except (FileNotFoundError, TypeError, ValueError):
             continue
     return sorted(nic for nic in nics if nic.runtime == runtime and network in (None, nic.network))
 
 
-def find_nic(runtime: str, network: str, names: Sequence[str], hwaddr: str = "") -> ContainerNic:
+def find_nic(runtime: str, network: str, names: Sequence[str], hwaddr: str = "", project: str = "") -> ContainerNic:
     """Return the NIC with this MAC address, or else that of the first name which is an instance. Raise DriverError."""
     nics = read_nics(runtime, network)
     if hwaddr:
         found = [nic for nic in nics if nic.hwaddr == hwaddr.lower()]
     else:
-        found = [nic for name in names for nic in nics if nic.instance == name]
+        found = sorted((nic for name in names for nic in nics if nic.matches(name, project)), key=lambda nic: not nic.compose_project)
     if found:
         return found[0]
     wanted = f"the MAC address {hwaddr}" if hwaddr else f"the container {names[0]}"
-    declared = first_few(f"{nic.instance} with {nic.hwaddr}" if hwaddr else nic.instance for nic in nics) if nics else "none"
+    labels = [nic.instance + (f" with {nic.hwaddr}" if hwaddr else nic.compose_project and f" for Compose project {nic.compose_project}") for nic in nics]
+    declared = first_few(labels) if nics else "none"
     raise DriverError(
         f"network {network} has no NIC for {wanted} on this host (declared: {declared}). Name the container after a declared instance, "
         f"or add it to ovn_instances with a NIC of type {runtime} and run the overlay.ovn.site playbook."

@@ -37,6 +37,7 @@ RemoveOnStop=yes
 [Install]
 WantedBy=sockets.target
 """
+# Under SELinux, only a service that starts through the interpreter may run ip.
 SERVICE = HEADER + """\
 [Unit]
 Description=OVN network driver for Docker
@@ -44,7 +45,7 @@ Requires={socket}
 Before=docker.service
 
 [Service]
-ExecStart={program} {root}
+ExecStart="{python}" -I -S {program} {root}
 NoNewPrivileges=yes
 """
 
@@ -143,7 +144,7 @@ class Docker(Runtime):
     def install_driver(self) -> None:
         root = json.dumps(self.info["DockerRootDir"], ensure_ascii=False).replace("%", "%%").replace("$", "$$")
         changed = [self._write_program(docker_driver.main), self.host.write(self.socket, SOCKET),
-                   self.host.write(self.service, SERVICE.format(socket=self.socket.name, program=self.program, root=root))]
+                   self.host.write(self.service, SERVICE.format(socket=self.socket.name, python=interpreter(), program=self.program, root=root))]
         if (any(changed) or not self.driver_is_ready()) and self.host.announce(f"Enable and start {self.socket.name}."):
             self.host.systemd.enable(self.socket.name)
             self.host.systemd.stop(self.service.name)

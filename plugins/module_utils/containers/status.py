@@ -1,24 +1,36 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tell stopped containers from broken NICs. OVN cannot, because the port of a container NIC is always up."""
+"""Check NICs inside their containers. OVN cannot tell a stopped container from a broken one, because the port is always up."""
 
 from __future__ import annotations
 
+import os
+import re
 from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
 from typing import Any
 
+from ..errors import first_few
 from ..finding import ERROR, WARNING, Finding
-from .interfaces import is_in_use, read_interface
-from .records import DRIVER, ContainerNic, read_nics
+from ..host_changes import read
+from ..system.commands import CommandError
+from .docker_state import EMBEDDED_DNS, compose_project
+from .interfaces import read_interfaces, read_parents
+from .records import DOCKER, DRIVER, ContainerNic, read_nics
+from .routing import default_nic, is_outranked, outgoing_interface
 from .runtimes import Runtime
 
 RUN_SITE = "Run the overlay.ovn.site playbook."
+RESTART = "Restart the container. If the problem remains with Docker, see journalctl -u overlay-ovn-docker."
 # The states that are problems, each with its description, remedy and severity.
 PROBLEMS = {
     "broken": ("is missing or down on the host", "Run the overlay.ovn.site playbook, then restart the container.", ERROR),
     "disconnected": ("is missing or down in the running container", "Restart the container, or recreate it with --network.", ERROR),
-    "outdated": ("lacks its configured addresses in the running container", "Restart the container.", WARNING),
+    "outdated": ("lacks its configured addresses in the running container", RESTART, WARNING),
+    "misrouted": ("lacks its routes in the running container", RESTART, ERROR),
 }
 
 
@@ -31,32 +43,118 @@ def driver_findings(runtime: Runtime, networks: Collection[str]) -> Iterator[Fin
             yield Finding("container-driver", f"{runtime.name.title()} has no OVN network {name}", RUN_SITE, ERROR)
 
 
-def nic_states(runtime: Runtime) -> list[tuple[ContainerNic, str]]:
-    """Return each NIC of a runtime with its state: running, stopped, not created, or a key of PROBLEMS."""
-    containers = runtime.containers()
-    return [(nic, _state(nic, [each for each in containers if _belongs_to(nic, each)])) for nic in read_nics(runtime.name)]
+@dataclass
+class Inspected:
+    """A container as its runtime describes it."""
+
+    details: dict[str, Any]
+
+    @property
+    def name(self) -> str:
+        return self.details["Name"].lstrip("/")
+
+    @property
+    def networks(self) -> dict[str, Any]:
+        return self.details["NetworkSettings"].get("Networks") or {}
+
+    @property
+    def netns(self) -> str:
+        return f"/proc/{self.details['State']['Pid']}/ns/net"
+
+    @property
+    def running(self) -> bool:
+        return bool(self.details["State"]["Pid"]) and os.path.exists(self.netns)
+
+    @cached_property
+    def interfaces(self) -> dict[str, dict[str, Any]]:
+        return read_interfaces(self.netns)
+
+    def names(self, network: str) -> list[str]:
+        """Return the name and the aliases in a network."""
+        return [self.name, *(self.networks.get(network, {}).get("Aliases") or ())]
+
+    def wants(self, nic: ContainerNic) -> bool:
+        """Return whether the container selects a NIC."""
+        endpoint = self.networks.get(nic.network) or {}
+        names = [*self.names(nic.network), (endpoint.get("DriverOpts") or {}).get("instance", "")]
+        return (any(nic.matches(name, compose_project(self.details)) for name in names)
+                or nic.hwaddr in (endpoint.get("MacAddress"), self.details["Config"].get("MacAddress")))
 
 
-def nic_finding(nic: ContainerNic, state: str) -> Finding:
-    """Return the finding for a state in PROBLEMS."""
-    description, remedy, severity = PROBLEMS[state]
-    return Finding("container-nic", f"{nic} {description}", remedy, severity)
+class Inspection:
+    """The NICs and containers of one runtime. Creating it raises CommandError."""
+
+    def __init__(self, runtime: Runtime) -> None:
+        self.runtime, self.nics = runtime, read_nics(runtime.name)
+        self.containers = [Inspected(each) for each in runtime.containers()]
+        # The container that has a NIC, and the NIC's state: running, stopped, not created, or a key of PROBLEMS.
+        self.holders: list[tuple[ContainerNic, Inspected]] = []
+        self.states = [(nic, self._state(nic, parent)) for nic, parent in read_parents(self.nics)]
+
+    def _state(self, nic: ContainerNic, parent: dict[str, Any]) -> str:
+        if not parent:
+            return "broken"
+        containers, lacking = [each for each in self.containers if each.wants(nic)], False
+        for container in (each for each in containers if each.running):
+            try:
+                if nic.hwaddr in container.interfaces:
+                    self.holders.append((nic, container))
+                    return self._running_state(nic, container)
+                # The service of a Compose project may have a NIC of its own.
+                lacking |= not any(each.network == nic.network and each.hwaddr in container.interfaces for each in self.nics)
+            except CommandError:
+                if container.running:
+                    raise
+        return "disconnected" if lacking else "running" if parent.get("promiscuity") else "stopped" if containers else "not created"
+
+    def _running_state(self, nic: ContainerNic, container: Inspected) -> str:
+        interface = container.interfaces[nic.hwaddr]
+        if not {f"{each['local']}/{each['prefixlen']}" for each in interface["addr_info"]}.issuperset(nic.addresses):
+            return "outdated"
+        candidates = [each for each in self.nics if each.hwaddr in container.interfaces and not is_outranked(each, container.networks)]
+        # A route through any other type of interface, such as a VPN, is the container's own choice.
+        others = {each["ifname"] for each in container.interfaces.values() if each.get("linkinfo", {}).get("info_kind") in ("veth", "macvlan", "ipvlan")}
+        for version in (each for each in (4, 6) if nic.address(each) and nic.gateway(each) and not nic.isolated):
+            sources = [nic.address(version).partition("/")[0], *([""] if default_nic(candidates, version) == nic else [])]
+            if any(outgoing_interface(container.netns, version, each) in {"", *others} - {interface["ifname"]} for each in sources):
+                return "misrouted"
+        return "running"
+
+    def private_names(self, nic: ContainerNic) -> list[str]:
+        """Return the names of other containers that the NIC's container can look up in its other networks."""
+        return sorted({name for each, holder in self.holders if each == nic
+                       for network in holder.networks if self.runtime.networks.get(network) != DRIVER
+                       for other in self.containers if network in other.networks and nic.network not in other.networks for name in other.names(network)})
+
+    def findings(self) -> Iterator[Finding]:
+        """Yield the problems of all NICs."""
+        for nic, state in self.states:
+            if state in PROBLEMS:
+                description, remedy, severity = PROBLEMS[state]
+                yield Finding("container-nic", f"{nic} {description}", remedy, severity)
+        if self.runtime.name == DOCKER:
+            yield from self._address_findings()
+            yield from self._resolver_findings()
+
+    def _address_findings(self) -> Iterator[Finding]:
+        for nic, container in self.holders:
+            if nic.address(4) and not container.networks.get(nic.network, {}).get("IPAddress"):
+                yield Finding("container-address", f"Docker does not know the address of {container.name} in network {nic.network}, "
+                              "so tools such as Traefik cannot find it", f"Set the container's MAC address in that network to {nic.hwaddr}.", WARNING)
+
+    def _resolver_findings(self) -> Iterator[Finding]:
+        affected: dict[tuple[str, str], list[str]] = {}
+        for nic, container in self.holders:
+            if nic.nameservers and bypasses_ovn(read(Path(container.details["ResolvConfPath"])), self.runtime.info["ServerVersion"]):
+                affected.setdefault((nic.network, nic.nameservers[0]), []).append(container.name)
+        for (network, server), names in affected.items():
+            yield Finding("container-resolver", f"Docker can send the DNS queries of {first_few(sorted(names))} from the host, where the OVN names of "
+                          f"network {network} do not resolve", f"Recreate the containers with --dns {server}, or with dns: {server} in Compose.", WARNING)
 
 
-def _belongs_to(nic: ContainerNic, container: dict[str, Any]) -> bool:
-    endpoint = (container["NetworkSettings"].get("Networks") or {}).get(nic.network) or {}
-    names = [container["Name"].lstrip("/"), *(endpoint.get("Aliases") or ()), (endpoint.get("DriverOpts") or {}).get("instance")]
-    return nic.instance in names or nic.hwaddr in (endpoint.get("MacAddress"), container["Config"].get("MacAddress"))
-
-
-def _state(nic: ContainerNic, containers: list[dict[str, Any]]) -> str:
-    if not read_interface(nic):
-        return "broken"
-    processes = [each["State"]["Pid"] for each in containers if each["State"]["Pid"]]
-    for process in processes:
-        if interface := read_interface(nic, f"/proc/{process}/ns/net"):
-            addresses = {f"{each['local']}/{each['prefixlen']}" for each in interface["addr_info"]}
-            return "running" if addresses.issuperset(nic.addresses) else "outdated"
-    if processes:
-        return "disconnected"
-    return "running" if is_in_use(nic) else "stopped" if containers else "not created"
+def bypasses_ovn(resolv_conf: str, version: str) -> bool:
+    """Return whether Docker's DNS server forwards queries from the host. Since Docker 28, it does so unless the user names the servers."""
+    if f"nameserver {EMBEDDED_DNS}" not in resolv_conf or "# Overrides: [nameservers" in resolv_conf:
+        return False
+    major = re.match(r"\d+", version)
+    return "# ExtServers: [host(" in resolv_conf or not major or int(major[0]) >= 28

@@ -16,7 +16,7 @@ from ..host_changes import Host
 from ..system.commands import CommandError, find_program
 from .records import DOCKER, DRIVER, PODMAN, RUNTIMES, holding_namespace, read_nics
 from .runtimes import Docker, Podman, Runtime
-from .status import PROBLEMS, driver_findings, nic_finding, nic_states
+from .status import Inspection, driver_findings
 
 INFO_ARGUMENTS = {"timeout": {"type": "int", "default": 120}}
 ARGUMENTS = {
@@ -82,17 +82,19 @@ def _apply(runtime: Runtime, names: list[str]) -> None:
 def run_container_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Run the container_info module and return its result."""
     host = Host(True, params["timeout"])
-    nics: list[dict[str, str]] = []
+    nics: list[dict[str, Any]] = []
     findings: list[Finding] = []
     for runtime in (Docker(host), Podman(host)):
         if not (networks := sorted({nic.network for nic in read_nics(runtime.name)})):
             continue
         try:
             findings += driver_findings(runtime, networks)
-            states = nic_states(runtime)
+            inspection = Inspection(runtime)
+            findings += inspection.findings()
+            states = [(nic, state, inspection.private_names(nic)) for nic, state in inspection.states]
         except CommandError as exc:
             findings.append(Finding("container-nic", f"cannot check the containers: {exc.reason}", f"Start {runtime.name.title()}.", UNKNOWN))
-            states = [(nic, "unknown") for nic in read_nics(runtime.name)]
-        findings += [nic_finding(nic, state) for nic, state in states if state in PROBLEMS]
-        nics += [{"runtime": nic.runtime, "instance": nic.instance, "network": nic.network, "state": state} for nic, state in states]
+            states = [(nic, "unknown", []) for nic in read_nics(runtime.name)]
+        nics += [{"runtime": nic.runtime, "instance": nic.instance, "network": nic.network, "state": state, "private_names": names}
+                 for nic, state, names in states]
     return {"changed": False, "nics": nics, "findings": [each._asdict() for each in findings]}

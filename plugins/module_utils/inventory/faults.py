@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Iterable
 
-from ..containers.records import RUNTIMES
+from ..containers.records import DOCKER, RUNTIMES
 from ..errors import Fault
 from ..host.links.names import NETNS_NAME
 from .nics import ABSENT, ETH0
@@ -112,6 +112,8 @@ def _linkless(instances: list[dict], state: str | None) -> Iterable[Fault]:
             "Correct the NIC, or remove configure_netns."
         ))
     yield from _container_faults([(each, nic) for each, nic, kind in coming if kind in RUNTIMES])
+    if misplaced := [(each, nic) for each, nic, kind in coming if "compose_project" in nic and kind != DOCKER]:
+        yield Fault("ovn_instances", f"{_nics(misplaced)}: compose_project requires type: docker. Remove the option, or change the type.")
     nameless = [(each, nic) for each, nic, kind in coming if kind == "link" and "host_name" not in nic]
     if nameless:
         yield Fault("ovn_instances", (

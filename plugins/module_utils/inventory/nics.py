@@ -17,7 +17,7 @@ OF_HOST = {
     "host_name": "name", "netns": "netns", "multi_queue": "multi_queue", "tap_user": "user", "tap_group": "group", "parent": "parent",
     "vf": "vf", "persistent": "persistent",
 }
-NOT_OF_NETWORK = {*OF_HOST, "type", "state"}
+NOT_OF_NETWORK = {*OF_HOST, "type", "state", "compose_project"}
 ETH0, PRESENT, ABSENT = "eth0", "present", "absent"
 # What was in another network, and goes when the instance has its NIC there: on another host, or a TAP that a machine may have open.
 LEFT = "left"
@@ -54,12 +54,20 @@ def instance_nics(
     C(instances) and C(networks) are C(ovn_instances) and C(ovn_networks), C(system_ids) what the chassis of the inventory are called, by
     host, C(state) what all NICs shall be, whatever they say, and C(remembered) a result of networks_info.
     """
-    bases = base_names(networks, remembered)
+    bases, by_name = base_names(networks, remembered), {each["name"]: each for each in networks}
     found = [
         _nic(instance, nic, bases, system_ids.get(instance["host"], instance["host"]), state) | _destination(instance.get("migrate_to"), system_ids)
-        for instance in instances for nic in instance["nics"]
+        | ({"container": _container(instance["name"], nic, order, by_name.get(nic["network"]))} if nic.get("type") in RUNTIMES else {})
+        for instance in instances for order, nic in enumerate(instance["nics"])
     ]
     return _where_they_are(found, nic_places(remembered, networks), system_ids)
+
+
+def _container(name: str, nic: Mapping, order: int, network: Mapping | None) -> dict:
+    """Return the option container of the nics module. A gateway that the user chose can lead out of a network without an uplink."""
+    exits = (network.get("network"), network.get("ipv4_dhcp_gateway"), nic.get("ipv4_gateway"), nic.get("ipv6_gateway")) if network else ()
+    optional = {"order": order, "isolated": bool(exits) and set(exits) <= {None, "none"}, "compose_project": nic.get("compose_project")}
+    return {"runtime": nic["type"], "name": name, "network": nic["network"], **{key: value for key, value in optional.items() if value}}
 
 
 def _destination(host: str | None, system_ids: Mapping[str, str]) -> dict[str, str]:
@@ -224,14 +232,13 @@ def nics_to_attach(nics: Iterable[dict], ports: Iterable[dict], foreseen: bool) 
 
 def _wanted(each: dict, made: dict) -> dict:
     nic = each["nic"]
-    container = {"runtime": nic.get("type"), "name": each["named"]["instance"], "network": nic["network"]}
     return {
         **{theirs: nic[mine] for mine, theirs in OF_HOST.items() if nic.get(mine) is not None},
         "iface_id": each["lsp"],
         "type": "nested" if "nested" in nic else nic.get("type", "veth"),
         "guest_name": each["named"]["name"],
         **({"persistent": True, "guest_config": made.get("guest_config")} if nic.get("configure_netns") else {}),
-        **({"type": "veth", "container": container} if nic.get("type") in RUNTIMES else {}),
+        **({"type": "veth", "container": each["container"]} if nic.get("type") in RUNTIMES else {}),
         "hwaddr": made["hwaddr"],
         "mtu": made["mtu"],
     }

@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.containers.records import DOCKER, PODMAN, RUNTIMES
-from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT
 
 from .. import run_state
@@ -22,6 +22,8 @@ from .base import Event, Feature
 from .record import line_for
 
 ASSIGNMENT = "run/containers"
+# The instances of each network that has container NICs.
+NAMES = "run/containers-names"
 Assignment = dict[str, list[dict[str, Any]]]
 
 
@@ -83,6 +85,11 @@ class Containers(Feature):
     def hosts(self, among: Sequence[str]) -> list[str]:
         assignment = self._assign()
         run_state.save(ASSIGNMENT, assignment)
+        names: dict[str, list[str]] = {nic["network"]: [] for nics in assignment.values() for nic in nics}
+        for instance in self.site.resources.instances if names else ():
+            for nic in (each for each in instance["nics"] if each["network"] in names and each.get("state", instance.get("state")) != ABSENT):
+                names[nic["network"]].append(instance["name"])
+        run_state.save(NAMES, names)
         return [host for host in among if assignment.get(host)]
 
     def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
@@ -105,7 +112,7 @@ class Containers(Feature):
         missing = [Finding("container-nic", f"the network driver has no NIC for {nic['instance']} in network {nic['network']}",
                            "Run the overlay.ovn.site playbook.", ERROR)._asdict()
                    for nic in self._nics if nic["enabled"] and (nic["instance"], nic["network"]) not in known]
-        return {"lines": lines, "findings": [*result["findings"], *missing]}
+        return {"lines": lines, "findings": [*result["findings"], *missing, *(each._asdict() for each in _ambiguous_names(result["nics"]))]}
 
     def drift(self, context: Context) -> Iterator[str]:
         result = context.try_module("container_driver", self.arguments)
@@ -113,6 +120,15 @@ class Containers(Feature):
             yield f"the container networks cannot be checked: {result['msg']}"
         elif result.get("diff"):
             yield "the network drivers or networks of Docker or Podman differ from the inventory."
+
+
+def _ambiguous_names(nics: list[dict[str, Any]]) -> Iterator[Finding]:
+    """Yield the names of private containers that the search domain completes to the name of an instance."""
+    instances = run_state.load(NAMES, {})
+    for nic in nics:
+        for name in sorted(set(nic["private_names"]).intersection(instances.get(nic["network"], ()))):
+            yield Finding("container-name", f"while the container {name} is stopped, {nic['instance']} resolves that name to the instance {name} of "
+                          f"network {nic['network']}", f"Rename one of them, or start {nic['instance']} with --dns-search=. (dns_search in Compose).", WARNING)
 
 
 def validate(context: Context) -> None:

@@ -403,6 +403,7 @@ argument_specs:
                 type: str
                 choices: [veth, tap, representor, link, docker, podman]
                 default: veth
+              compose_project: *str
               host_name: *str
               netns: *str
               persistent:

@@ -696,6 +696,11 @@ argument_specs:
                 type: str
                 choices: [veth, tap, representor, link, docker, podman]
                 default: veth
+              compose_project:
+                description:
+                  - Reserves a NIC with C(type=docker) for this Compose project. The instance can then also be named C(PROJECT-SERVICE).
+                type: str
+                version_added: 0.2.0
               host_name:
                 description:
                   - Name of the host-side interface of the NIC, at most 15 characters. By default, the name is derived from the logical port

@@ -15,6 +15,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.containers import docker_driver, interfaces, podman_plugin
 from ansible_collections.overlay.ovn.plugins.module_utils.containers.records import DriverError, holding_namespace, read_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.containers.routing import outgoing_interface
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
 
@@ -89,7 +90,7 @@ def test_docker_endpoint(host: Host, netns: str) -> None:
     driver = docker_driver.Driver(host.folder)
 
     def call(method: str, endpoint: str = "1", **options: Any) -> Any:
-        return driver.answer(method, {"NetworkID": "a", "EndpointID": endpoint, "Options": options})
+        return driver.answer(method, {"NetworkID": "a", "EndpointID": endpoint, "SandboxKey": f"/var/run/netns/{netns}", "Options": options})
 
     call("CreateNetwork", **{"com.docker.network.generic": {"network": "net1"}})
     assert "typo" in call("CreateEndpoint", instance="typo")["Err"]
@@ -99,6 +100,33 @@ def test_docker_endpoint(host: Host, netns: str) -> None:
     assert "in use" in call("Join", "2")["Err"]
     call("DeleteEndpoint")
     assert call("Join", "2")["Gateway"] == "10.9.0.1"
+    add_bridge_network(netns)
+    move("ovc2", netns)
+    call("EndpointOperInfo", "2")
+    assert [outgoing_interface(f"/run/netns/{netns}", 4, source) for source in ("", "10.9.0.2", "10.8.0.2")] == ["ovc2", "ovc2", "other"]
+
+
+def add_bridge_network(netns: str) -> None:
+    for command in ("link add other up type veth", "link set veth0 up", "address add 10.8.0.2/24 dev other", "route add default via 10.8.0.1"):
+        ip("-n", netns, *command.split())
+
+
+def move(name: str, netns: str) -> None:
+    """Do what Docker does after Join."""
+    ip("link", "set", name, "netns", netns)
+    for command in ("address add 10.9.0.2/24 dev", "address add fd42:9::2/64 nodad dev", "link set up dev"):
+        ip("-n", netns, *command.split(), name)
+
+
+def test_isolated_network_is_the_last_resort(host: Host, netns: str) -> None:
+    options, path = nic(netns), f"/run/netns/{netns}"
+    host.four_steps("nic", **{**options, "container": {**options["container"], "isolated": True}})
+    podman_plugin.setup(request(), path)
+    podman_plugin.teardown(request(), path)
+    podman_plugin.setup(request(), path)
+    assert "default" not in ip("-n", netns, "route") and outgoing_interface(path, 4) == "eth0"
+    add_bridge_network(netns)
+    assert outgoing_interface(path, 4) == "other"
 
 
 def test_container_excludes_netns(host: Host, netns: str) -> None:

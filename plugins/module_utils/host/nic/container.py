@@ -5,12 +5,10 @@
 
 from __future__ import annotations
 
-import json
 import os
 from dataclasses import replace
 
-from ...containers import records
-from ...containers.records import PARENT, ContainerNic, holding_namespace
+from ...containers.records import PARENT, ContainerNic, holding_namespace, record_files
 from ..links.actions import DeleteNetns, Step
 from ..links.config_files import file_steps
 from ..links.links import named_netns, read_sysctl
@@ -28,22 +26,26 @@ def plan_containers(view: View, plan: LinkPlan) -> None:
     boot_actions = {}
     for nic, state in view.nics:
         link = nic_link(nic.iface_id)
-        path, netns = records.RECORDS / f"{link}.json", named_netns(holding_namespace(link))
+        netns = named_netns(holding_namespace(link))
         if nic.container:
             # With IPv6, the parent would configure the container's addresses and answer for a stopped container.
             setup = (Run((*netns.prefix, "sysctl", "--ignore", "-w", f"net/ipv6/conf/{PARENT}/disable_ipv6=1")),
                      *([disable_checksum_offload(PARENT, netns.prefix)] if userspace else []))
             boot_actions[unit_name(link)] = setup
-            steps = file_steps(path, json.dumps(_supported(nic.container)._asdict(), indent=2))
+            steps = _record_steps(link, _supported(nic.container))
             if steps or not state.peer:
                 steps.insert(0, Step(f"settings of {PARENT} in {netns}", {}, {"ipv6.disable_ipv6": "1"}, setup, setup))
             plan.before += [(nic, step) for step in steps]
             continue
         if os.path.exists(netns.path):
             plan.after.append(Step(f"network namespace {netns}", {"up": True}, {}, (DeleteNetns(netns),)))
-        plan.after += file_steps(path, "")
+        plan.after += _record_steps(link, None)
     if boot_actions:
         plan.at_boot = [replace(unit, actions=unit.actions + boot_actions.get(unit.name, ())) for unit in plan.at_boot]
+
+
+def _record_steps(link: str, nic: ContainerNic | None) -> list[Step]:
+    return [step for path, text in record_files(link, nic).items() for step in file_steps(path, text)]
 
 
 def _supported(nic: ContainerNic) -> ContainerNic:

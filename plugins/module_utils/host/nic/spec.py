@@ -19,6 +19,7 @@ from .guest_spec import GUEST_CONFIG, GuestConfig, read_guest_config
 
 VETH, TAP, NESTED, REPRESENTOR, LINK = "veth", "tap", "nested", "representor", "link"
 MTUS = range(68, 65536)
+ORDERS = range(2001)
 # The kernel has no larger TAP: a frame with its header has 65535 bytes.
 TAP_MTUS = range(68, 65522)
 # The one after it means nobody.
@@ -35,6 +36,9 @@ OPTIONS = {
         "runtime": {"type": "str", "choices": list(RUNTIMES), "required": True},
         "name": {"type": "str", "required": True},
         "network": {"type": "str", "required": True},
+        "order": {"type": "int", "default": 0},
+        "isolated": {"type": "bool", "default": False},
+        "compose_project": {"type": "str"},
     }},
     "guest_name": {"type": "str", "default": "eth0"},
     "hwaddr": {"type": "str"},
@@ -133,12 +137,15 @@ def _read(path: str, entry: dict, faults: list[Fault]) -> Nic:
     return _with_container(nic, entry["container"], faults) if present and entry.get("container") else nic
 
 
-def _with_container(nic: Nic, options: dict[str, str], faults: list[Fault]) -> Nic:
+def _with_container(nic: Nic, options: dict, faults: list[Fault]) -> Nic:
     """Return the NIC as a persistent veth pair into its holding namespace. The network driver applies the IP configuration."""
     if nic.type != VETH or nic.netns or not nic.hwaddr:
         faults.append(nic.fault("container", "this option requires type veth and hwaddr, and cannot be combined with netns."))
     netns, config = holding_namespace(nic_link(nic.iface_id)), nic.guest_config or read_guest_config({})
-    container = ContainerNic(options["runtime"], options["name"], options["network"], netns, str(nic.hwaddr), **vars(config))
+    optional = {key: options[key] for key in ContainerNic._field_defaults if options.get(key)}
+    if optional.get("order", 0) not in ORDERS:
+        faults.append(nic.fault("container.order", f"{optional['order']} is out of range. Valid values: 0 to {ORDERS[-1]}."))
+    container = ContainerNic(options["runtime"], options["name"], options["network"], netns, str(nic.hwaddr), **vars(config), **optional)
     return replace(nic, netns=netns, persistent=True, guest_name=PARENT, guest_config=None, container=container)
 
 
