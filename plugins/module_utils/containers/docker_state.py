@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from .records import ContainerNic
+from .routing import MAX_RESOLVERS, resolvers
 
 EMBEDDED_DNS = "127.0.0.11"
 # Docker 26 and later write this header, and preserve a modified resolv.conf. Older releases make the embedded server forward to its entries.
@@ -49,7 +50,7 @@ class Container:
     def set_resolvers(self, nics: Sequence[ContainerNic]) -> None:
         """Put the DNS settings of the container's NICs into its resolv.conf, except those that --dns and --dns-search override."""
         options = json.loads((self.directory / "hostconfig.json").read_bytes())
-        servers = options.get("Dns") or [each for nic in nics for each in nic.nameservers]
+        servers = options.get("Dns") or resolvers(nics, MAX_RESOLVERS - (len(self.networks) > len(nics)))
         if not servers:
             return
         path = self.directory / "resolv.conf"

@@ -12,8 +12,8 @@ from typing import Any
 
 from ..errors import OvnError
 from .interfaces import configure_interface, create_interface, delete_interface
-from .records import NO_PORTS, PODMAN, DriverError, find_nic
-from .routing import add_routing_rules
+from .records import NO_PORTS, PODMAN, ContainerNic, DriverError, find_nic, read_nics
+from .routing import add_routing_rules, resolvers, skip_unless_connected
 
 INFO = {"version": "1.0.0", "api_version": "1.0.0"}
 
@@ -61,11 +61,22 @@ def setup(request: dict[str, Any], netns: str) -> dict[str, Any]:
     try:
         configure_interface(nic, name, netns)
         add_routing_rules(nic, name, netns)
+        servers = _resolvers(nic, netns)
     except OvnError:
         delete_interface(name, netns)
         raise
     subnets = [{"ipnet": nic.address(version), "gateway": nic.gateway(version) or None} for version in (4, 6) if nic.address(version)]
-    return {"dns_server_ips": nic.nameservers, "dns_search_domains": nic.search, "interfaces": {name: {"mac_address": nic.hwaddr, "subnets": subnets}}}
+    return {"dns_server_ips": servers, "dns_search_domains": nic.search, "interfaces": {name: {"mac_address": nic.hwaddr, "subnets": subnets}}}
+
+
+def _resolvers(nic: ContainerNic, netns: str) -> list[str]:
+    """Podman joins the DNS servers of all networks in random order, so each list begins with the router of the instance's isolated network."""
+    if nic.isolated:
+        return list(nic.nameservers[:1] if nic.gateway(4) in nic.nameservers[:1] else nic.nameservers)
+    first = resolvers([nic, *(each for each in read_nics(PODMAN) if each.instance == nic.instance and each.isolated)])[:1]
+    for server in set(first).difference(nic.nameservers):
+        skip_unless_connected(server, netns)
+    return list(dict.fromkeys([*first, *nic.nameservers]))
 
 
 def teardown(request: dict[str, Any], netns: str) -> dict[str, Any]:

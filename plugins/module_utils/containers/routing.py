@@ -10,7 +10,7 @@ NIC therefore has its own routing table, which rules select. The rules of a disc
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ..system.commands import CommandError
@@ -23,6 +23,7 @@ SPECIFIC, REPLIES, PREFERRED, LAST_RESORT = 30000, 30001, 30100, 40000
 UNBOUND = {4: "0.0.0.0/32", 6: "all"}
 # Documentation addresses, which only a default route matches. Nothing is sent to them.
 ELSEWHERE = {4: "203.0.113.254", 6: "2001:db8:ffff::1"}
+MAX_RESOLVERS = 3
 
 
 def default_nic(nics: Iterable[ContainerNic], version: int) -> ContainerNic | None:
@@ -36,16 +37,35 @@ def is_outranked(nic: ContainerNic, networks: Mapping[str, Any]) -> bool:
     return priorities.get(nic.network, 0) < max(priorities.values(), default=0)
 
 
+def resolvers(nics: Sequence[ContainerNic], room: int = MAX_RESOLVERS) -> list[str]:
+    """Return the DNS servers of a container's NICs, of which the resolver uses `room`.
+
+    The router of an isolated network comes first. Only it knows that network's names, and it rejects other queries at once.
+    """
+    ordered = sorted(nics, key=lambda nic: (nic.isolated, nic.order))
+    routers = [nic.nameservers[0] for nic in ordered if nic.isolated and nic.nameservers and nic.nameservers[0] in map(nic.gateway, (4, 6))]
+    return list(dict.fromkeys([*routers[:room - 1], *(server for nic in ordered for server in nic.nameservers)]))
+
+
+def skip_unless_connected(server: str, netns: str) -> None:
+    """Make queries to a router fail at once while the container is not in its network."""
+    _apply(netns, 6 if ":" in server else 4, [f"rule add priority {REPLIES} to {server} unreachable"])
+
+
 def add_routing_rules(nic: ContainerNic, name: str, netns: str, preferred: bool = True) -> None:
     """Send replies and DNS queries through the interface, and with `preferred` also new connections. Raise CommandError."""
     for version in (4, 6):
         if nic.address(version) and nic.gateway(version):
-            try:
-                ip(netns, f"-{version}", "-force", "-batch", "-", stdin="".join(f"{line}\n" for line in _commands(nic, name, version, preferred)))
-            except CommandError as exc:
-                # Another NIC, or an earlier connection of this one, may have added a rule.
-                if not exc.output or any("File exists" not in line and "Command failed" not in line for line in exc.output.splitlines()):
-                    raise
+            _apply(netns, version, _commands(nic, name, version, preferred))
+
+
+def _apply(netns: str, version: int, commands: Iterable[str]) -> None:
+    try:
+        ip(netns, f"-{version}", "-force", "-batch", "-", stdin="".join(f"{line}\n" for line in commands))
+    except CommandError as exc:
+        # Another NIC, or an earlier connection of this one, may have added a rule.
+        if not exc.output or any("File exists" not in line and "Command failed" not in line for line in exc.output.splitlines()):
+            raise
 
 
 def _commands(nic: ContainerNic, name: str, version: int, preferred: bool) -> Iterator[str]:
