@@ -69,6 +69,20 @@ options:
       vlan:
         description: The VLAN ID of the uplink.
         type: int
+  routers:
+    description:
+      - The logical routers through which to send test packets if O(gather) includes V(forwarding). The C(status) playbook computes
+        this value. The format is internal and can change.
+      - The module adds temporary flows for these packets, also in check mode. If it is interrupted, they expire after two minutes.
+    type: dict
+    version_added: 0.3.0
+  addresses:
+    description:
+      - IP addresses that the host should have.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.3.0
   wait_timeout:
     description:
       - The number of seconds to wait for a disconnected daemon to reconnect, for BFD sessions to come up, and for missing flows.
@@ -125,6 +139,19 @@ errors:
   description: For each subset that could not be read, the reason.
   returned: success
   type: dict
+missing_addresses:
+  description: The items of O(addresses) that the host does not have.
+  returned: success
+  type: list
+  elements: str
+  version_added: 0.3.0
+routers:
+  description: For each path in O(routers), the last C(stage) at which a test packet or its reply was seen.
+  returned: if O(routers) is set and the integration bridge has its flows
+  type: list
+  elements: dict
+  version_added: 0.3.0
+  sample: [{stage: ANSWERED}]
 northd:
   description: The state of ovn-northd. For a stopped or unresponsive daemon, only C(state) is returned.
   returned: if requested and readable
@@ -163,6 +190,7 @@ forwarding:
   description:
     - Whether the integration bridge has the flows of ovn-controller, the receive counters of the tunnels, and the logical ports whose
       interface is V(down), is V(missing) or has V(no carrier).
+    - C(ports) has the interfaces of each logical port, and C(conntrack) the number of tracked connections and their limit.
     - In C(uplinks), an uplink without a bridge is V(null). C(gateway_answers) is V(null) if no ARP probe was sent.
   returned: if requested and readable
   type: dict
@@ -196,6 +224,8 @@ backup:
 switch:
   description:
     - The tunnels in the Open vSwitch database, and whether the chassis is configured to use TLS and to require the version of ovn-northd.
+    - C(system_id), C(remote) and C(addresses) are the chassis settings. C(unbridged) has the tunnel addresses that the userspace
+      datapath cannot use.
     - C(unfinished) is V(upgrade) or V(rollback) while one is in progress on the host.
     - C(missing_files) lists the configured TLS files, and C(foreign_addresses) the tunnel addresses, that the host does not have.
   returned: if requested and readable

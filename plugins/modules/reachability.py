@@ -120,6 +120,11 @@ expectations:
         blocked_by_policy:
           description: Whether an ACL or a router policy blocks the connection.
           type: bool
+        blocking_flow:
+          description: The C(stage), C(priority) and C(match) of the logical flow with which an ACL or a router policy blocks the connection.
+          returned: with O(details)
+          type: dict
+          version_added: 0.3.0
         uplink_source:
           description:
             - The source IP address that the connection has when it leaves OVN through an uplink, after any NAT. Empty if the packet stays

@@ -27,6 +27,12 @@ options:
       - The system IDs of the chassis to check. By default, the module checks all registered chassis of the local availability zone.
     type: list
     elements: str
+  diagnostics:
+    description:
+      - Whether to also return RV(diagnostics).
+    type: bool
+    default: false
+    version_added: 0.3.0
   wait_timeout:
     description:
       - The number of seconds to wait for ovn-northd and the chassis to catch up. The task does not fail when this time expires.
@@ -44,6 +50,13 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+diagnostics:
+  description:
+    - The ports, router pipeline, MAC bindings, additional rules and contested chassis names that the C(status) playbook evaluates.
+      The format is internal and can change.
+  returned: if O(diagnostics=true)
+  type: dict
+  version_added: 0.3.0
 ipsec:
   description: Whether the tunnels between chassis must be encrypted.
   returned: if the C(ipsec) role has enabled encryption

@@ -80,7 +80,7 @@ def main() -> None:
     line("site after one ACL rule changes", median(lambda number: play("site", with_acl(81 + number))), 10)
     # The ACL blocks some pings, and status would wait for their replies.
     play("site", {})
-    line("status", median(lambda _number: play("status", {})), 10)
+    line("status", median(lambda _number: play("status", {})), 6)
     line("instances, one unchanged instance", median(lambda _number: play("instances", {"ovn_only": "c2"})), 4)
     result, answered = new_instance("n1", {})
     line("instances, one new instance", result, 5)

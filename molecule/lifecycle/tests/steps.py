@@ -75,6 +75,8 @@ class Lifecycle:
 
     def diagnose_and_repair(self, fault: Fault) -> None:
         noise = self.baseline_noise
+        other, its_damage, its_repair = fault.elsewhere
+        _execute((other,), its_damage)
         _execute(fault.hosts, fault.damage)
         try:
             time.sleep(fault.delay)
@@ -86,6 +88,7 @@ class Lifecycle:
                 self.counts.update({"detected by the baseline": bool(its_findings), "named first by the baseline": _names(fault, its_findings)})
         finally:
             _execute(fault.hosts, fault.manual)
+            _execute((other,), its_repair)
         causes = [each for each in findings if not each["caused_by"]]
         _follow([each["remedy"] for each in causes])
         details = f"Lost traffic: {lost}\n{output.text[-5000:]}"
@@ -158,7 +161,7 @@ def _execute(hosts: tuple[str, ...], command: str) -> None:
             subprocess.run(["podman", "kill", f"{LAB}-{name}"], check=True, capture_output=True)
         elif command == POWER_ON:
             restart(name)
-        else:
+        elif command:
             host(name).check_output("timeout 400 sh -ec %s", command)
 
 

@@ -7,17 +7,22 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from ..model.marks import NIC_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
-from .daemons import awaits_flow_restore, find_daemon
+from ..ovsdb.transport import RpcError
+from .daemons import Daemon, awaits_flow_restore, find_daemon
 from .openflow import open_bridge
-from .probes import answers_arp, is_local
+from .probes import answers_arp, is_local, probe_mac
 from .tunnels import tunnel_interfaces
 
 Row = dict[str, Any]
+# The port of the bridge itself, in the database and in OpenFlow 1.5.
+LOCAL_PORT = {0xFFFE: 0xFFFFFFFE}
 
 
 def read_forwarding(database: Database, params: dict[str, Any], wait: float) -> Row:
@@ -27,7 +32,8 @@ def read_forwarding(database: Database, params: dict[str, Any], wait: float) -> 
         switch = Switch(database, params)
         state = switch.integration_bridge()
         if state["has_flows"] and not state["flow_restore_wait"] or time.monotonic() >= deadline:
-            return {**state, "nics_down": dict(switch.nics_down()), "uplinks": {each["name"]: switch.uplink(each) for each in params["uplinks"]}}
+            return {**state, "nics_down": dict(switch.nics_down()), "ports": switch.logical_ports(),
+                    "uplinks": {each["name"]: switch.uplink(each) for each in params["uplinks"]}}
         time.sleep(0.5)
 
 
@@ -36,38 +42,57 @@ class Switch:
 
     def __init__(self, database: Database, params: dict[str, Any]) -> None:
         roots, bridges, ports, interfaces = database.read([
-            op.select("Open_vSwitch", [], ["external_ids", "other_config"]), op.select("Bridge", [], ["name", "ports"]),
-            op.select("Port", [], ["_uuid", "interfaces", "external_ids"]),
-            op.select("Interface", [], ["_uuid", "name", "type", "admin_state", "link_state", "mtu", "external_ids"]),
+            op.select("Open_vSwitch", [], ["external_ids", "other_config"]), op.select("Bridge", [], ["name", "ports", "datapath_type"]),
+            op.select("Port", [], ["_uuid", "interfaces", "tag", "external_ids"]),
+            op.select("Interface", [], ["_uuid", "name", "type", "admin_state", "link_state", "mtu", "ofport", "mac_in_use", "external_ids"]),
         ])
         rows = {row["_uuid"]: row for row in (*ports, *interfaces)}
         self._root, self._folder, self._timeout = roots[0], Path(params["ovs_run_folder"]), params["timeout"]
-        self._name = self._root["external_ids"].get("ovn-bridge", "br-int")
+        self.name = self._root["external_ids"].get("ovn-bridge", "br-int")
         # The interfaces of each bridge, without the patch ports of ovn-controller.
         self._interfaces = {bridge["name"]: [rows[each] for port in bridge["ports"] if "ovn-localnet-port" not in rows[port]["external_ids"]
                                              for each in rows[port]["interfaces"]] for bridge in bridges}
+        self._port_of = {each: port for port in ports for each in port["interfaces"]}
+        self._datapath = next((bridge["datapath_type"] for bridge in bridges if bridge["name"] == self.name), "")
         self._tunnels = {row["ofport"]: row["options"]["remote_ip"] for _chassis, row in tunnel_interfaces(database) if (row["ofport"] or 0) > 0}
 
     def integration_bridge(self) -> Row:
-        with open_bridge(self._folder / f"{self._name}.mgmt", self._timeout) as bridge:
+        with open_bridge(self._folder / f"{self.name}.mgmt", self._timeout) as bridge:
             has_flows = bridge.default_flows() > 0 and self._tunnels.keys() <= {flow.in_port for flow in bridge.flows(table=0)}
             packets = bridge.received_packets()
         vswitchd = find_daemon(str(self._folder), "ovs-vswitchd", self._timeout)
-        return {"bridge": self._name, "has_flows": has_flows,
+        return {"bridge": self.name, "has_flows": has_flows, "conntrack": _conntrack(vswitchd, self._datapath),
                 "flow_restore_wait": awaits_flow_restore(vswitchd, self._root["other_config"], self._root["external_ids"]),
                 "counters": {address: packets.get(port, 0) for port, address in self._tunnels.items()}}
 
     def nics_down(self) -> Iterator[tuple[str, Row]]:
         """Yield the logical ports that have no working interface. OVN keeps them up for as long as an interface has a port number."""
-        attached = [(port, _link(row)) for row in self._interfaces.get(self._name, ()) if (port := row["external_ids"].get("iface-id"))]
+        attached = [(port, _link(row)) for row in self._interfaces.get(self.name, ()) if (port := row["external_ids"].get("iface-id"))]
         working = {port for port, link in attached if link["state"] == "up"}
         yield from ((port, link) for port, link in attached if port not in working)
 
+    def logical_ports(self) -> dict[str, list[Row]]:
+        """Return the interfaces that claim each logical port."""
+        found: dict[str, list[Row]] = {}
+        for row in sorted(self._interfaces.get(self.name, ()), key=lambda row: row["name"]):
+            if port := row["external_ids"].get("iface-id"):
+                found.setdefault(port, []).append({"name": row["name"], "exists": (row["ofport"] or 0) > 0,
+                                                   "managed": NIC_MARK in self._port_of[row["_uuid"]]["external_ids"]})
+        return found
+
+    def mapped_bridge(self, uplink: str) -> str | None:
+        """Return the bridge that an uplink is mapped to, if it exists."""
+        mappings = dict(each.strip().partition(":")[::2] for each in self._root["external_ids"].get("ovn-bridge-mappings", "").split(","))
+        return mappings[uplink] if mappings.get(uplink) in self._interfaces else None
+
+    def external_ports(self, bridge: str) -> dict[int, int]:
+        """Return the OpenFlow ports through which a bridge can send the routers' untagged frames, each with a MAC address for probes."""
+        return {LOCAL_PORT.get(row["ofport"], row["ofport"]): int.from_bytes(probe_mac(bytes.fromhex((row["mac_in_use"] or "").replace(":", ""))), "big")
+                for row in self._interfaces[bridge] if (row["ofport"] or 0) > 0 and not self._port_of[row["_uuid"]]["tag"]}
+
     def uplink(self, uplink: Row) -> Row | None:
         """Return the state of the bridge that an uplink is mapped to, or None if there is no such bridge."""
-        mappings = dict(each.strip().partition(":")[::2] for each in self._root["external_ids"].get("ovn-bridge-mappings", "").split(","))
-        name = mappings.get(uplink["name"])
-        if name not in self._interfaces:
+        if not (name := self.mapped_bridge(uplink["name"])):
             return None
         with open_bridge(self._folder / f"{name}.mgmt", self._timeout) as bridge:
             has_flows = bool(bridge.flows(table=0))
@@ -78,6 +103,18 @@ class Switch:
         testable = devices and gateway and not is_router and all(row["type"] in ("", "system", "internal") for row in rows)
         return {"bridge": name, "has_flows": has_flows, "interfaces": [_link(row) for row in rows],
                 "gateway_answers": answers_arp(devices, gateway, uplink["vlan"]) if testable else None}
+
+
+def _conntrack(vswitchd: Daemon | None, datapath: str) -> Row | None:
+    """Return the number of tracked connections and their limit, or None if there is no known limit."""
+    with suppress(OSError, RpcError):
+        if datapath in ("", "system"):
+            count, limit = (int(Path(f"/proc/sys/net/netfilter/nf_conntrack_{name}").read_bytes()) for name in ("count", "max"))
+            return {"datapath": "system", "count": count, "limit": limit} if limit else None
+        if vswitchd:
+            count, limit = (int(vswitchd.ask(f"dpctl/ct-get-{name}", f"{datapath}@ovs-{datapath}")) for name in ("nconns", "maxconns"))
+            return {"datapath": datapath, "count": count, "limit": limit}
+    return None
 
 
 def _link(row: Row) -> Row:

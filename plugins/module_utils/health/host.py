@@ -15,12 +15,14 @@ from ..arguments import OPEN_VSWITCH_CONNECTION
 from ..cluster.status import read_northd
 from ..connect import Connection
 from ..errors import OvnError
+from ..host.ovs.underlay import unbridged_addresses
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
 from .daemons import CONTROLLER, NORTHD, find_daemon
-from .forwarding import read_forwarding
+from .forwarding import Switch, read_forwarding
 from .probes import is_local, send_pings
 from .rejections import read_rejections
+from .router_probe import probe_routers
 from .storage import newest_backup, read_disks
 from .tunnels import probe_paths, read_tunnels
 
@@ -33,6 +35,8 @@ ARGUMENTS = {
         "netns": {"type": "str", "required": True}, "address": {"type": "str", "required": True}}},
     "uplinks": {"type": "list", "elements": "dict", "default": [], "options": {
         "name": {"type": "str", "required": True}, "gateways": {"type": "list", "elements": "str", "default": []}, "vlan": {"type": "int"}}},
+    "routers": {"type": "dict"},
+    "addresses": {"type": "list", "elements": "str", "default": []},
     "wait_timeout": {"type": "int", "default": 10},
     "run_folder": {"type": "path", "default": "/var/run/ovn"},
     "ovs_run_folder": {"type": "path", "default": "/var/run/openvswitch"},
@@ -47,7 +51,7 @@ CONNECTIONS = {NORTHD: {"northbound": "nb-connection-status", "southbound": "sb-
 
 def run_health_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Return each requested subset, or the reason why it cannot be read in C(errors)."""
-    result: dict[str, Any] = {"changed": False, "errors": {}}
+    result: dict[str, Any] = {"changed": False, "errors": {}, "missing_addresses": [each for each in params["addresses"] if not is_local(each)]}
     readers: dict[str, Callable[[], Any]] = {
         "northd": lambda: _daemon(NORTHD, params),
         "controller": lambda: _daemon(CONTROLLER, params),
@@ -58,10 +62,12 @@ def run_health_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]
         "switch": lambda: _switch(params),
         "paths": lambda: probe_paths(result["switch"]["tunnels"], params["mtus"]),
         "forwarding": lambda: _forwarding(params, result),
+        "routers": lambda: _routers(params),
         "pings": lambda: send_pings(params["pings"]),
     }
     for name, read in readers.items():
-        if name in params["gather"] or (name == "paths" and "switch" in result) or (name == "pings" and params["pings"]):
+        implied = {"paths": "switch" in result, "routers": params["routers"] and result.get("forwarding", {}).get("has_flows"), "pings": params["pings"]}
+        if name in params["gather"] or implied.get(name):
             if name in ("switch", "forwarding") and not (_works(result, "vswitchd") and _works(result, "ovsdb")):
                 # The database keeps the last BFD and link states of a dead ovs-vswitchd.
                 result["errors"][name] = "Open vSwitch is not working"
@@ -107,6 +113,12 @@ def _forwarding(params: dict[str, Any], result: dict[str, Any]) -> dict[str, Any
         return read_forwarding(session, params, params["wait_timeout"] if _works(result, "controller") else 0)
 
 
+def _routers(params: dict[str, Any]) -> list[dict[str, Any]]:
+    with Connection.of(params).open_vswitch() as session:
+        switch = Switch(session, params)
+    return probe_routers(switch, params)
+
+
 def _backup(folder: str) -> dict[str, Any] | None:
     newest = newest_backup(folder)
     return {"name": newest[1], "age": int(time.time() - newest[0])} if newest else None
@@ -123,8 +135,12 @@ def _switch(params: dict[str, Any]) -> dict[str, Any]:
     with Connection.of(params).open_vswitch() as session:
         settings = {key: value for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0] for key, value in row["external_ids"].items()}
         files = [path for row in session.read([op.select("SSL", [], ["private_key", "certificate", "ca_cert"])])[0] for path in row.values()]
-        addresses = settings.get("ovn-encap-ip", "").replace(",", " ").split()
+        system_id = settings.get("system-id", "")
+        # A key that ends with the name of the chassis takes precedence.
+        addresses, remote = (settings.get(f"{key}-{system_id}", settings.get(key, "")).replace(",", " ").split() for key in ("ovn-encap-ip", "ovn-remote"))
         return {"tls": "ssl:" in settings.get("ovn-remote", ""), "match_northd_version": settings.get("ovn-match-northd-version") == "true",
+                "system_id": system_id, "remote": remote, "addresses": addresses,
+                "unbridged": unbridged_addresses(session, settings.get("ovn-bridge", "br-int"), addresses),
                 "missing_files": sorted(path for path in files if not Path(path).exists()),
                 "foreign_addresses": [each for each in addresses if not is_local(each)],
                 "unfinished": _unfinished(Path(params["upgrade_progress_file"])), "tunnels": read_tunnels(session, params["wait_timeout"])}

@@ -18,11 +18,10 @@ from pathlib import Path
 from typing import Any
 
 from ..system.commands import PROBE_TIMEOUT, CommandError, CommandNotFound, find_program, run
+from .packets import ARP_REPLY, ARP_REQUEST
 from .path_mtu import ATTEMPTS, WAIT_SECONDS
 
 ALL_PROTOCOLS, VLAN = 0x0003, 0x8100
-# The EtherType and the ARP header, up to the operation.
-ARP_REQUEST, ARP_REPLY = (struct.pack("!3H2BH", 0x0806, 1, 0x0800, 6, 4, operation) for operation in (1, 2))
 # A classic BPF program that accepts only ARP frames, so that a busy uplink cannot overflow the socket: load, compare, accept, drop.
 ARP_FILTER = [(0x28, 0, 0, 12), (0x15, 0, 1, 0x0806), (0x06, 0, 0, 64), (0x06, 0, 0, 0)]
 SO_ATTACH_FILTER = 26
@@ -55,6 +54,11 @@ def is_local(address: str) -> bool:
     return False
 
 
+def probe_mac(seed: bytes) -> bytes:
+    """Return the source address for the probes on an interface."""
+    return b"\x02" + hashlib.sha256(seed).digest()[:5]
+
+
 def answers_arp(interfaces: Sequence[str], address: str, vlan: int | None) -> bool:
     """Return whether an IPv4 address answers an ARP probe (RFC 5227) on one of the interfaces. Such a probe changes no ARP cache."""
     target = socket.inet_aton(address)
@@ -70,7 +74,7 @@ def answers_arp(interfaces: Sequence[str], address: str, vlan: int | None) -> bo
             raw.bind((name, ALL_PROTOCOLS))
             raw.setblocking(False)
             # The interface's own address may be in use on another member of a bond, and switches must not learn it here.
-            sources[raw] = b"\x02" + hashlib.sha256(raw.getsockname()[4]).digest()[:5]
+            sources[raw] = probe_mac(raw.getsockname()[4])
         for _attempt in range(ATTEMPTS):
             for raw, source in sources.items():
                 for tag in tags:

@@ -12,11 +12,14 @@ from ..arguments import CONNECTION, SOUTHBOUND
 from ..connect import Connection, read_only
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
+from .rules import read_extra_rules
+from .southbound import contested_chassis, read_encaps, read_routing
 
 ARGUMENTS = {
     **CONNECTION,
     "sb_connection": SOUTHBOUND["sb_connection"],
     "chassis": {"type": "list", "elements": "str"},
+    "diagnostics": {"type": "bool", "default": False},
     "wait_timeout": {"type": "int", "default": 10},
 }
 
@@ -35,8 +38,14 @@ def run_sync_info(params: dict[str, Any], connection: Connection) -> dict[str, A
             if (root["nb_cfg"] >= target and not lagging) or time.monotonic() >= deadline:
                 return {"changed": False, "nb_cfg": target, "sb_cfg": root["nb_cfg"], "lagging": lagging,
                         **({"ipsec": True} if north.get("external_ids", {}).get("ovn_ipsec") == "enabled" else {}),
+                        **({"diagnostics": _diagnostics(northbound, southbound)} if params["diagnostics"] else {}),
                         "northd_version": root["options"].get("northd_internal_version", "").partition("-")[0]}
             time.sleep(0.2)
+
+
+def _diagnostics(northbound: Database, southbound: Database) -> dict[str, Any]:
+    encaps = read_encaps(southbound)
+    return {"rules": read_extra_rules(northbound), **read_routing(southbound), "contested": contested_chassis(southbound, encaps)}
 
 
 def _global_row(database: Database, table: str) -> dict[str, Any]:

@@ -76,7 +76,7 @@ def _diagnosis(address: str, trace: Mapping) -> dict:
     """Return whether policy blocks a ping, and the reason that the trace gives. The trace may cover both address families."""
     connections = [each for each in trace["connections"] if each["to"].endswith(f"({address})")] or trace["connections"]
     return {"blocked": bool(connections) and all(each["blocked_by_policy"] for each in connections),
-            "reason": next((each["reason"] for each in connections), "")}
+            "flows": [each.get("blocking_flow") for each in connections], "reason": next((each["reason"] for each in connections), "")}
 
 
 def traced_pings(pings: Iterable[dict], traces: Mapping) -> list[dict]:
@@ -88,21 +88,21 @@ def traced_pings(pings: Iterable[dict], traces: Mapping) -> list[dict]:
 
 
 def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[str, list]:
-    """Return the report's C(lines), C(findings) and their messages as C(faults). C(chassis) are the expected chassis, and C(pings) the ping results."""
+    """Return the report's C(lines), C(findings) and their messages as C(faults). C(chassis) are the expected chassis, and C(pings) the pings to list."""
     chassis, pings = list(chassis), list(pings)
     lines = [
-        *_table("Chassis", ("name", "host", "tunnels"), [(each["name"], each["hostname"], " ".join(each["tunnels"])) for each in info["chassis"]]),
+        *table("Chassis", ("name", "host", "tunnels"), [(each["name"], each["hostname"], " ".join(each["tunnels"])) for each in info["chassis"]]),
         # Unknown chassis are not an error, because they may belong to another inventory.
         *(f"  {line}" for line in unknown_chassis(info, chassis)),
-        *_table("Networks", ("name", "subnets", "uplink addresses", "active gateway"), map(_network, info["networks"])),
-        *_table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, info["nics"])),
-        *_table("Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), map(_allocation, info.get("allocations", ()))),
-        *_table("Address ranges", ("owner", "option", "range", "used", "free"), map(_address_range, info.get("address_ranges", ()))),
-        *_table("Pings", ("from", "to", "address", "reply"), [(each["from"], each["to"], each["address"], _answer(each)) for each in pings]),
+        *table("Networks", ("name", "subnets", "uplink addresses", "active gateway"), map(_network, info["networks"])),
+        *table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, info["nics"])),
+        *table("Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), map(_allocation, info.get("allocations", ()))),
+        *table("Address ranges", ("owner", "option", "range", "used", "free"), map(_address_range, info.get("address_ranges", ()))),
+        *table("Pings", ("from", "to", "address", "reply"), [(each["from"], each["to"], each["address"], _answer(each)) for each in pings]),
     ]
     absent = sorted(set(chassis) - {each["name"] for each in info["chassis"]})
     findings = [*(Finding("chassis-unregistered", text, related=(name,)) for name in absent for text in missing_chassis(info, [name])),
-                *_wrong(info), *_unanswered(info, pings)]
+                *_wrong(info)]
     return {"lines": lines, "findings": findings, "faults": [each.message for each in findings]}
 
 
@@ -145,7 +145,7 @@ def _answer(ping: dict) -> str:
     return "yes" if ping["answered"] else "no"
 
 
-def _table(title: str, head: tuple, body: Iterable[tuple]) -> list[str]:
+def table(title: str, head: tuple, body: Iterable[tuple]) -> list[str]:
     rows = [head, *body]
     if len(rows) == 1:
         return [f"{title}: none"]
@@ -172,12 +172,12 @@ def _wrong(info: dict) -> Iterator[Finding]:
     for network in info["networks"]:
         if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:
             yield Finding("gateway-missing", f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.",
-                          related=_gateways(network))
+                          related=network_locations(network))
     disabled = disabled_nics(info)
     for nic in info["nics"]:
         if not nic["up"] and _identity(nic) not in disabled:
             yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
-                                      "nothing is attached to its port, or its host is offline.", reattach(nic), related=_location(nic))
+                                      "nothing is attached to its port, or its host is offline.", reattach(nic), related=nic_locations(nic))
         migration = nic.get("migration", {})
         if migration.get("state") == "arrived":
             yield Finding("migration-unfinished", f"NIC {nic['instance']} {nic['name']} has migrated to {migration['to']}, "
@@ -185,7 +185,7 @@ def _wrong(info: dict) -> Iterator[Finding]:
         elif migration.get("state") == "unprepared" and _identity(nic) not in disabled:
             yield Finding("migration-unprepared", f"NIC {nic['instance']} {nic['name']} is not attached on {migration['to']}, "
                                                   "the destination of its migration.")
-    locations = {nic["lsp"]: _location(nic) for nic in info["nics"]}
+    locations = {nic["lsp"]: nic_locations(nic) for nic in info["nics"]}
     for check in info["health"]:
         if check["status"] != "online":
             yield Finding("backend-offline", f"load balancer backend {check['ip']} port {check['port']} is {check['status']}.",
@@ -198,22 +198,9 @@ def reattach(nic: dict) -> str:
             f"Then run the overlay.ovn.instances playbook with -e {quote('ovn_only=' + nic['instance'])}.")
 
 
-def _location(nic: dict) -> tuple[str, ...]:
+def nic_locations(nic: dict) -> tuple[str, ...]:
     return _endpoint(nic), nic["chassis"] or nic.get("host") or ""
 
 
-def _gateways(network: dict) -> tuple[str, ...]:
+def network_locations(network: dict) -> tuple[str, ...]:
     return (f"network {network['name']}", *([network["active_chassis"]] if network["active_chassis"] else (each["name"] for each in network["chassis"])))
-
-
-def _unanswered(info: dict, pings: Iterable[dict]) -> Iterator[Finding]:
-    """Yield the failed pings. Those that could not be sent come first, because they show which instance is broken."""
-    nics, networks = {_endpoint(nic): nic for nic in info["nics"]}, {each["name"]: each for each in info["networks"]}
-    for ping in sorted(pings, key=_is_lost):
-        if not ping["answered"] and not ping.get("blocked"):
-            why = ping["error"] or ping.get("reason")
-            source, target = (nics.get(ping["expectation"][end][0]) for end in ("from", "to"))
-            related = (*_location(source), *(_location(target) if target else _gateways(networks[source["network"]]))) if source else ()
-            yield Finding("ping-failed", f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}.",
-                          "Check the addresses and routes in the instance, and trace the connection with the overlay.ovn.explain playbook and "
-                          f"-e {quote('ovn_from=' + ping['from'])} -e {quote('ovn_to=' + ping['to' if target else 'address'])}.", related=related)

@@ -43,6 +43,8 @@ class Obstacle(NamedTuple):
     is_policy: bool = False
     # Why the obstacle does not prove isolation: ONE_WAY, OUTAGE or UNDECIDED.
     caveat: str = ""
+    # The logical flow of the ACL or router policy.
+    flow: Flow | None = None
 
 
 OTHER_SITE = Obstacle("this site allows the connection, but the ACLs and ports of the other site cannot be checked",
@@ -75,9 +77,10 @@ class Reasons:
         if trace.question:  # the last flows belong to the router's flooded ARP or ND request, not to the traced packet
             return Obstacle(*NOBODY)
         if "_acl" in trace.last.stage and trace.acl:
-            return self._refused(trace.acl)._replace(is_policy=True)
+            return self._refused(trace.acl)._replace(is_policy=True, flow=trace.acl)
         said, remedy = next((words for ends, words in STAGES.items() if trace.last.stage.endswith(ends)), ("the packet is dropped", UNFORESEEN))
-        return Obstacle(f"{said} (in {trace.last.stage}, {trace.last.match})", remedy, is_policy=trace.last.stage == "lr_in_policy")
+        is_policy = trace.last.stage == "lr_in_policy"
+        return Obstacle(f"{said} (in {trace.last.stage}, {trace.last.match})", remedy, is_policy, flow=trace.last if is_policy else None)
 
     def _astray(self, outputs: Iterable[tuple[str, str]], target: Spot) -> Obstacle:
         left = [port for port, kind in outputs if kind == LOCALNET]

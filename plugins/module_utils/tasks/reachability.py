@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import asdict
 
 from ..arguments import CONNECTION, endpoints, merge
 from ..connect import Connection, read_only
@@ -87,6 +88,7 @@ def _details(verdict: Verdict, survey: Survey) -> dict:
         "entries": {name: json.loads(text) for name, text in intents.items() if text},
         "ports": [_stop(stop, survey) for stop in verdict.stops],
         "flows": list(map(str, verdict.flows)),
+        "blocking_flow": asdict(verdict.obstacle.flow) if verdict.obstacle and verdict.obstacle.flow else None,
         "uplink_source": verdict.uplink_source,
     }
 

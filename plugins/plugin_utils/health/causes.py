@@ -14,11 +14,12 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING
 
 from .site import Site
 
-TRAFFIC = "backend-offline ping-failed"
+TRAFFIC = "host-traffic backend-offline ping-failed"
+ROUTERS = "router-path*"
 TUNNELS = f"tunnel-* gateway-missing {TRAFFIC}"
-CHASSIS = f"chassis-* flows-missing nic-down {TUNNELS}"
+CHASSIS = f"chassis-* flows-missing port-binding nic-down {ROUTERS} {TUNNELS}"
 # The underlay can be an Open vSwitch bridge, and then the host loses all of its connections.
-OFFLINE = f"raft-member database-unreadable northd-down controller-down bgp-session-down feature-status {CHASSIS}"
+OFFLINE = f"host-address host-network raft-member database-unreadable northd-down controller-down bgp-session-down feature-status {CHASSIS}"
 DATABASE = "database-down raft-member timer-failed backup-age"
 CLIENTS = "database-unreadable northd-* controller-down feature-status"
 # What a finding can cause at its own location, which is a host, a network or a NIC. All IDs are glob patterns.
@@ -32,25 +33,39 @@ LOCAL = {
     "ovsdb-down": f"vswitchd-down {OFFLINE}",
     "vswitchd-down": OFFLINE,
     "flow-restore-wait": OFFLINE,
+    "chassis-unconfigured": f"uplink-* bridge-drift {OFFLINE}",
+    "host-address": OFFLINE,
+    "chassis-database": f"host-network controller-down *-rejected version-* {CHASSIS}",
+    "chassis-identity": f"*-rejected {CHASSIS}",
+    "chassis-duplicate": f"host-network *-rejected {CHASSIS}",
+    "host-network": OFFLINE,
     "raft-member": "raft-member timer-failed",
     "controller-down": CHASSIS,
     "version-pinned": CHASSIS,
     "*-rejected": "chassis-* nic-down gateway-missing",
     "chassis-unregistered": CHASSIS,
-    "chassis-lag": "nic-down",
+    "conntrack-full": f"{ROUTERS} {TRAFFIC}",
+    "chassis-lag": f"nic-down {ROUTERS}",
     "flows-missing": f"chassis-lag {TRAFFIC}",
-    "uplink-down": f"gateway-missing bridge-drift {TRAFFIC}",
-    "uplink-gateway": "ping-failed",
-    "bgp-service-down": "bgp-*",
-    "bgp-session-down": "bgp-family-missing",
+    "uplink-down": f"gateway-missing bridge-drift {ROUTERS} {TRAFFIC}",
+    "uplink-gateway": f"ping-failed {ROUTERS}",
+    "bgp-service-down": f"bgp-* {ROUTERS}",
+    "bgp-session-down": f"bgp-family-missing {ROUTERS}",
     "ipsec-daemon-stopped": f"ipsec-peer-down ipsec-not-receiving {TUNNELS}",
     "ipsec-not-enforced": f"ipsec-peer-down ipsec-not-receiving {TUNNELS}",
     "ipsec-peer-down": f"ipsec-peer-down ipsec-not-receiving {TUNNELS}",
     "ipsec-not-receiving": f"ipsec-not-receiving {TUNNELS}",
     "timer-failed": "metrics-stale backup-age",
-    "tunnel-down": f"tunnel-mtu gateway-missing {TRAFFIC}",
+    "tunnel-bridge": TUNNELS,
+    "tunnel-down": f"tunnel-mtu gateway-missing {ROUTERS} {TRAFFIC}",
     "tunnel-mtu": "tunnel-mtu",
     "gateway-missing": "ping-failed",
+    "unmanaged-drop": f"unmanaged-rule {ROUTERS} ping-failed",
+    "address-conflict": "ping-failed",
+    "gateway-mac": "ping-failed",
+    "router-path": "uplink-gateway ping-failed",
+    "port-*": f"nic-down {TRAFFIC}",
+    "host-traffic": TRAFFIC,
     "nic-down": TRAFFIC,
     "ping-failed": "ping-failed",
 }
@@ -61,7 +76,8 @@ SITE_WIDE = {
     "database-down": "database-unreadable",
     "database-unreadable": CLIENTS,
     "northd-down": "northd-stalled",
-    "configuration-drift": f"gateway-missing expectation-unmet {TRAFFIC}",
+    "configuration-drift": f"gateway-missing expectation-unmet {ROUTERS} {TRAFFIC}",
+    "host-address": "database-unreadable",
 }
 ADDRESS = re.compile(r"\d+(?:\.\d+){3}|\b[0-9a-f]{1,4}(?::[0-9a-f]{0,4}){1,6}:[0-9a-f]{1,4}\b")
 

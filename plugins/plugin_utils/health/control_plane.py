@@ -76,7 +76,7 @@ def progress(site: Site) -> Iterator[Finding]:
     if "nb_cfg" not in sync:
         if sync:
             for check, subject in (("northd-stalled", "the progress of ovn-northd"), ("chassis-lag", "the progress of the chassis"),
-                                   ("version-skew", "the OVN versions")):
+                                   ("version-skew", "the OVN versions"), ("router-path", "the paths through the routers, and unmanaged rules")):
                 yield not_evaluated(check, subject, reason(sync))
         return
     northds = site.subsets("northd")

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.host.ovs import underlay
 
-from .catalog import SITE
 from .site import Result, Site, not_evaluated, reason
 
 # An address range is reported when no more than this share of it is free.
@@ -20,10 +20,13 @@ LOW_SHARE = 0.1
 
 def tunnels(site: Site) -> Iterator[Finding]:
     """Yield one finding for the host with the most broken tunnels, and so on until all are covered."""
-    broken = _broken_tunnels(site)
+    broken = broken_tunnels(site)
+    for host in sorted({host for pair in broken for host in pair}):
+        for address, interface in site.health.get(host, {}).get("switch", {}).get("unbridged", {}).items():
+            yield Finding("tunnel-bridge", f"host {host}: {underlay.PROBLEM.format(address=address, interface=interface)}", host=host)
     while broken:
         counts = Counter(host for pair in broken for host in pair)
-        host = max(sorted(counts), key=lambda name: (_is_suspect(site, name), counts[name], len(_silent_peers(site, name))))
+        host = max(sorted(counts), key=lambda name: (_is_suspect(site, name), counts[name], len(silent_peers(site, name))))
         causes = {peer: broken.pop(pair) for pair in list(broken) if host in pair for peer in pair - {host}}
         cause, remedy = _tunnel_diagnosis(site, host) or (min(causes.values()), "")
         yield Finding("tunnel-down", f"host {host} has no working tunnel to {first_few(sorted(causes))}: {cause}", remedy, host=host,
@@ -33,30 +36,28 @@ def tunnels(site: Site) -> Iterator[Finding]:
             yield not_evaluated("tunnel-down", "the tunnels without BFD", reason(result), host)
 
 
-def _broken_tunnels(site: Site) -> dict[frozenset[str], str]:
+def broken_tunnels(site: Site) -> dict[frozenset[str], str]:
     """Return the symptom for each pair of hosts in service whose tunnel does not work."""
     broken = {}
     for host, switch in site.subsets("switch").items():
-        symptoms = dict.fromkeys(_silent_peers(site, host), "test frames do not arrive")
+        symptoms = dict.fromkeys(silent_peers(site, host), "test frames do not arrive")
         symptoms.update((each["chassis"], each["error"] or "BFD is down") for each in switch["tunnels"] if each["error"] or each["bfd"] not in (None, "up"))
         broken.update({frozenset((host, site.in_service[peer])): text for peer, text in symptoms.items() if site.in_service.get(peer, host) != host})
     return broken
 
 
-def _silent_peers(site: Site, host: str) -> dict[str, Result]:
+def silent_peers(site: Site, host: str) -> dict[str, Result]:
     return {peer: each for peer, each in site.observed.get(host, {}).get("frames", {}).get("tunnels", {}).items() if not each["receiving"]}
 
 
 def _is_suspect(site: Site, host: str) -> bool:
     switch = site.health.get(host, {}).get("switch")
-    return not switch or bool(switch["foreign_addresses"])
+    return not switch or bool(switch["foreign_addresses"] or switch.get("unbridged"))
 
 
 def _tunnel_diagnosis(site: Site, host: str) -> tuple[str, str] | None:
-    """Return the cause of a host's broken tunnels and the remedy, if they are known. Behind NAT, a foreign address alone is no problem."""
-    if addresses := site.health.get(host, {}).get("switch", {}).get("foreign_addresses"):
-        return f"it does not have its tunnel address {addresses[0]}", f"Restore the address, or correct ovn_encap_ip and run {SITE}."
-    if filtered := [each for each in _silent_peers(site, host).values() if each["answers_ping"]]:
+    """Return the cause of a host's broken tunnels and the remedy, if they are known."""
+    if filtered := [each for each in silent_peers(site, host).values() if each["answers_ping"]]:
         firewall = " ".join(dict.fromkeys(line for each in filtered for line in each["firewall"]))
         return "pings arrive, but tunnel packets do not", firewall or f"Allow {', '.join(filtered[0]['ports'])} to {host} in all firewalls between the hosts."
     return None

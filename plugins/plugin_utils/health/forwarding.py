@@ -15,6 +15,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status impor
 from .site import Result, Site
 
 ETHERNET_MTU = 1500
+# Entries expire all the time, so a full connection table is rarely exactly at its limit.
+FULL_SHARE, MIN_CONNECTIONS = 0.98, 262144
 STATES = {"down": "is down", "missing": "does not exist", "no carrier": "has no carrier"}
 
 
@@ -39,6 +41,16 @@ def flows(site: Site) -> Iterator[Finding]:
             yield Finding("flow-restore-wait", f"host {host}: Open vSwitch forwards no new connections, because flow-restore-wait is still set", host=host)
         if not state["has_flows"]:
             yield Finding("flows-missing", f"host {host}: the bridge {state['bridge']} does not have the flows of ovn-controller", host=host)
+
+
+def conntrack(site: Site) -> Iterator[Finding]:
+    """Yield the hosts that cannot track new connections, which NAT and stateful ACLs then drop."""
+    for host, state in site.subsets("forwarding").items():
+        if (table := state["conntrack"]) and table["count"] >= FULL_SHARE * table["limit"]:
+            kind, limit = table["datapath"], max(2 * table["count"], MIN_CONNECTIONS)
+            command = f"sysctl net.netfilter.nf_conntrack_max={limit}" if kind == "system" else f"ovs-appctl dpctl/ct-set-maxconns {kind}@ovs-{kind} {limit}"
+            yield Finding("conntrack-full", f"host {host}: the connection tracking table is full, with {table['count']} of {table['limit']} entries",
+                          f"To raise the limit until the next restart, run '{command}' on {host}.", host=host)
 
 
 def nics(site: Site) -> Iterator[Finding]:
@@ -95,7 +107,8 @@ def _silent_router(uplink: str, answers: dict[str, bool]) -> Iterator[Finding]:
             yield Finding("uplink-gateway", f"host {host}: the router of uplink {uplink} does not answer, although it answers {first_few(answered)}", host=host)
     else:
         yield Finding("uplink-gateway", f"the router of uplink {uplink} answers no ARP probe from {first_few(list(answers))}",
-                      "Check the router and ipv4_gateway. If the router ignores such probes, add uplink-gateway to ovn_status_ignore.", WARNING)
+                      "Check the router and ipv4_gateway. If the router ignores such probes, add uplink-gateway to ovn_status_ignore.", WARNING,
+                      related=tuple(answers))
 
 
 def _describe(link: Result) -> str:

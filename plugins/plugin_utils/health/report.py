@@ -10,17 +10,19 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, UNKNOWN, WARNING, Finding
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status, traced_pings
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status
 
-from . import control_plane, data_plane, forwarding, hosts
+from . import control_plane, data_plane, forwarding, hosts, identity, pings, rules
 from .catalog import CHECKS, FEATURE
 from .causes import is_symptom, root_causes
+from .routers import Routers
 from .site import Site
 
 EVALUATORS = (
     control_plane.quorum, control_plane.databases, control_plane.daemons, control_plane.progress, control_plane.versions,
     data_plane.tunnels, data_plane.tunnel_mtu, data_plane.address_ranges, data_plane.reachability,
     forwarding.flows, forwarding.nics, forwarding.uplinks, hosts.access, hosts.certificates, hosts.disks, hosts.features,
+    forwarding.conntrack, identity.settings, identity.duplicates, identity.addresses, identity.ports, rules.unmanaged,
 )
 SEVERITIES = (ERROR, UNKNOWN, WARNING)
 RETRY = "Fix the cause and run the overlay.ovn.status playbook again."
@@ -28,14 +30,15 @@ RETRY = "Fix the cause and run the overlay.ovn.status playbook again."
 
 def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float = 0) -> dict[str, Any]:
     """Return the report, as documented in plugins/filter/status.yml."""
-    pings = traced_pings(site.pings, site.shared.get("ping_traces", {}))
-    tables = status(site.info, site.system_ids.values(), pings) if site.is_readable else {"lines": [], "findings": []}
+    sent, routers = pings.diagnosed(site), Routers(site)
+    tables = status(site.info, site.system_ids.values(), sent) if site.is_readable else {"lines": [], "findings": []}
     found = [*tables["findings"], *(each for evaluate in EVALUATORS for each in evaluate(site)), *hosts.backups(site, backup_max_age)]
+    found += [*identity.partitions(site, found), *routers.findings(), *pings.failures(site, sent)]
     ordered = sorted(dict.fromkeys(map(_completed, found)), key=_position)
     findings, ignored = [each for each in ordered if each.id not in ignore], [each for each in ordered if each.id in ignore]
-    not_checked, roots = list(_not_checked(site)), root_causes(findings, site)
+    not_checked, roots = [*_not_checked(site), *routers.not_checked()], root_causes(findings, site)
     return {
-        "lines": [*tables["lines"], *_backup_lines(site), *_feature_lines(site), *_section("Not checked", not_checked),
+        "lines": [*tables["lines"], *routers.lines(), *_backup_lines(site), *_feature_lines(site), *_section("Not checked", not_checked),
                   *_section("Ignored", [f"{each.id}: {each.message}" for each in ignored])],
         "faults": [f"{each.message} {each.remedy}" for each in findings if each.severity != WARNING],
         "problems": list(_problems(findings, roots)),

@@ -22,13 +22,22 @@ class Site:
     """
 
     def __init__(self, info: Result, observed: Mapping[str, Result], central: Mapping[str, str], system_ids: Mapping[str, str],
-                 shared: Mapping[str, Result] | None = None):
+                 shared: Mapping[str, Any] | None = None):
         self.info, self.observed, self.central, self.system_ids, self.shared = dict(info), observed, central, system_ids, dict(shared or {})
         self.is_readable = "networks" in info
         # The host of each chassis that is in service. The daemons of an evacuated chassis may be stopped on purpose.
         self.in_service = {name: host for host, name in self.system_ids.items() if name not in info.get("evacuated", ())}
         self.health = self.results("health")
         self.sync = self.shared.get("sync", {})
+        self.diagnostics: Result = self.sync.get("diagnostics", {})
+        self.networks: dict[str, dict[str, Any]] = {each["name"]: each for each in info.get("networks", ())}
+        # Where to run ovn-nbctl and ovn-sbctl.
+        self.database_host = info["host"] if info.get("host") in central else next(iter(central), "a central host")
+
+    @property
+    def probes(self) -> list[Result]:
+        """The planned router probes."""
+        return list(self.shared.get("probes", ()))
 
     def results(self, name: str) -> dict[str, Result]:
         """Return one result of each host that has it."""

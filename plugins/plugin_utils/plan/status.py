@@ -7,22 +7,27 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
+from contextlib import suppress
 from pathlib import PurePosixPath
 from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
+from jinja2 import UndefinedError
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import tunnel_addresses
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, status_pings
 
 from .. import run_state
 from ..features import inspection
-from ..health import observations
+from ..health import observations, router_plan
 from ..health.forwarding import required_uplinks
 from ..health.report import build_report
 from ..health.site import Site as Observed
 from ..settings.diagnostics import OUTPUT, Diagnostics
 from ..settings.site import Site
+from ..settings.variables import require_resolved
 from ..survey import without_nulls
 from .step import Context, PlanError, Result
 
@@ -47,21 +52,25 @@ def read_databases(context: Context) -> None:
     wait, instances = settings.wait, site.resources.instances
     info = {**attempt(context, "networks_info", site.db.connections), "host": site.db.host}
     in_service = {host: name for host, name in site.hosts.system_ids.items() if name not in info.get("evacuated", ())}
-    shared = {}
+    shared: dict[str, Any] = {}
     if "networks" in info:
-        shared["sync"] = attempt(context, "sync_info", {**site.db.connections, "chassis": list(in_service.values()), "wait_timeout": wait})
+        shared["sync"] = attempt(context, "sync_info", {**site.db.connections, "chassis": list(in_service.values()), "wait_timeout": wait, "diagnostics": True})
         if expectations := site.resources.given("ovn_expectations"):
             shared["reached"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations})
     homes = {each["name"]: each.get("host") for each in instances}
     for nic in info.get("nics", ()):
         nic["host"] = homes.get(nic["instance"])
     site.stored.save_networks(info)
-    run_state.save(DATABASES, {"info": info, "shared": shared})
-    pings, uplinks = status_pings(info, instances, settings.names("ovn_status_outside")), required_uplinks(info)
+    known, skip = Observed(info, {}, {}, site.hosts.system_ids, shared), settings.names("ovn_status_skip")
+    known.shared["probes"] = list(router_plan.plan_probes(known, skip if site.variables.flag("ovn_status_probe_routers", True) else known.networks))
+    run_state.save(DATABASES, {"info": info, "shared": known.shared})
+    tested = {**info, "nics": [nic for nic in info.get("nics", ()) if nic["instance"] not in skip and nic["network"] not in skip]}
+    pings, uplinks = status_pings(tested, instances, settings.names("ovn_status_outside")), required_uplinks(info)
     mtus = sorted({each["mtu"] for each in info.get("networks", ()) if each["mtu"]})
     for host in _hosts(site):
         observations.reset(host, tests=host in in_service and {
-            "mtus": mtus, "pings": pings.get(host, []), "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()]})
+            "mtus": mtus, "pings": pings.get(host, []), "routers": router_plan.arguments(known, host),
+            "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()]})
     inspection.select_for_status(site, _hosts(site), shared.get("sync", {}))
 
 
@@ -90,6 +99,7 @@ def inspect_host(context: Context) -> Result:
         **tests, "pings": [{"netns": each["netns"], "address": each["address"]} for each in tests.get("pings", ())],
         **({"gather": subsets} if host.manages_services else _without_daemons(subsets, host.ovs_connection)),
         "ovs_connection": host.ovs_connection, "backup_folder": site.run.backup_dir, "wait_timeout": wait,
+        "addresses": names(site.db.central["addresses"].get(host.name)),
     })}
     if host.is_central and host.manages_services:
         checks["members"] = ("cluster_info", {})
@@ -97,8 +107,18 @@ def inspect_host(context: Context) -> Result:
         checks["certificates"] = ("pki_info", {})
     survey = attempt(context, "survey", {"keep_going": True, "timeout": max(TIMEOUT, wait), "checks": [
         {"type": module, "item": name, "args": without_nulls(arguments)} for name, (module, arguments) in checks.items()]})
-    observations.save(host.name, **({"health": survey} if survey.get("failed") else {each["item"]: each["result"] for each in survey["checks"]}))
+    observations.save(host.name, expected=_expected(site) if tests else {},
+                      **({"health": survey} if survey.get("failed") else {each["item"]: each["result"] for each in survey["checks"]}))
     return {"reachable": not survey.get("failed")}
+
+
+def _expected(site: Site) -> dict[str, list[str]]:
+    """Return the chassis settings of the inventory. Those that depend on facts are empty, because this playbook does not gather them."""
+    expected: dict[str, list[str]] = {"remote": [], "addresses": []}
+    with suppress(AnsibleError, OvnError, UndefinedError):
+        expected["remote"] = names(require_resolved(site.db.southbound))
+        expected["addresses"] = names(require_resolved(tunnel_addresses(site.host.name, site.variables)))
+    return expected
 
 
 def _unproven_peers(health: Result) -> list[str]:
@@ -135,7 +155,7 @@ def report(context: Context) -> None:
     databases = run_state.load(DATABASES, {"info": {"msg": "they were not read in this run"}, "shared": {}})
     observed = Observed(databases["info"], observations.load_all(_hosts(site)), site.db.central["addresses"], site.hosts.system_ids, databases["shared"])
     if expectations := failed_ping_expectations(observed.pings):
-        observed.shared["ping_traces"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations})
+        observed.shared["ping_traces"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations, "details": True})
     result = build_report(observed, settings.names("ovn_status_ignore"), settings.number("ovn_status_backup_max_age"))
     context.lines += result.pop("lines")
     run_state.save(VERDICT, result)

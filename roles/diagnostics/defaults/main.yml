@@ -12,6 +12,8 @@ ovn_acl_log_path: /var/log/ovn/ovn-controller.log  # noqa: var-naming[no-role-pr
 ovn_status_backup_max_age: 0  # noqa: var-naming[no-role-prefix]
 ovn_status_ignore: ""  # noqa: var-naming[no-role-prefix]
 ovn_status_json: ""  # noqa: var-naming[no-role-prefix]
+ovn_status_probe_routers: true  # noqa: var-naming[no-role-prefix]
+ovn_status_skip: ""  # noqa: var-naming[no-role-prefix]
 ovn_status_wait: 10  # noqa: var-naming[no-role-prefix]
 
 # The variables below stay undefined, so that the defaults of a wrapper role apply. Effective defaults:

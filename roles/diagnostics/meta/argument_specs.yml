@@ -26,6 +26,17 @@ argument_specs:
           - IDs of the health checks whose findings do not fail the C(status) playbook. Give a list, or a string separated by commas.
         type: raw
         default: ""
+      ovn_status_skip:
+        description:
+          - Names of instances and networks for which the C(status) playbook sends no test packets. Give a list, or a string separated by commas.
+        type: raw
+        default: ""
+      ovn_status_probe_routers:
+        description:
+          - Whether the C(status) playbook sends test packets through each network's router to the uplink's gateway. This adds temporary
+            OpenFlow flows on the gateway hosts.
+        type: bool
+        default: true
       ovn_status_wait:
         description:
           - Number of seconds that a daemon or tunnel gets to reconnect or catch up before the C(status) playbook reports it.

@@ -37,7 +37,11 @@ def test_paused_and_stopped_daemons_explain_their_symptoms(site: Deployment) -> 
 
 @pytest.mark.each_release
 def test_flushed_flows_are_reported_even_after_later_changes(site: Deployment) -> None:
-    site.chassis[1].vsctl("set-fail-mode br-int standalone")
+    # Changing the fail mode flushes the flows, unless ovn-controller reverts the change before ovs-vswitchd has read it.
+    appctl(site.chassis[1].folder, "ovn-controller", "debug/pause")
+    for mode in ("standalone", "secure"):
+        site.chassis[1].vsctl(f"set-fail-mode br-int {mode}")
+    appctl(site.chassis[1].folder, "ovn-controller", "debug/resume")
     site.nbctl("ls-add ls0 -- lsp-add ls0 lp0")
     site.chassis[1].vsctl("add-port br-int lp0", "set Interface lp0 type=dummy external_ids:iface-id=lp0")
     site.nbctl("wait-until Logical_Switch_Port lp0 up=true")

@@ -105,14 +105,6 @@ def test_a_host_that_was_only_deleted_from_the_inventory_is_named():
     assert not told["faults"] and [line.split()[0] for line in told["lines"] if "decommission with -e ovn_hosts=h1" in line] == ["h1"]
 
 
-def test_a_ping_without_an_answer_is_a_fault():
-    nothing = dict.fromkeys(("chassis", "evacuated", "networks", "nics", "findings", "drift", "health"), [])
-    item = {"from": "c0", "to": "c1", "address": "10.10.0.1", "error": "", "expectation": {"from": ["c0"], "to": ["c1"]}}
-    told = status({**nothing, "document": {"network_nics": []}}, [], [{**item, "answered": False}, {**item, "to": "c2", "answered": True}])
-    assert told["faults"] == ["c0 gets no ping reply from c1 (10.10.0.1)."]
-    assert told["lines"][-2:] == ["  c0    c1  10.10.0.1  no", "  c0    c2  10.10.0.1  yes"]
-
-
 @pytest.mark.parametrize("leader", ["", "3796"])
 def test_lost_quorum_is_the_first_problem(leader):
     member = {"name": "OVN_Northbound", "model": "clustered", "running": True, "status": "cluster member", "leader": leader}

@@ -129,7 +129,7 @@ ALLOWED = {
     # Tunnel encryption on a chassis
     "ipsec": "errors firewall ovsdb model arguments connect pki host/ovs host_changes",
     # Measurements for the health checks, which plugins/plugin_utils/health evaluates
-    "health": "errors ovsdb arguments connect cluster",
+    "health": "errors ovsdb model arguments connect cluster host/ovs",
     # Test packets through the tunnels of a chassis
     "tunnel_probe": "errors firewall ovsdb arguments connect health ipsec/xfrm",
     # The collector of Prometheus metrics, which runs on hosts without Ansible

@@ -29,6 +29,7 @@ from ...host.chassis.southbound import (
 )
 from ...host.chassis.spec import DEFAULTS, Chassis, chassis_want, completed, read_chassis
 from ...host.links.names import uplink_bridge
+from ...host.ovs import underlay
 from ...host.ovs.apply import apply_host, host_database, joined
 from ...host.ovs.bridges import MAPPINGS, bridge_faults, mapping_warnings, split_mappings
 from ...model.edits import Merge
@@ -115,8 +116,18 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
     warnings += host_warnings(chassis) + mapping_warnings(session) + chassis_keys.unknown_key_warnings(params, chassis.system_id)
     encap_types = Merge(chassis.external_ids).apply(now).get("ovn-encap-type", "")
     warnings += firewalld_warnings(chassis.encap_ip, [port for name, port in TUNNEL_PORTS.items() if name in encap_types])
+    warnings += _underlay_warnings(session, connection, chassis, params["datapath_type"])
     told = {"system_id": chassis.system_id, "replaced": sorted(replaced), "ovn_version": version, "restart_needed": bool(restart)}
     return {**result, **told, "registered": registered, "stale": sorted(stale), "uplinks": _uplinks(now), "warnings": warnings}
+
+
+def _underlay_warnings(session: Session, connection: Connection, chassis: Chassis, datapath_type: str | None) -> list[str]:
+    """A single chassis needs no tunnels. The database is read again, because other hosts may have registered while this task ran."""
+    unbridged = underlay.unbridged_addresses(session, chassis.bridge, chassis.encap_ip, datapath_type)
+    if not unbridged or all(each.name == chassis.system_id for each in _ask_southbound(connection, chassis)[0] or ()):
+        return []
+    return [f"The tunnels of {chassis.system_id} will fail: {underlay.PROBLEM.format(address=address, interface=interface)}. {underlay.REMEDY}"
+            for address, interface in unbridged.items()]
 
 
 def _uplinks(now: dict) -> list[str]:

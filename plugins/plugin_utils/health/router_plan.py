@@ -1,0 +1,69 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Decide which packets each gateway sends through its routers."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import asdict
+from ipaddress import ip_address, ip_interface
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.health.router_probe import RouterPath
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import Names
+
+from .site import Result, Site
+
+
+def plan_probes(site: Site, skip: Collection[str] = ()) -> Iterator[dict[str, Any]]:
+    """Yield each address family of each network with an uplink. It has a `host` and a `path`, or the reason why it is `omitted`."""
+    stored = {kind: {each["name"]: each for each in site.info.get("document", {}).get(kind, ())} for kind in ("uplinks", "networks")}
+    addresses: dict[tuple[str, int], list[str]] = {}
+    for nic in site.info.get("nics", ()):
+        for address in nic["addresses"]:
+            addresses.setdefault((nic["network"], ip_address(address).version), []).append(address)
+    for name, network in site.networks.items():
+        options = stored["networks"].get(name, {})
+        for version in (4, 6):
+            if (uplink := stored["uplinks"].get(options.get("network"))) and network[f"ipv{version}_address"]:
+                probe = {"omitted": "turned off"} if name in skip else _probe(
+                    site, _family(network, version), _family(options, version), _family(uplink, version), addresses.get((name, version), []))
+                yield {"network": name, "family": f"IPv{version}", **probe}
+
+
+def arguments(site: Site, host: str) -> dict[str, Any] | None:
+    """Return the option `routers` of health_info for a host."""
+    paths = [each["path"] for each in site.probes if each.get("host") == host]
+    return {"pipeline": site.diagnostics["pipeline"], "paths": paths} if paths else None
+
+
+def _family(options: Result, version: int) -> dict[str, Any]:
+    """Return the options, with those of one address family under names without the family."""
+    return {name.replace(f"ipv{version}_", ""): value for name, value in options.items()}
+
+
+def _probe(site: Site, network: Result, options: Result, uplink: Result, used: Sequence[str]) -> Mapping[str, Any]:
+    names, ports = Names(network["base_name"]), site.diagnostics.get("patch_ports", {})
+    keys = [ports.get(name) for name in (names.internal_switch_port, names.internal_router_port, names.external_router_port)]
+    subnet = ip_interface(network["address"])
+    unused = "" if str(subnet.network[0]) in (str(subnet.ip), *used) else str(subnet.network[0])
+    # Without NAT, the gateway may know only the addresses of instances. The ports distinguish a TCP probe from an instance's traffic.
+    tcp_source = unused if unused and options.get("nat") else next(iter(used), unused)
+    obstacles = {
+        "the uplink has no gateway address": not network["uplink_address"] or "/" not in str(uplink.get("gateway")),
+        "no host in service is the active gateway": network["active_chassis"] not in site.in_service,
+        "the router was not found in the southbound database": not all(keys),
+        "the subnet has no address to send from": not tcp_source,
+    }
+    if omitted := next((text for text, applies in obstacles.items() if applies), ""):
+        return {"omitted": omitted}
+    # With anycast, a reply can go to another site. With l2proxy, nothing answers ARP or NDP for an unused address.
+    uses_routes = not options.get("nat") or options.get("nat_address")
+    is_known_upstream = options.get("nat") or uplink.get("ovn_ingress_mode") == "routed"
+    return {
+        "host": site.in_service[network["active_chassis"]], "nat": bool(options.get("nat")), "static_mac": uplink.get("gateway_hwaddr"),
+        "expects_reply": bool(unused and is_known_upstream and not (uses_routes and uplink.get("routes_anycast"))),
+        "path": asdict(RouterPath(uplink["name"], str(ip_interface(uplink["gateway"]).ip), network["uplink_address"], network["hwaddr"].lower(),
+                                  unused, tcp_source, bool(options.get("l3only")), *keys)),
+    }
