@@ -145,6 +145,10 @@ class Feature(RoleSettings):
         """Return the hosts that connect to the northbound database. The site playbook includes them."""
         return []
 
+    def refreshed_hosts(self) -> list[str]:
+        """Return the hosts that the tasks for Event.NETWORKS_CHANGED modify even if they are outside the play."""
+        return []
+
     def upgraded_hosts(self) -> list[str]:
         """Return the additional hosts whose OVN packages the upgrade playbook updates."""
         return []

@@ -53,7 +53,7 @@ class Hooks(RoleSettings):
     @property
     def refreshed_hosts(self) -> list[str]:
         """With --list-hosts and --syntax-check, Ansible provides no host variables."""
-        return [host for each in features(self.site) for host in getattr(each, "refreshed_hosts", list)()] if "hostvars" in self.variables.raw else []
+        return [host for each in features(self.site) for host in each.refreshed_hosts()] if "hostvars" in self.variables.raw else []
 
     @property
     def remaining(self) -> list[str]:

@@ -27,7 +27,7 @@ from ..settings.work import Play, SitePlan, Step
 from ..summary import journal
 from ..summary.progress import Planned, provisional_artifact
 from ..summary.results import resource_phrases
-from . import approval, features, gateways, orphans, stored
+from . import approval, deployment, features, gateways, orphans, stored
 from .control_plane import ControlPlane
 from .networks import Validation, save_deletions
 from .nics import require_registered
@@ -206,6 +206,7 @@ class Planner:
 def create(context: Context) -> Result:
     """Save the plan of the site playbook, or fail if it is unsafe or was not approved."""
     site = context.site
+    deployment.verify(context)
     planner = Planner(site)
     if planner.removals and (problem := inventory_problem(site.hostvars)):
         raise PlanError(f"This run would remove gateways or uplinks, but {problem}. Correct or remove that source. {UNTOUCHED}")

@@ -110,6 +110,7 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
         own = task_vars["scale_facts"].get(self._task.delegate_to or task_vars["inventory_hostname"], {})
         return {"ansible_facts": {**FACTS, **own, "module_setup": True, "gather_subset": given.get("gather_subset", ["all"])}}
     if name.endswith(".survey"):
+        ANSWERS["deployment"] = task_vars.get("scale_deployments", {}).get(task_vars["inventory_hostname"], {})
         return {**survey(given["checks"], task_vars["inventory_hostname"] in task_vars.get("scale_converged", [])),
                 "optional_roles": task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], []), **override(name, task_vars)}
     # The variable names a module, or one step of a module in one play.
