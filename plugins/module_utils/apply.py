@@ -108,7 +108,7 @@ def apply_northbound(
         outcome = reconcile(
             session, TABLES, program, owner=options.owner, adopt=adopt, strict=options.strict, check_mode=options.check_mode, foresee=foresee,
             counter=NB_CFG if wait else None, beside=before_commit, hints=hints, keeps=landed is not None,
-            most_rows=options.most_rows, review=lambda plan: missing_prerequisites(plan, session, options.connection),
+            most_rows=options.most_rows, review=lambda plan, compiled: missing_prerequisites(plan, session, options.connection, compiled),
         )
         warnings = []
         if options.check_pinning and not outcome.changed:

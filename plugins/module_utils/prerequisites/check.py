@@ -10,12 +10,14 @@ from ..errors import Fault
 from ..ovsdb.database import Database
 from ..reconcile.state.change import Plan
 from .rbac import blocked_by_rbac
-from .releases import unsupported_keys
+from .releases import unsupported_settings
 from .routes import overlapping_routes
 from .templates import undefined_variables
 
 
-def missing_prerequisites(plan: Plan, northbound: Database, connection: Connection) -> list[Fault]:
+def missing_prerequisites(plan: Plan, northbound: Database, connection: Connection, compiled: bool) -> list[Fault]:
     """Return warnings for settings that will have no effect. Raise InvalidInput for those that would stop traffic."""
-    return [*unsupported_keys(plan, northbound.schema), *undefined_variables(plan, northbound), *blocked_by_rbac(plan, northbound, connection),
-            *overlapping_routes(plan, northbound)]
+    warnings = unsupported_settings(plan, northbound, compiled)
+    if compiled:  # the network compiler has validated the rest
+        return warnings
+    return [*warnings, *undefined_variables(plan, northbound), *blocked_by_rbac(plan, northbound, connection), *overlapping_routes(plan, northbound)]

@@ -1,58 +1,130 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Detect settings that the server's OVN release does not support. The northbound schema version identifies the release."""
+"""Detect settings that the site's OVN release would ignore or misread."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from functools import cached_property
+from typing import Any
 
-from ..errors import Fault
+from ..errors import Fault, InvalidInput, first_few
+from ..ovsdb import operations as op
+from ..ovsdb.database import Database
 from ..ovsdb.schema import Schema
-from ..reconcile.state.change import Plan
+from ..reconcile.state.change import Plan, RowChange
+from .introduced import FORMER_NAMES, NEW_KEYS, NEW_VALUES, NewValue
 
 SCHEMA_VERSIONS = {
-    "22.06": (6, 3, 0), "22.09": (6, 3, 0), "22.12": (7, 0, 0), "23.03": (7, 0, 0), "23.06": (7, 0, 4),
+    "22.03": (6, 1, 0), "22.06": (6, 3, 0), "22.09": (6, 3, 0), "22.12": (7, 0, 0), "23.03": (7, 0, 0), "23.06": (7, 0, 4),
     "23.09": (7, 1, 0), "24.03": (7, 3, 0), "24.09": (7, 6, 0), "25.03": (7, 11, 0), "25.09": (7, 12, 0), "26.03": (7, 18, 0),
 }
-# Each key is listed under the oldest release branch whose source contains it, so that a backport causes no false warning.
-NEW_KEYS = {
-    "22.06": "activation-strategy default_acl_drop neighbor_responder",
-    "22.09": "install_ls_lb_from_router localnet_learn_fdb mac_binding_age_threshold mac_binding_removal_limit",
-    "22.12": "address-family affinity_timeout debug_drop_collector_set debug_drop_domain_id ovn-owned template",
-    "23.03": "ct_flush northd_trim_timeout",
-    "23.06": "broadcast-arps-to-all-routers ic_probe_interval nbctl_probe_interval use_common_zone",
-    "23.09": "fdb_age_threshold fdb_removal_limit fqdn northd-backoff-interval-ms",
-    "24.03": "acl_ct_translation centralize_routing disable_garp_rarp enable_router_port_acl ignore_chassis_features",
-    "24.09": """always_tunnel ct-zone-limit dhcp_relay_port disable_arp_nd_rsp force_fdb_lookup ic-route-denylist pkt_clone_type
-        routing-protocol-redirect routing-protocols vxlan_mode""",
-    "25.03": """ct-commit-all dynamic-routing dynamic-routing-maintain-vrf dynamic-routing-port-name dynamic-routing-redistribute
-        dynamic-routing-redistribute-local-only dynamic-routing-vrf-id dynamic-routing-vrf-name ecmp_nexthop_monitor_enable
-        ic-route-filter-tag ic-route-tag ic-vxlan_mode persist-established use_stateless_nat""",
-    "25.09": """dynamic-routing-fdb-prefer-local dynamic-routing-vni enable-stateless-acl-with-lb enable_chassis_nb_cfg_update
-        exclude-router-ips-from-garp ic-route-adv-lb ic-route-filter-adv ic-route-filter-learn ic-route-learn-lb""",
-    "26.03": """distributed dynamic-routing-advertise-ifname dynamic-routing-arp-prefer-local dynamic-routing-bridge-ifname
-        dynamic-routing-no-learning dynamic-routing-v4-prefix-nexthop dynamic-routing-v6-prefix-nexthop dynamic-routing-vxlan-ifname
-        ic-route-deny-adv ic-route-deny-learn interconn-tr is-nf lsp_learn_fdb nf-linked-port receive_multicast svc_monitor_ip
-        svc_monitor_ip_dst svc_monitor_mac_dst""",
-}
-FORMER_NAMES = {"ic-route-denylist": "ic-route-blacklist"}
+Version = tuple[int, ...]
+LAST_PATCH = 999
 
 
 def is_older(schema: Schema, release: str) -> bool:
     """Return whether the northbound schema predates an OVN release. A schema without a version is assumed to be current."""
-    return bool(schema.version) and tuple(map(int, schema.version.split("."))) < SCHEMA_VERSIONS[release]
+    return bool(schema.version) and _version(schema.version) < SCHEMA_VERSIONS[release]
 
 
-def unsupported_keys(plan: Plan, schema: Schema) -> Iterator[Fault]:
-    """Yield a warning for each key that the plan sets and that the server's release ignores."""
-    missing = {key: release for release, keys in NEW_KEYS.items() if is_older(schema, release) for key in keys.split()}
-    for change in plan.changes if missing else ():
-        for name, option in change.row.ref.table.keyed.items() if change.row and change.action != "delete" else ():
-            column = change.columns.get(name)
-            for key in sorted(missing.keys() & column.new.keys() - column.old.keys()) if column else ():
+def _version(text: str) -> Version:
+    return tuple(map(int, text.split(".")))
+
+
+def _includes(version: Version, since: str) -> bool:
+    *backports, first = map(_version, since.split())
+    return version >= first or any(each[:2] == version[:2] and version >= each for each in backports)
+
+
+class Release:
+    """The OVN release of a site. OVN requires that ovn-controller is at least as new as the databases and ovn-northd."""
+
+    def __init__(self, northbound: Database) -> None:
+        self._northbound = northbound
+        schema = max((version for name, version in SCHEMA_VERSIONS.items() if not is_older(northbound.schema, name)), default=SCHEMA_VERSIONS["22.03"])
+        self._branches = [_version(name) for name, version in SCHEMA_VERSIONS.items() if version == schema]
+
+    @cached_property
+    def _northd(self) -> str:
+        """The version of ovn-northd, if it has run with this schema."""
+        rows = self._northbound.read([op.select("NB_Global", [], ["options"])])[0]
+        found = re.match(r"\d+\.\d+\.\d+", rows[0]["options"].get("northd_internal_version", "") if rows else "")
+        return found[0] if found and _version(found[0])[:2] in self._branches else ""
+
+    def may_lack(self, since: str) -> bool:
+        """Return whether any release with this schema lacks a setting. This sends no query."""
+        return not _includes(self._branches[0], since)
+
+    def lacks(self, since: str) -> bool:
+        """Return whether the site lacks a setting. Without ovn-northd, the newest release with this schema is assumed."""
+        return self.may_lack(since) and not _includes(_version(self._northd) if self._northd else (*self._branches[-1], LAST_PATCH), since)
+
+    def explain(self, since: str, effect: str) -> str:
+        server = f"OVN {self._northd}" if self._northd else f"schema {self._northbound.schema.version}"
+        return f"needs OVN {', '.join(since.split())} or newer; this server ({server}) {effect}."
+
+
+def unsupported_settings(plan: Plan, northbound: Database, compiled: bool) -> list[Fault]:
+    """Return warnings for new settings that OVN ignores, and raise InvalidInput for those that it would misread.
+
+    Values that are already stored pass. `compiled` means that the rows come from network resources, whose keys the user cannot choose.
+    """
+    release = Release(northbound)
+    rules: dict[str, list[NewValue]] = {}
+    for rule in NEW_VALUES:
+        # The matches of network resources use no new field, and there can be many.
+        if release.may_lack(rule.since) and not (compiled and rule.column == "match"):
+            rules.setdefault(rule.table, []).append(rule)
+    keys = {} if compiled else {key: since for since, names in NEW_KEYS.items() if release.may_lack(since) for key in names.split()}
+    errors: list[Fault] = []
+    warnings: list[Fault] = []
+    for change in plan.changes if rules or keys else ():
+        if not change.row or change.action == "delete":
+            continue
+        reported = set()
+        for rule in rules.get(change.table, ()):
+            if (values := _added_values(rule, change, northbound)) and release.lacks(rule.since):
+                is_error = rule.misread and not (compiled and rule.optional_for_resources)
+                (errors if is_error else warnings).append(_fault(rule, values, change, release, compiled))
+                reported.add(rule.key)
+        warnings += _ignored_keys(change, keys, reported, release) if keys else ()
+    if errors:
+        raise InvalidInput(errors)
+    return warnings
+
+
+def _added_values(rule: NewValue, change: RowChange, northbound: Database) -> set[str]:
+    column = change.columns.get(rule.column)
+    if not column or not (values := _matches(rule, column.new)):
+        return set()
+    if rule.ipv6_only:
+        cidr = change.columns.get("cidr")
+        if ":" not in str(cidr.new if cidr else [row["cidr"] for row in northbound.read([op.select(change.table, [op.by_uuid(change.uuid)], ["cidr"])])[0]]):
+            return set()
+    return values - _matches(rule, column.old)
+
+
+def _matches(rule: NewValue, value: Any) -> set[str]:
+    value = value.get(rule.key) if rule.key and value else value
+    return {each for text in ([value] if isinstance(value, str) else value or ()) for each in re.findall(rule.pattern, text) if each}
+
+
+def _fault(rule: NewValue, values: set[str], change: RowChange, release: Release, compiled: bool) -> Fault:
+    key = f"key {rule.key!r}: " if rule.key else ""
+    text = f"{key}{first_few(map(repr, sorted(values)))} {release.explain(rule.since, rule.effect)} Upgrade OVN, or"
+    if not compiled:
+        return change.wanted.fault(rule.column, f"{text} {rule.remedy}.")
+    option, remedy = rule.resource_option or ("", rule.remedy)
+    return Fault(option, f"{change.label}: {text} {remedy}.")
+
+
+def _ignored_keys(change: RowChange, keys: dict[str, str], reported: set[str], release: Release) -> Iterator[Fault]:
+    for name, option in change.wanted.ref.table.keyed.items():
+        column = change.columns.get(name)
+        for key in sorted(keys.keys() & column.new.keys() - column.old.keys() - reported) if column else ():
+            if release.lacks(keys[key]):
                 remedy = f"Use {FORMER_NAMES[key]} with this release." if key in FORMER_NAMES else "Upgrade OVN or remove the key."
-                yield change.wanted.fault(
-                    option.name,
-                    f"key {key!r}: needs OVN {missing[key]} or newer; this server (schema {schema.version}) ignores it. {remedy}",
-                )
+                yield change.wanted.fault(option.name, f"key {key!r}: {release.explain(keys[key], 'ignores it')} {remedy}")

@@ -113,7 +113,7 @@ def reconcile(
     hints: dict[Table, Hint] | None = None,
     keeps: bool = False,
     most_rows: int | None = None,
-    review: Callable[[Plan], Iterable[Fault]] = lambda plan: (),
+    review: Callable[[Plan, bool], Iterable[Fault]] = lambda plan, closed: (),
 ) -> Outcome:
     """Make a database with these C(tables) hold what C(program) wants of it.
 
@@ -123,7 +123,7 @@ def reconcile(
     the result, and C(strict) an error. With C(check_mode) nothing is written; with C(foresee) too, rows that are named and not there are
     warnings: earlier tasks may make them, which have only been checked. With C(keeps) the outcome will be asked for its way back. Raises
     InvalidInput before anything is written, Conflict when other writers were first in every attempt. C(review) returns further warnings
-    about a plan whose rows the user specified directly.
+    about a plan, and also receives C(Want.closed).
     """
     run = _Run(database, tables, program, owner, adopt, strict, check_mode, foresee and check_mode, counter, beside, hints, keeps, most_rows,
                review)
@@ -153,7 +153,7 @@ class _Run:
     hints: dict[Table, Hint] | None
     keeps: bool
     most_rows: int | None
-    review: Callable[[Plan], Iterable[Fault]]
+    review: Callable[[Plan, bool], Iterable[Fault]]
     trouble: Exception | None = None
     # A transaction whose answer was lost: what it would have done, and how it was lost.
     uncertain: Outcome | None = None
@@ -191,7 +191,7 @@ class _Run:
         PROGRESS.begin(f"comparing {len(want.rows)} rows")
         plan = make_plan(left, have, owner=self.owner, adopt=self.adopt, foresee=self.foresee)
         have = with_full_rows(have, plan.to_check(), database)
-        plan.doubts += () if want.closed else self.review(plan)
+        plan.doubts += self.review(plan, want.closed)
         doubts = check_plan(plan, want, left, have, database, owner=self.owner, strict=self.strict)
         mend(plan, want, have, database)
         lost = aside(plan, have, database) if self.keeps else []

@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.nb import dhcp
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from ...support.northd import Northd, tracer
-from ...support.settings import LEASES, SAMPLES, samples_of
+from ...support.settings import LEASES, RECENT, SAMPLES, samples_of
 
 pytestmark = pytest.mark.each_release
 
@@ -179,7 +179,11 @@ def northd(database, tmp_path_factory, schema_root):
 
 
 def test_ovn_reads_every_value_that_is_accepted(database, northd):
-    database.topology(document(known_leases(northd)), wait="sb", wait_timeout=60)
+    topology = document(known_leases(northd))
+    if "Network_Function" not in database.server.session().schema.tables:
+        for rows in (topology["switches"][-1]["ports"], topology["switches"], topology["routers"]):
+            rows[:] = [row for row in rows if RECENT.isdisjoint(row.get("options", row.get("other_config", {})).values())]
+    database.topology(topology, wait="sb", wait_timeout=60)
     assert northd.process.poll() is None
     assert_content(northd.log.read_text())
     if command := tracer():

@@ -21,7 +21,7 @@ V4, V6 = {"cidr": "10.16.0.0/16"}, {"cidr": "fd42::/64"}
     (nb.LOGICAL_SWITCH, "other_config", "mcast_ip4_src", "10.0.0.1 ", "10.0.0.1"),
     (nb.LOGICAL_SWITCH, "other_config", "mcast_idle_timeout", " 030", "30"),
     (nb.LOGICAL_SWITCH, "other_config", "mcast_snoop", "TRUE ", "true"),
-    (nb.LOGICAL_ROUTER, "options", "mac_binding_age_threshold", "10.0.0.0/8:300;1200\n", "10.0.0.0/8:300;1200"),
+    (nb.LOGICAL_ROUTER, "options", "mac_binding_age_threshold", "1200\n", "1200"),
 ])
 def test_what_was_checked_is_what_is_written(database, four_steps, table, column, key, given, written):
     four_steps(lambda **rest: database.task(table, **rest), name="x", **{column: {key: given}})
