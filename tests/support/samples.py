@@ -495,6 +495,8 @@ class Site:
 
     def values(self, table: Table, option: Option) -> st.SearchStrategy:
         found = strategy(table, option, self.schema[table.name][option.target])
+        if (table.name, option.name) == ("Logical_Switch_Port", "type") and "peer" not in self.schema[table.name].columns:
+            found = found.filter(lambda kind: kind != "switch")
         watched = [each.entry["dst_ip"] for each in self.of(TABLES["BFD"]) if "dst_ip" in each.entry] if (table.name, option.name) in WATCHED else []
         return found | st.sampled_from([[each] if option.type == "list" else each for each in watched]) if watched else found
 

@@ -12,7 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 from .. import run_state
 from ..deployments import Deployment
 from ..features import hooks
-from ..settings.chassis import CERTIFICATES, Chassis
+from ..settings.chassis import CERTIFICATES
 from ..settings.site import RoleSettings, Site
 from ..summary import journal
 from ..survey import Check, checks
@@ -41,11 +41,13 @@ class Verification(RoleSettings):
 
 def check(site: Site, backup: str | None = None) -> Check:
     """Return the check for the survey module. A host that has no TLS settings in Open vSwitch uses those of the inventory."""
-    files = {option: Chassis(site).ssl.get(option) for option in CERTIFICATES}
+    # These templates may need variables that only a chassis has, or the facts of a host that is down.
+    ssl, connection = site.variables.optional("ovn_ovs_ssl") or {}, site.variables.optional("ovn_ovs_connection")
+    files = {option: ssl.get(option) for option in CERTIFICATES}
     # Another tool keeps its databases elsewhere, and those in the default places may be obsolete.
     if site.host.manages_services:
-        files |= {"database_folder": "/var/lib/ovn", "ovs_file": None if site.host.ovs_connection else "/etc/openvswitch/conf.db"}
-    (only,) = checks([files], "deployment", sb_connection=site.db.southbound, ovs_connection=site.host.ovs_connection, backup=backup)
+        files |= {"database_folder": "/var/lib/ovn", "ovs_file": None if connection else "/etc/openvswitch/conf.db"}
+    (only,) = checks([files], "deployment", sb_connection=site.db.southbound, ovs_connection=connection, backup=backup)
     return {**only, "independent": True}
 
 
@@ -79,3 +81,13 @@ def verify(context: Context) -> None:
         Display().warning(warning)
         journal.notice(warning)
     run_state.save(_key(site, "verified"), [*run_state.load(_key(site, "verified"), ()), *(host for host in hosts.active if host in reports)])
+    if site.variables.flag("common_access_optional"):
+        _forget_unreachable(set(hosts.chosen) - set(hosts.central))
+
+
+def _forget_unreachable(hosts: set[str]) -> None:
+    """Keep hosts that the playbook does not need to reach out of the failed hosts of its summary."""
+    remaining = [host for host in run_state.items(run_state.UNREACHABLE) if host not in hosts]
+    run_state.discard(run_state.UNREACHABLE)
+    for host in remaining:
+        run_state.append(run_state.UNREACHABLE, host)

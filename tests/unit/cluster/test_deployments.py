@@ -15,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration 
 from ansible_collections.overlay.ovn.plugins.module_utils.health.deployment import ARGUMENTS, run_deployment
 from ansible_collections.overlay.ovn.plugins.plugin_utils.deployments import Deployment
 
-from ...support.cloud import PLACE, Cloud
+from ...support.cloud import DOWN, PLACE, Cloud
 from ...support.servers import Server
 
 pytestmark = pytest.mark.once
@@ -162,3 +162,14 @@ def test_playbooks_stop_before_any_change(hosts, short_path, schema_root, reques
     run = cloud.play(playbook, "-e", "ovn_only=c0" if playbook == "instances.yml" else "ovn_hosts=h0")
     assert run.status and hosts[0].endpoint in run.text and "ovn_deployment_force" in run.text, run.text
     assert {each["module"].rpartition(".")[2] for each in run.modules} <= {"setup", "cluster_info", "survey", "package_facts", "stat"}
+
+
+@pytest.mark.long
+def test_a_host_that_is_down_can_be_evacuated(short_path, schema_root, request):
+    cloud = Cloud(short_path, schema_root, hosts=2, instances=0, networks=0)
+    request.addfinalizer(cloud.stop)
+    cloud.register_chassis()
+    (short_path / "host_vars").mkdir()
+    (short_path / "host_vars/h0.yml").write_text(yaml.safe_dump(DOWN))
+    run = cloud.play("evacuate.yml", "-e", "ovn_hosts=h0")
+    assert run.status == 0 and "UNREACHABLE" in run.text and "Not updated" not in run.text, run.text
