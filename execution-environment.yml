@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The image in which AWX runs the playbooks. It contains the collection from this clone. To build it:
+# The image in which AWX runs the playbooks. It contains the collection from this directory. To build it:
 #   ansible-builder build --context .cache/context --tag REGISTRY/overlay-ovn:VERSION
 version: 3
 images:
@@ -28,7 +28,10 @@ dependencies:
     - ovn25.03
     - ovn25.03-central
 additional_build_files:
+  # A clone has galaxy.yml, and a release tarball has the two JSON files. ansible-builder warns about the missing ones.
   - {src: galaxy.yml, dest: overlay-ovn}
+  - {src: MANIFEST.json, dest: overlay-ovn}
+  - {src: FILES.json, dest: overlay-ovn}
   - {src: README.md, dest: overlay-ovn}
   - {src: LICENSES, dest: overlay-ovn/LICENSES}
   - {src: extensions, dest: overlay-ovn/extensions}
@@ -39,3 +42,6 @@ additional_build_files:
 additional_build_steps:
   append_base:
     - RUN $PKGMGR install -y centos-release-nfv-openvswitch
+  append_final:
+    # For a host whose sudo has requiretty, set ansible_pipelining: false in the inventory.
+    - ENV ANSIBLE_PIPELINING=true

@@ -25,8 +25,9 @@ tags:
   - bgp
   - ipsec
 dependencies: {}
-repository: https://github.com/overlay-ovn/overlay.ovn
-issues: https://github.com/overlay-ovn/overlay.ovn/issues
+# Placeholders in a reserved domain. Replace them before publishing.
+repository: https://git.example/overlay.ovn
+issues: https://git.example/overlay.ovn/issues
 build_ignore:
   - .ansible
   - .cache

@@ -5,15 +5,9 @@
 # (defined in vars/awx.yml). Requires the awx.awx collection and the environment variables CONTROLLER_HOST and CONTROLLER_OAUTH_TOKEN.
 #   -e ovn_awx_image=IMAGE            execution environment image, built from execution-environment.yml (required)
 #   -e ovn_awx_inventory_url=URL      Git repository that contains your inventory (required)
-#   -e ovn_awx_playbooks_url=URL      Git repository that contains this collection
-# Optional variables:
-#   ovn_awx_playbooks_branch          branch, tag or commit of the collection; use the one that the image was built from
-#   ovn_awx_image_pull                when AWX pulls the image: always (default), missing or never
-#   ovn_awx_inventory_path            inventory file or directory in its repository (default: inventory.yml)
-#   ovn_awx_inventory_credential      name of the AWX source control credential for the inventory repository
-#   ovn_awx_credentials               names of the AWX credentials (machine, vault, OVN) to attach to every job template
-#   ovn_awx_variables                 extra variables for every job template, such as ovn_central_group
-#   ovn_awx_organization              AWX organization (default: Default)
+#   -e ovn_awx_playbooks_url=URL      Git repository that contains this collection (required, unless the AWX project has one)
+#   -e ovn_awx_confirm_teardown=true  make the teardown template require a confirmation (recommended)
+# docs/docsite/rst/guide_awx.rst describes the other variables.
 # Jobs take playbooks from the project, but roles and modules from the image. After updating the collection, rebuild and push the image,
 # then run this playbook again to synchronize the project.
 - name: Configure AWX for OVN
@@ -25,6 +19,7 @@
   vars:
     ansible_become: false
     organization: "{{ ovn_awx_organization | default('Default') }}"
+    __awx_name: "{{ ovn_awx_name | default('OVN') }}"
   tasks:
     - name: Check that ovn_awx_image and ovn_awx_inventory_url are set
       ansible.builtin.assert:
@@ -33,6 +28,23 @@
           Set the execution environment image and the inventory's Git repository: -e ovn_awx_image=IMAGE -e ovn_awx_inventory_url=URL.
           Nothing was changed.
         quiet: true
+
+    - name: Validate the variables against the objects in AWX
+      overlay.ovn._plan:
+        step: plan.awx.objects
+        organizations: "{{ query(api, 'organizations', query_params={'id' if (organization | string).isdecimal() else 'name': organization}) }}"
+        execution_environments: "{{ query(api, 'execution_environments', query_params={'name': __awx_name}) }}"
+        inventories: "{{ query(api, 'inventories', query_params={'name': __awx_name}) }}"
+        inventory_sources: "{{ query(api, 'inventory_sources', query_params={'name': __awx_name}) }}"
+        projects: "{{ query(api, 'projects', query_params=prefixed, return_all=true, max_objects=100000) }}"
+        job_templates: "{{ query(api, 'job_templates', query_params=prefixed, return_all=true, max_objects=100000) }}"
+        credentials: "{{ query(api, 'credentials', query_params={'page_size': 200}, return_all=true, max_objects=100000) }}"
+        teardown_questions: "{{ query(api, teardown[0].related.survey_spec)[0].spec | default([]) if teardown else [] }}"
+      vars:
+        api: awx.awx.controller_api
+        prefixed: {name__startswith: "{{ __awx_name }} ", page_size: 200}
+        teardown: "{{ query(api, 'job_templates', query_params={'name': __awx_name ~ ' teardown'}) }}"
+      register: __awx
 
     - name: Create the OVN credential types
       awx.awx.credential_type:
@@ -47,57 +59,62 @@
 
     - name: Create the OVN execution environment
       awx.awx.execution_environment:
-        name: OVN
-        organization: "{{ organization }}"
+        name: "{{ __awx_name }}"
+        # AWX cannot assign an organization to an existing execution environment.
+        organization: "{{ omit if __awx.has_environment else organization }}"
+        credential: "{{ ovn_awx_registry_credential | default(omit) }}"
         image: "{{ ovn_awx_image }}"
         pull: "{{ ovn_awx_image_pull | default('always') }}"
 
     - name: Create and synchronize the AWX project for the playbooks
       awx.awx.project:
-        name: OVN playbooks
+        name: "{{ __awx_name }} playbooks"
         organization: "{{ organization }}"
         scm_type: git
-        scm_url: "{{ ovn_awx_playbooks_url | default('https://github.com/overlay-ovn/overlay.ovn.git') }}"
-        scm_branch: "{{ ovn_awx_playbooks_branch | default('') }}"
+        scm_url: "{{ ovn_awx_playbooks_url | default(omit, true) }}"
+        scm_branch: "{{ ovn_awx_playbooks_branch | default('' if ovn_awx_playbooks_url | default('') else omit) }}"
+        credential: "{{ ovn_awx_playbooks_credential | default(omit) }}"
         update_project: true
 
     - name: Create the AWX project for the inventory repository
       awx.awx.project:
-        name: OVN inventory
+        name: "{{ __awx_name }} inventory"
         organization: "{{ organization }}"
         scm_type: git
         scm_url: "{{ ovn_awx_inventory_url }}"
+        scm_branch: "{{ ovn_awx_inventory_branch | default(omit) }}"
         credential: "{{ ovn_awx_inventory_credential | default(omit) }}"
         scm_update_on_launch: true
 
     - name: Create the AWX inventory
       awx.awx.inventory:
-        name: OVN
+        name: "{{ __awx_name }}"
         organization: "{{ organization }}"
 
     - name: Create an inventory source that is synchronized before each job
       awx.awx.inventory_source:
-        name: OVN
-        inventory: OVN
+        name: "{{ __awx_name }}"
+        inventory: "{{ __awx_name }}"
         organization: "{{ organization }}"
         source: scm
-        source_project: OVN inventory
-        source_path: "{{ ovn_awx_inventory_path | default('inventory.yml') }}"
-        execution_environment: OVN
+        source_project: "{{ __awx_name }} inventory"
+        source_path: "{{ __awx.source.source_path }}"
+        source_vars: "{{ __awx.source.source_vars }}"
+        execution_environment: "{{ __awx_name }}"
         overwrite: true
         overwrite_vars: true
         update_on_launch: true
 
     - name: Create a job template for each playbook
       awx.awx.job_template:
-        name: OVN {{ item.playbook }}
+        name: "{{ item.name }}"
         description: "{{ item.description }}"
         organization: "{{ organization }}"
-        project: OVN playbooks
+        project: "{{ __awx_name }} playbooks"
         playbook: playbooks/{{ item.playbook }}.yml
-        inventory: OVN
-        execution_environment: OVN
-        credentials: "{{ ovn_awx_credentials | default(omit) }}"
+        inventory: "{{ __awx_name }}"
+        execution_environment: "{{ __awx_name }}"
+        credentials: "{{ item.credentials | default(omit) }}"
         extra_vars: "{{ ovn_awx_variables | default(omit) }}"
         job_type: run
         # A job slice would mistake its share of the hosts for the whole inventory.
@@ -110,33 +127,37 @@
         ask_verbosity_on_launch: true
         ask_limit_on_launch: "{{ item.partial | default(false) }}"
         ask_tags_on_launch: "{{ item.partial | default(false) }}"
-        survey_enabled: "{{ item.survey is defined }}"
-        survey_spec: "{{ {'name': '', 'description': '', 'spec': item.survey} if item.survey is defined else {} }}"
-      loop: "{{ ovn_awx_job_templates }}"
+        survey_enabled: "{{ item.survey is truthy }}"
+        survey_spec: "{{ item.survey }}"
+      loop: "{{ __awx.templates }}"
       loop_control:
         label: "{{ item.playbook }}"
 
     - name: Create the AWX workflow that applies changes after approval
       awx.awx.workflow_job_template:
-        name: OVN change
+        name: "{{ __awx_name }} change"
         description: Preview changes in check mode, wait for approval, apply the changes, and check for drift
         organization: "{{ organization }}"
         ask_variables_on_launch: true
+        ask_limit_on_launch: true
+        ask_tags_on_launch: true
+        survey_enabled: "{{ __awx.workflow.survey_enabled | default(omit) }}"
+        survey_spec: "{{ __awx.workflow.survey | default(omit) }}"
 
     # Given approval_node and success_nodes together, the module also tries to link the approval template, and fails with HTTP 404.
     - name: Create the approval nodes of the AWX workflow
       awx.awx.workflow_job_template_node:
-        workflow_job_template: OVN change
+        workflow_job_template: "{{ __awx_name }} change"
         organization: "{{ organization }}"
         identifier: "{{ item.identifier }}"
         approval_node: "{{ item.approval_node }}"
-      loop: "{{ ovn_awx_workflow | selectattr('approval_node', 'defined') }}"
+      loop: "{{ __awx.workflow.nodes | selectattr('approval_node', 'defined') }}"
       loop_control:
         label: "{{ item.identifier }}"
 
     - name: Add the jobs to the AWX workflow and define their order
       awx.awx.workflow_job_template_node:
-        workflow_job_template: OVN change
+        workflow_job_template: "{{ __awx_name }} change"
         organization: "{{ organization }}"
         identifier: "{{ item.identifier }}"
         unified_job_template: "{{ item.unified_job_template | default(omit) }}"
@@ -145,6 +166,22 @@
         diff_mode: "{{ item.diff_mode | default(omit) }}"
         extra_data: "{{ item.extra_data | default(omit) }}"
         success_nodes: "{{ item.success_nodes | default(omit) }}"
-      loop: "{{ ovn_awx_workflow }}"
+        failure_nodes: "{{ item.failure_nodes | default(omit) }}"
+      loop: "{{ __awx.workflow.nodes }}"
       loop_control:
         label: "{{ item.identifier }}"
+
+    - name: Delete the workflow nodes that skipped the approval
+      awx.awx.workflow_job_template_node:
+        workflow_job_template: "{{ __awx_name }} change"
+        organization: "{{ organization }}"
+        identifier: "{{ item }}"
+        state: absent
+      loop: "{{ __awx.workflow.obsolete_nodes }}"
+
+    - name: Delete the job template of the deleted workflow nodes
+      awx.awx.job_template:
+        name: "{{ item }}"
+        organization: "{{ organization }}"
+        state: absent
+      loop: "{{ __awx.workflow.obsolete_templates }}"

@@ -3,7 +3,8 @@
 ---
 # Three chassis hosts. host1 also runs the OVN databases; host1 and host2 are gateways to the uplink.
 # Dry run: ansible-playbook -i playbooks/inventory.example playbooks/site.yml --become --check
-all:
+# The variables belong to the parent group "ovn", because AWX never deletes a variable of the group "all". Add every ovn_* group here.
+ovn:
   children:
     ovn_central:
       hosts:

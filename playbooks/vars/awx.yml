@@ -362,6 +362,16 @@ ovn_awx_job_templates:
         choices: *choices
         required: false
 
+# With ovn_awx_confirm_teardown. AWX also applies the default to API launches, schedules and workflow nodes.
+ovn_awx_teardown_question:
+  variable: ovn_teardown_confirm
+  question_name: Permanently delete the networks and NICs of this site?
+  question_description: Without confirmation, only the job type Check works.
+  type: multiplechoice
+  choices: *choices
+  default: "false"
+  required: false
+
 # Each node starts the next on success. Nodes are listed in reverse order, because a link needs an existing target.
 ovn_awx_workflow:
   - {identifier: verify, unified_job_template: OVN drift}
@@ -372,7 +382,9 @@ ovn_awx_workflow:
     extra_data: {ovn_plan_id: not-published}
     success_nodes: [verify]
   - identifier: approve
-    approval_node: {name: "Make these changes?", description: Review the summary at the end of the check job before approving.}
+    approval_node:
+      name: Make these changes?
+      description: Review the summary at the end of the check job, or its artifact ovn_plan. Deletions and restarts are listed first.
     success_nodes: [apply]
   - identifier: check
     unified_job_template: OVN site
@@ -380,3 +392,17 @@ ovn_awx_workflow:
     diff_mode: true
     extra_data: {ovn_plan_publish_id: true}
     success_nodes: [approve]
+
+# With ovn_awx_skip_empty_approval, these nodes follow the check job. A workflow can branch only on the failure of a job, so a second job
+# confirms that the first failed because the plan is empty.
+ovn_awx_gate_nodes:
+  - {identifier: unchanged, unified_job_template: OVN plan gate, extra_data: {ovn_awx_expect_changes: false}, success_nodes: [verify]}
+  - identifier: changed
+    unified_job_template: OVN plan gate
+    extra_data: {ovn_awx_expect_changes: true}
+    success_nodes: [approve]
+    failure_nodes: [unchanged]
+ovn_awx_gate_template:
+  name: plan gate
+  playbook: workflow/plan_gate
+  description: Select the branch of the change workflow, depending on whether the check job found changes

@@ -8,7 +8,10 @@ from __future__ import annotations
 import copy
 import json
 import os
+import re
+import shutil
 import subprocess
+import tarfile
 
 import pytest
 import yaml
@@ -18,14 +21,17 @@ from ..unit.modules.test_awx import DATA, TEMPLATES
 from .awx_api import Awx
 
 VARIABLES = {"ovn_awx_image": "registry.example/ovn", "ovn_awx_inventory_url": "https://git.example/site.git",
-             "ovn_awx_credentials": ["hosts"], "ovn_awx_variables": {"ovn_central_group": "databases"}}
+             "ovn_awx_playbooks_url": "https://git.example/ovn.git", "ovn_awx_credentials": ["hosts"], "ovn_awx_variables": {"ovn_central_group": "databases"}}
+# Each job template takes a second to create.
+FEW = {"ovn_awx_credential_types": [],
+       "ovn_awx_job_templates": [each for each in DATA["ovn_awx_job_templates"] if each["playbook"] in ("site", "drift", "teardown")]}
 
 
 @pytest.fixture
 def awx():
     with Awx() as server:
         server.create("organizations", {"name": "Default"})
-        server.create("credentials", {"name": "hosts"})
+        server.create("credentials", {"name": "hosts", "credential_type": 1})
         yield server
         server.shutdown()
 
@@ -36,10 +42,22 @@ def ansible(awx: Awx, *command: str) -> subprocess.CompletedProcess:
     return subprocess.run(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
 
 
-def configure(awx: Awx) -> str:
-    run = ansible(awx, "ansible-playbook", "overlay.ovn.awx", "-e", json.dumps(VARIABLES))
+def configure(awx: Awx, **variables) -> str:
+    given = {key: value for key, value in {**VARIABLES, **variables}.items() if value is not None}
+    run = ansible(awx, "ansible-playbook", "overlay.ovn.awx", "-e", json.dumps(given))
     assert run.returncode == 0, run.stdout
     return run.stdout
+
+
+def launch(awx: Awx, name: str, **variables) -> tuple[int, dict]:
+    (template,) = awx.find("unified_job_templates", name=name)
+    return awx.answer("POST", template["related"]["launch"], {}, {"extra_vars": variables})
+
+
+def links(awx: Awx, workflow: str) -> set[str]:
+    nodes = awx.find("workflow_job_template_nodes", workflow_job_template=str(awx.find("workflow_job_templates", name=workflow)[0]["id"]))
+    return {f"{node['identifier']} {outcome} {awx.objects[each]['identifier']}"
+            for node in nodes for outcome in ("success", "failure") for each in node.get(f"{outcome}_nodes", ())}
 
 
 def test_the_playbook_configures_awx_and_is_idempotent(awx):
@@ -58,11 +76,69 @@ def test_the_playbook_configures_awx_and_is_idempotent(awx):
     assert {node["identifier"]: list(node["extra_data"]) for node in awx.find("workflow_job_template_nodes") if node.get("extra_data")} == {
         "check": ["ovn_plan_publish_id"], "apply": ["ovn_plan_id"]}
 
+    assert launch(awx, "OVN teardown") == (201, {"extra_vars": VARIABLES["ovn_awx_variables"]})
+    assert launch(awx, "OVN change", ovn_prune=True)[0] == 201 and launch(awx, "OVN site", ovn_prune=True)[0] == 400
+    (example,) = re.findall(r'{"extra_vars": .*}', (PLACE / "docs/docsite/rst/guide_awx.rst").read_text())
+    assert launch(awx, "OVN site", **json.loads(example)["extra_vars"])[0] == 201
+
+    extra = awx.create("credentials", {"name": "attached by hand", "credential_type": 2})
+    awx.answer("POST", awx.find("job_templates")[0]["related"]["credentials"], {}, {"id": extra["id"]})
     before = copy.deepcopy(awx.objects)
-    assert "changed=0" in configure(awx)
+    assert "changed=0" in configure(awx, ovn_awx_playbooks_url=None)
     assert {number: awx.objects[number] for number in before} == before
     added = [(each["type"], each["name"]) for number, each in awx.objects.items() if number not in before]
     assert added == [("project_update", "OVN playbooks")]
+
+
+def test_a_second_site_has_its_own_objects_and_options(awx):
+    configure(awx, **FEW)
+    first = copy.deepcopy(awx.objects)
+    awx.create("organizations", {"name": "East"})
+    awx.create("credentials", {"name": "new hosts", "credential_type": 1})
+    git, registry = (awx.create("credentials", {"name": name, "credential_type": number})["id"] for number, name in ((2, "git"), (3, "registry")))
+    east = {**FEW, "ovn_awx_name": "OVN east", "ovn_awx_organization": "East", "ovn_awx_inventory_url": "https://git.example/east.git"}
+    options = ("ovn_awx_confirm_teardown", "ovn_awx_workflow_survey", "ovn_awx_skip_empty_approval")
+    configure(awx, **east, **dict.fromkeys(options, "true"), ovn_awx_approval_timeout="3600", ovn_awx_inventory_branch="stable",
+              ovn_awx_playbooks_credential="git", ovn_awx_registry_credential="registry")
+    assert "changed=0" in configure(awx, **east)
+    assert {number: awx.objects[number] for number in first} == first
+    references = ("project", "source_project", "inventory", "execution_environment", "unified_job_template", "workflow_job_template")
+    assert not [each for number, each in awx.objects.items() if number not in first and any(each.get(key) in first for key in references)]
+    assert awx.find("projects", name="OVN east inventory", scm_branch="stable") and awx.find("projects", name="OVN east playbooks", credential=str(git))
+    assert awx.find("execution_environments", credential=str(registry)) and awx.find("workflow_approval_templates", timeout="3600")
+    assert launch(awx, "OVN east teardown")[1]["extra_vars"]["ovn_teardown_confirm"] == "false"
+    assert launch(awx, "OVN east change", ovn_prune="maybe")[0] == 400
+    assert links(awx, "OVN east change") == {"check success changed", "changed success approve", "changed failure unchanged",
+                                             "unchanged success verify", "approve success apply", "apply success verify"}
+
+    configure(awx, **east, **dict.fromkeys(options, False), ovn_awx_credentials=["new hosts"])
+    assert links(awx, "OVN east change") == links(awx, "OVN change") and not awx.find("job_templates", name="OVN east plan gate")
+    assert launch(awx, "OVN east teardown") == launch(awx, "OVN teardown") and launch(awx, "OVN east change", ovn_prune=True)[0] == 201
+    assert [each["name"] for each in awx.find("job_templates", name="OVN east site")[0]["summary_fields"]["credentials"]] == ["new hosts"]
+
+
+def test_synchronization_deletes_variables_and_rejects_broken_files(awx, tmp_path):
+    directory = shutil.copytree(PLACE / "playbooks/inventory.example", tmp_path / "site")
+    configure(awx, **FEW, ovn_awx_inventory_path="site")
+    (source,), (inventory,), (file,) = awx.find("inventory_sources"), awx.find("inventories"), (directory / "group_vars").iterdir()
+    example = file.read_text()
+    for line in ("ovn_plan_publish_id: true", ""):
+        file.write_text(example + line)
+        assert awx.synchronize(source, tmp_path).returncode == 0
+        assert ("ovn_plan_publish_id" in str(inventory["script"])) == bool(line)
+
+    (directory / "broken.yml").write_text("ovn: {vars: {ovn_networks: [{name: a} {name: b}]}}")
+    assert awx.synchronize({**source, "source_vars": "{}"}, tmp_path).returncode == 0
+    run = awx.synchronize(source, tmp_path)
+    assert run.returncode != 0 and "broken.yml" in run.stderr
+
+
+@pytest.mark.parametrize(("artifacts", "passing"), [({"ovn_plan": {"changed": True}}, ["changed"]), ({"ovn_plan": {"changed": False}}, ["unchanged"]),
+                                                    ({}, [])])
+def test_only_an_empty_plan_skips_the_approval(awx, artifacts, passing):
+    playbook = PLACE / f"playbooks/{DATA['ovn_awx_gate_template']['playbook']}.yml"
+    assert [node["identifier"] for node in DATA["ovn_awx_gate_nodes"]
+            if ansible(awx, "ansible-playbook", playbook, "-e", json.dumps({**node["extra_data"], **artifacts})).returncode == 0] == passing
 
 
 def test_the_stand_in_rejects_links_from_an_approval_template_as_awx_does(awx):
@@ -77,8 +153,14 @@ def test_missing_variables_fail_before_any_change(awx):
     assert run.returncode != 0 and "ovn_awx_image=" in run.stdout and not awx.find("credential_types"), run.stdout
 
 
-def test_the_collection_installs_from_the_image_build_context(tmp_path):
-    subprocess.run(["ansible-builder", "create", "--file", PLACE / "execution-environment.yml", "--context", tmp_path], check=True)
+@pytest.mark.parametrize("origin", ["clone", "tarball"])
+def test_the_collection_installs_from_the_image_build_context(tmp_path, origin):
+    source = PLACE
+    if origin == "tarball":
+        subprocess.run(["ansible-galaxy", "collection", "build", "--output-path", tmp_path, PLACE.resolve()], check=True)
+        with tarfile.open(next(tmp_path.glob("*.tar.gz"))) as archive:
+            archive.extractall(source := tmp_path / "unpacked")
+    subprocess.run(["ansible-builder", "create", "--file", source / "execution-environment.yml", "--context", tmp_path], check=True)
     requirements = tmp_path / "_build" / "requirements.yml"
     local = [each for each in yaml.safe_load(requirements.read_text())["collections"] if each.get("type") == "dir"]
     requirements.write_text(json.dumps({"collections": local}))

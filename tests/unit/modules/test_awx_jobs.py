@@ -191,6 +191,12 @@ def test_a_text_in_place_of_a_list_is_refused_in_a_line(cloud):
     assert run.status != 0 and "ovn_networks must be a list" in run.text and not run.modules, run.text
 
 
+def test_an_unconfirmed_teardown_fails_before_any_change(cloud):
+    question = DATA["ovn_awx_teardown_question"]
+    run = cloud.play("teardown.yml", "-e", json.dumps({question["variable"]: question["default"]}))
+    assert run.status != 0 and "ovn_teardown_confirm: " in run.text and "Gather facts" not in run.text, run.text
+
+
 def has_networks(cloud: Cloud) -> bool:
     command = ["ovn-nbctl", f"--db={cloud.northbound.endpoint}", "ls-list"]
     return "overlay-net0" in subprocess.run(command, capture_output=True, text=True, check=True).stdout

@@ -20,7 +20,7 @@ pytestmark = pytest.mark.once
 yaml = pytest.importorskip("yaml")
 
 PLACE = Path(next(iter(collection.__path__)))
-EXAMPLE = yaml.safe_load((PLACE / "playbooks" / "inventory.example" / "group_vars" / "all.yml").read_text())
+EXAMPLE = yaml.safe_load((PLACE / "playbooks" / "inventory.example" / "group_vars" / "ovn.yml").read_text())
 TABLES = ("Port_Group", "Address_Set", "Load_Balancer", "Logical_Router_Port", "Logical_Switch", "ACL")
 INSTANCES = [{"name": "c1", "host": "here", "nics": [{"network": "net1", "security_acls": ["web"], "ipv4_address": "10.10.1.20", "netns": "c1"}]}]
 POOL = {

@@ -1,0 +1,56 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The decisions of the awx playbook. tests/controller/test_awx.py runs the playbook itself."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.awx import PLACEHOLDER_URL, STRICT_PARSING, AwxSite
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
+
+from ...modules.test_awx import DATA
+
+URL = "https://git.example/site.git"
+EXISTING = {
+    "organizations": [{"id": 1}], "execution_environments": [{"name": "OVN", "organization": 1}], "teardown_questions": [],
+    "inventories": [{"id": 2, "name": "OVN", "organization": 1}],
+    "inventory_sources": [{"inventory": 2, "source_path": "west", "source_vars": "---\nTOKEN: mine"}],
+    "projects": [{"name": f"OVN {each}", "organization": 1, "scm_url": URL} for each in ("playbooks", "inventory")],
+    "credentials": [{"id": 1, "name": "old", "credential_type": 1}, {"id": 2, "name": "new", "credential_type": 1},
+                    *({"id": number, "name": f"vault {number}", "credential_type": 3, "inputs": {"vault_id": str(number)}} for number in (3, 4))],
+    "job_templates": [{"name": "OVN site", "organization": 1, "summary_fields": {"credentials": [{"id": 1}, {"id": 3}]}}],
+}
+
+
+def site(variables, **existing):
+    given = {f"ovn_awx_{key}": value for key, value in {"inventory_url": URL, **variables}.items()}
+    return AwxSite(Variables({**DATA, **given}), {**EXISTING, **existing})
+
+
+@pytest.mark.parametrize(("variables", "existing", "rejected"), [
+    ({}, {}, []),
+    ({}, {"projects": []}, ["playbooks_url"]),
+    ({}, {"projects": [{"name": "OVN playbooks", "organization": 1, "scm_url": f"{PLACEHOLDER_URL}.git"}]}, ["playbooks_url"]),
+    ({"playbooks_url": URL}, {"organizations": [{"id": 9}]}, ["name"]),
+    ({}, {"organizations": []}, ["organization"]),
+    ({"inventory_url": "https://git.example/east.git"}, {}, ["name"]),
+    ({"inventory_path": "east"}, {}, ["name"]),
+    ({"inventory_path": "east", "name": "OVN"}, {}, []),
+    ({"approval_timeout": "1h", "credentials": ["new", "missing"]}, {}, ["approval_timeout", "credentials"]),
+])
+def test_validation(variables, existing, rejected):
+    assert [fault.path.removeprefix("ovn_awx_") for fault in site(variables, **existing).faults()] == rejected
+
+
+@pytest.mark.parametrize(("variables", "attached"), [
+    ({}, None), ({"credentials": ["old"]}, None), ({"credentials": "new"}, ["2", "3"]), ({"credentials": ["vault 4"]}, ["1", "3", "4"]),
+    ({"credentials": [1], "credentials_exclusive": True}, ["1"]), ({"credentials": []}, []),
+])
+def test_other_credentials_stay_attached(variables, attached):
+    assert next(site(variables).templates()).get("credentials") == attached
+
+
+def test_the_inventory_source_keeps_its_settings():
+    assert site({}).inventory_source() == {"source_path": "west", "source_vars": {"TOKEN": "mine", **STRICT_PARSING}}
