@@ -17,6 +17,11 @@ HostVars = Mapping[str, Mapping[str, Any]]
 DIFFERENCES = {
     "pki_certificate": "a host certificate is missing or must be replaced",
     "ovs_ssl": "the TLS settings of Open vSwitch differ from the inventory",
+    "external_ports": "the external interfaces or tunnels differ from the inventory",
+    "interconnect": "the peerings with other sites differ from the inventory",
+    "interconnect_daemon": "ovn-ic is not running with the inventory's settings",
+    "ipsec_host": "the IPsec services, files or policies differ from the inventory",
+    "lxd_connection": "the OVN connection of LXD or Incus differs from the inventory",
     "nics": "the instance interfaces differ from the inventory",
 }
 

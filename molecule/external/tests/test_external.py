@@ -66,6 +66,10 @@ def test_the_ports_survive_a_reboot() -> None:
 def test_a_stopped_interface_is_drift() -> None:
     host("host2").check_output("ip link set eth1 down")
     assert "host2: the external interfaces" in play("drift.yml", fails=True).text
+    assert "external-port-drift" in play("status.yml", fails=True).text
+    assert play("site.yml").changed["host2"]
+    assert_attached()
+    assert "overlay.ovn.external_ports :" not in play("site.yml").text
 
 
 def test_removing_the_ports_disconnecting_a_nic_and_renaming_the_acl() -> None:

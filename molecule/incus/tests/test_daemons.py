@@ -109,8 +109,15 @@ def test_site_pruning_and_drift_ignore_the_networks_of_the_daemons() -> None:
     assert northbound() != before
     play("site", ovn_prune=True, ovn_prune_allow_empty=True, ovn_prune_max_deletes="100%")
     assert northbound() == before
-    assert not any(play("site").changed.values())
+    run = play("site")
+    assert not any(run.changed.values()) and "overlay.ovn.lxd :" not in run.text
     assert not any(play("drift").changed.values())
+
+
+def test_a_deleted_certificate_link_is_reported_and_repaired() -> None:
+    host("host2").check_output("rm /etc/ovn/key_host")
+    assert "lxd-connection" in play("status", fails=True).text
+    assert play("site").changed["host2"] and host("host2").file("/etc/ovn/key_host").exists
 
 
 def test_daemons_work_after_a_ca_rotation() -> None:

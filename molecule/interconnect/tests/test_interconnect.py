@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 from pathlib import Path
 
@@ -101,6 +102,15 @@ def test_the_databases_grow_into_a_cluster_without_an_outage() -> None:
 def test_another_run_changes_nothing_and_finds_no_drift() -> None:
     assert not any(play("east", "site", CLUSTER, "-e", "ovn_prune=true", "-e", "ovn_wait=hv").changed.values())
     play("east", "drift", CLUSTER)
+
+
+def test_a_manual_change_on_a_database_host_invalidates_the_plan_and_is_repaired() -> None:
+    unchanged = play("east", "site", CLUSTER, "--check").text
+    assert "overlay.ovn.interconnect :" not in unchanged
+    host("outside").check_output("systemctl disable ovn-ovsdb-server-ic-nb")
+    assert "ovn_plan_id: " in play("east", "site", CLUSTER, "-e", re.findall(r"ovn_plan_id=plan-\w+", unchanged)[0], rc=2).text
+    play("east", "site", CLUSTER)
+    host("outside").check_output("systemctl is-enabled ovn-ovsdb-server-ic-nb")
 
 
 def test_status_shows_the_peering_and_a_stopped_daemon() -> None:

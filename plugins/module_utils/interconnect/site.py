@@ -142,6 +142,8 @@ def _apply(change: Change, writer: Writer, timeout: int) -> None:
     left = [name for name, marks in change.switches.items() if INTERCONNECT_MARK in marks and SITE_MARK + site.name not in marks]
     if left and not writer.check_mode:
         _await(site.ic_sb, "Port_Binding", "logical_port", {f"{name}-{site.name}" for name in left}.isdisjoint, timeout, "withdraw the deleted ports")
+    # Check mode cannot predict which routes ovn-ic withdraws itself, but it reports those that an interrupted task left.
+    if left and not (writer.check_mode and writer.results):
         writer.write(site.ic_sb, lambda _: changes.stale_routes(site, left))
     writer.warnings += [*map(str, change.stored_overlaps()), *_incomplete(change, writer.check_mode)]
 

@@ -62,11 +62,22 @@ class Settings:
 
 def run_lxd_connection(params: Json, check_mode: bool) -> Json:
     """Run the module and return its result."""
+    return (_disconnect if params["state"] == "absent" else _connect)(params, _load(), check_mode)
+
+
+def run_check(params: Json, _check_mode: bool) -> Json:
+    """Run the module in check mode. A missing record also counts as a difference, because a real run writes it without reporting a change."""
+    result = run_lxd_connection(params, check_mode=True)
+    if "server" in result and params["state"] == "present" and not result["changed"]:
+        result["changed"] = _load().get("connection") != _wanted(params, {}).config[CONNECTION]
+    return result
+
+
+def _load() -> Json:
     try:
-        record = json.loads(RECORD.read_text(encoding="utf-8")) if RECORD.exists() else {}
+        return json.loads(RECORD.read_text(encoding="utf-8")) if RECORD.exists() else {}
     except ValueError:
         raise Refused(f"{RECORD} is corrupt. Restore it, or delete it and connect the daemon again.") from None
-    return (_disconnect if params["state"] == "absent" else _connect)(params, record, check_mode)
 
 
 def _connect(params: Json, record: Json, check_mode: bool) -> Json:

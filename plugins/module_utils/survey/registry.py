@@ -83,6 +83,31 @@ def _containers() -> dict[str, Task]:
     return {"container_driver": Task(task.ARGUMENTS, task.run_container_driver)}
 
 
+def _external_ports() -> dict[str, Task]:
+    from ..tasks.host import external_ports
+
+    return {"external_ports": Task(external_ports.ARGUMENTS, external_ports.run_external_ports)}
+
+
+def _interconnect() -> dict[str, Task]:
+    from ..interconnect import daemon, site
+
+    return {"interconnect": Task(site.ARGUMENTS, site.run_interconnect, site.RULES),
+            "interconnect_daemon": Task(daemon.ARGUMENTS, daemon.run_interconnect_daemon, daemon.RULES)}
+
+
+def _ipsec() -> dict[str, Task]:
+    from ..ipsec import host, info
+
+    return {"ipsec_host": Task(host.ARGUMENTS, host.run_ipsec_host), "ipsec_info": Task(info.ARGUMENTS, info.run_ipsec_info)}
+
+
+def _lxd() -> dict[str, Task]:
+    from ..lxd import connection
+
+    return {"lxd_connection": Task(connection.ARGUMENTS, connection.run_check, connection.RULES)}
+
+
 def _timers() -> dict[str, Task]:
     from ..timers import backup, metrics
 
@@ -99,6 +124,10 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     "managed_bridges": _chassis,
     "ufw": _firewall,
     "addresses": _system,
+    "external_ports": _external_ports,
+    **dict.fromkeys(("interconnect", "interconnect_daemon"), _interconnect),
+    **dict.fromkeys(("ipsec_host", "ipsec_info"), _ipsec),
+    "lxd_connection": _lxd,
     "bgp_speaker": _bgp,
     "container_driver": _containers,
     "published_ports": _published_ports,

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from enum import Enum
 from functools import cache
@@ -57,7 +58,7 @@ def role_defaults(role: str) -> dict[str, Any]:
     return file.exists() and yaml.safe_load(file.read_bytes()) or {}
 
 
-class Feature(RoleSettings):
+class Feature(RoleSettings, ABC):
     """A role that runs only on the hosts for which the inventory enables it. An instance sees the variables of one task or host.
 
     The role has the task files main.yml and absent.yml. Its validate.yml, if any, runs before the site playbook changes anything.
@@ -84,6 +85,12 @@ class Feature(RoleSettings):
     blocks_removal: ClassVar[bool] = False
     # A teardown removes the feature after the networks instead of before them.
     outlasts_networks: ClassVar[bool] = False
+    # The role runs on all of its hosts if one of them differs, because its tasks compare or coordinate them.
+    coordinated: ClassVar[bool] = False
+    # The role runs whenever one of these core roles has work, because that work can outdate the result of checks().
+    depends_on: ClassVar[Collection[str]] = ()
+    # The module that the survey runs on delegates().
+    delegate_module: ClassVar[str] = ""
     # The task file that handles each event.
     events: ClassVar[Mapping[Event, str]] = {}
     # The return values of the networks module that predicted() provides.
@@ -101,13 +108,28 @@ class Feature(RoleSettings):
         """Return the hosts that run the task file of an event."""
         return self.hosts(among)
 
-    def checks(self) -> list[Check] | None:
-        """Return the desired state of this host for the survey, without secrets. With None, the role always runs."""
-        return None
+    def delegates(self) -> list[str]:
+        """Return the hosts that the role reaches only by delegation. This is called even if the feature is off."""
+        return []
 
+    def prepare_survey(self) -> None:
+        """Compute once what checks() needs to know about all hosts."""
+
+    @abstractmethod
+    def checks(self) -> list[Check] | None:
+        """Return the desired state of this host for the survey, without secrets. None means that it is unknown in this run, so the role runs."""
+
+    def differences(self, results: Mapping[str, Result]) -> Iterable[str]:
+        """Return the differences that only the controller can see. `results` are those of this host's passed checks, by type."""
+        return ()
+
+    def hosts_agree(self, results: Mapping[str, Mapping[str, Result]]) -> bool:
+        """Return whether a coordinated role can be skipped, given the results of all its hosts, each of which matches the inventory."""
+        return True
+
+    @abstractmethod
     def health(self, context: Context) -> Result | None:
         """Return this host's `lines` and `findings` for the status report, or the result of a module that failed."""
-        return None
 
     def drift(self, context: Context) -> Iterable[str]:
         """Return the differences between this chassis and the inventory."""

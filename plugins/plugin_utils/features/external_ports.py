@@ -9,13 +9,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT, base_names
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import uplink_wishes
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import PREFIX, Names
 
 from .. import run_state
-from ..plan.step import Context
+from ..plan.step import Context, Result, succeeded
 from ..summary import journal
+from ..survey import Check, checks
 from .base import Feature
 
 ASSIGNMENT = "run/external_ports"
@@ -27,6 +29,8 @@ class ExternalPorts(Feature):
     name = "external_ports"
     resource_list = "ovn_networks"
     tags = ("networks",)
+    coordinated = True
+    depends_on = ("chassis", "uplink")
 
     @property
     def ports(self) -> dict[str, list[dict[str, Any]]]:
@@ -48,6 +52,39 @@ class ExternalPorts(Feature):
         site = self.site
         run_state.save(ASSIGNMENT, external_ports(site.resources.networks, site.stored.networks, site.hosts.system_ids, site.hosts.gateways))
 
+    def reject_uplink_parents(self) -> None:
+        """Raise InvalidInput if an uplink uses one of this host's external interfaces."""
+        host = self.site.host
+        uplinks = uplink_wishes(self.site.resources.uplinks, host.uplink_parents, all_go=False) if host.is_gateway else []
+        for each in self.ports["interfaces"]:
+            if any(uplink.get("parent") == each["name"] for uplink in uplinks):
+                raise InvalidInput([Fault(f"{each['label']}.name", (
+                    f"{each['name']} is the parent of an uplink on this host. Use another interface, or a VLAN (options parent and vlan)."
+                ))])
+
+    def checks(self) -> list[Check]:
+        self.reject_uplink_parents()
+        return checks([self.arguments], self.name)
+
+    def hosts_agree(self, results: Mapping[str, Mapping[str, Result]]) -> bool:
+        """The role cannot repair a port that belongs to no host, so such a port only causes a warning."""
+        _warn_unattached([results.get(host, {}).get(self.name, {}) for host in self.site.hosts.chassis])
+        return True
+
+    def health(self, context: Context) -> Result | None:
+        result = context.try_module(self.name, self.arguments)
+        lines = [f"external port {port} on {interface or 'no interface'}" for port, interface in result.get("attached", {}).items()]
+        if not (result.get("changed") or result.get("failed")):
+            return {"lines": lines, "findings": []}
+        # The names of the ports depend on the database, and the site playbook does not update evacuated hosts.
+        stored = self.site.stored.networks
+        if "document" not in stored or self.site.host.system_id in stored.get("evacuated", ()):
+            return None
+        detail = " ".join(f"{each['path']}: {each['message']}" for each in result.get("faults", ())) or succeeded(result).get("plan", {}).get("text", "")
+        finding = Finding("external-port-drift", f"The external interfaces or tunnels differ from the inventory. {detail}".strip(),
+                          "Run the overlay.ovn.site playbook.", ERROR)
+        return {"lines": lines, "findings": [finding._asdict()]}
+
     def drift(self, context: Context) -> Iterator[str]:
         result = context.try_module("external_ports", self.arguments)
         if any(result.get("plan", {}).get(verb) for verb in ("add", "change", "destroy")):
@@ -63,28 +100,25 @@ def assign(context: Context) -> None:
 
 def validate(context: Context) -> None:
     """Fail if the host cannot attach its ports."""
-    host, feature = context.site.host, ExternalPorts(context.site)
-    uplinks = uplink_wishes(context.site.resources.uplinks, host.uplink_parents, all_go=False) if host.is_gateway else []
-    for each in feature.ports["interfaces"]:
-        if any(uplink.get("parent") == each["name"] for uplink in uplinks):
-            raise InvalidInput([Fault(f"{each['label']}.name", (
-                f"{each['name']} is the parent of an uplink on this host. Use another interface, or a VLAN (options parent and vlan)."
-            ))])
+    feature = ExternalPorts(context.site)
+    feature.reject_uplink_parents()
     if any(feature.ports.values()):
         context.module("external_ports", feature.arguments)
 
 
 def report_unattached(context: Context) -> None:
-    """Warn about the ports that no host attached. They are known only if every chassis ran the role."""
+    """Warn about the ports that the role attached on no host."""
     site = context.site
-    results = [site.hostvars[host].value("__external_ports_applied", {}).get("attached") for host in site.hosts.chassis]
-    attached = {port for ports in results for port in ports or ()}
+    _warn_unattached([site.hostvars[host].value("__external_ports_applied", {}) for host in site.hosts.chassis])
+
+
+def _warn_unattached(results: Sequence[Result]) -> None:
+    """The ports that no host attached are known only if every chassis has a result of the external_ports module."""
+    attached = {port for each in results for port in each.get("attached", ())}
     paths = dict.fromkeys(path for port, path in run_state.load(ASSIGNMENT)["ports"].items() if port not in attached)
-    if paths and None not in results:
-        text = (f"no host of this inventory matches the chassis name or the local address of these external ports: {', '.join(paths)}. "
-                "Correct the option chassis or local of each port, unless another inventory manages its host.")
-        context.lines.append(f"WARNING: {text}")
-        journal.notice(text[0].upper() + text[1:])
+    if paths and all("attached" in each for each in results):
+        journal.warn(f"No host of this inventory matches the chassis name or the local address of these external ports: {', '.join(paths)}. "
+                     "Correct the option chassis or local of each port, unless another inventory manages its host.")
 
 
 def external_ports(networks: list[dict[str, Any]], stored: dict[str, Any], system_ids: Mapping[str, str], gateways: Sequence[str]) -> dict[str, Any]:

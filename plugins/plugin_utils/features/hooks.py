@@ -47,6 +47,10 @@ class Hooks(RoleSettings):
         return northbound_clients(self.site)
 
     @property
+    def delegates(self) -> list[dict[str, str]]:
+        return [{"feature": each.name, "host": host} for each in features(self.site) for host in each.delegates()]
+
+    @property
     def upgraded_hosts(self) -> list[str]:
         return [host for each in features(self.site) for host in each.upgraded_hosts()]
 

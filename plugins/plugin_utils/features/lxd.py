@@ -10,14 +10,17 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
 
 from ..lxd_import.files import lxd_import
 from ..plan.step import Context, PlanError, Result
-from ..survey import without_nulls
+from ..survey import Check, checks, without_nulls
 from .base import Event, Feature
 from .record import lines_of, recorded
 
 GROUP = "ovn_lxd"
+# The seconds that the status playbook waits for the daemon, which may start on its first request.
+STATUS_TIMEOUT = 30
 
 
 class Lxd(Feature):
@@ -28,6 +31,8 @@ class Lxd(Feature):
     early = True
     while_evacuated = True
     blocks_removal = True
+    coordinated = True
+    depends_on = ("pki", "chassis")
     events = {Event.CERTIFICATES_ROTATED: "main", Event.BEFORE_DECOMMISSION: "require_unused"}
 
     @property
@@ -51,6 +56,30 @@ class Lxd(Feature):
         if event is Event.BEFORE_DECOMMISSION:
             return [host for host in among if lines_of(self.name, recorded(self.site, host))]
         return [host for host in among if host in self.northbound_clients()]
+
+    def checks(self) -> list[Check] | None:
+        return checks([self.arguments], "lxd_connection") if self.site.host.is_chassis else None
+
+    def hosts_agree(self, results: Mapping[str, Mapping[str, Result]]) -> bool:
+        daemons = {host: own["lxd_connection"] for host, own in results.items()}
+        return not any(cluster_error(daemons, host, force=False) for host in daemons)
+
+    def health(self, context: Context) -> Result:
+        """With restart enabled, the module also reports a restart that ovn_lxd_restart has left to the operator."""
+        evacuated = self.site.host.system_id in self.site.stored.networks.get("evacuated", ())
+        result = context.module("lxd_connection", {**self.arguments, "restart": True, "force": True, "skip_if_stopped": evacuated, "timeout": STATUS_TIMEOUT})
+        if "server" not in result:
+            return {"lines": ["LXD or Incus is stopped on this evacuated host"], "findings": []}
+        product, findings = result["server"]["product"], []
+        differing = sorted(key for each in result.get("diff", ()) for key in {*each["before"], *each["after"]} - {"incus.service"}
+                           if each["before"].get(key) != each["after"].get(key))
+        if differing:
+            findings.append(Finding("lxd-connection", f"The OVN connection of {product} differs from the inventory: {', '.join(differing)}.",
+                                    "Run the overlay.ovn.site playbook.", ERROR))
+        elif result["restarted"]:
+            findings.append(Finding("lxd-restart", "Unless you restarted Incus yourself, it still uses its previous OVN endpoints or certificate.",
+                                    "Run the overlay.ovn.site playbook with -e ovn_lxd_restart=true.", WARNING))
+        return {"lines": [f"{product}: OVN connection {'outdated' if findings else 'configured'}"], "findings": [each._asdict() for each in findings]}
 
     def northbound_clients(self) -> list[str]:
         return self.site.hosts.group(GROUP)

@@ -11,7 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING
 
 from ..plan.step import Context, Result
 from ..settings.uplinks import Uplinks
-from ..survey import checks
+from ..survey import Check, checks
 from .base import Feature
 
 
@@ -24,13 +24,17 @@ class ManagedBridges(Feature):
         uplinks = self.variables.get("ovn_uplinks") if self.site.host.is_gateway else None
         return isinstance(uplinks, list) and any(isinstance(each, Mapping) and each.get("managed") for each in uplinks)
 
-    def health(self, context: Context) -> Result:
+    def checks(self) -> list[Check]:
         host = self.site.host
         bridges = Uplinks(self.site).managed
-        reports = context.module("survey", {"checks": [
+        return [
             *checks([{"uplinks": bridges}], "managed_bridges"),
             *checks(bridges, "uplink", datapath_type=host.datapath_type or None, ovs_connection=host.ovs_connection),
-        ]})["checks"]
+        ]
+
+    def health(self, context: Context) -> Result:
+        bridges = Uplinks(self.site).managed
+        reports = context.module("survey", {"checks": self.checks()})["checks"]
         findings = []
         for warning in reports[0]["result"].get("firewalls", ()):
             problem, remedy = warning.split(". ", 1)

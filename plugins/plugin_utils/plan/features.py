@@ -9,10 +9,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 
+from ansible.errors import AnsibleError
 from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, first_few
 
+from ..features import registry, surveyed
 from ..features.base import ROLES, Event, Feature
 from ..features.record import line_for, lines_of
 from ..features.registry import features
@@ -21,11 +23,26 @@ from ..inventory_sources import inventory_problem
 from ..settings.site import Site
 from ..settings.work import Step
 from ..survey import Check
+from .step import Context, Result
 
 
 def enabled(site: Site, tags: Collection[str]) -> dict[str, list[str]]:
     """Return the hosts of each feature that the tags select."""
     return {each.name: each.hosts(site.hosts.active) for each in features(site) if each.is_selected(tags)}
+
+
+def prepare_survey(site: Site, hosts: Mapping[str, Collection[str]]) -> None:
+    """Prepare the checks of the features in use. The roles report invalid settings."""
+    for each in features(site):
+        if hosts.get(each.name):
+            with suppress(InvalidInput, UndefinedError):
+                each.prepare_survey()
+
+
+def read_delegate(context: Context, name: str, host: str) -> None:
+    """Save the state of a host that a feature reaches by delegation. The role decides what an unreachable host means."""
+    with suppress(AnsibleError):
+        surveyed.save_delegate(name, host, context.try_module(registry.feature(context.site, name).delegate_module, {}))
 
 
 def survey_checks(site: Site, hosts: Mapping[str, Collection[str]]) -> dict[str, list[Check]]:
@@ -37,6 +54,17 @@ def survey_checks(site: Site, hosts: Mapping[str, Collection[str]]) -> dict[str,
             with suppress(InvalidInput, UndefinedError):
                 if (own := each.checks()) is not None:
                     found[each.name] = [{**check, "stage": each.name, "independent": not position} for position, check in enumerate(own)]
+    return found
+
+
+def review(site: Site, names: Collection[str], reports: Sequence[Result]) -> list[Result]:
+    """Return an additional report for each difference that a feature derives from its passed checks."""
+    found = []
+    for each in (registry.feature(site, name) for name in names):
+        results = {report["type"]: report["result"] for report in reports if report["stage"] == each.name and report["converged"]}
+        if each.coordinated:
+            surveyed.save_checks(each.name, site.host.name, results)
+        found += [{"type": each.name, "stage": each.name, "item": text, "converged": False, "result": {"msg": text}} for text in each.differences(results)]
     return found
 
 
@@ -70,6 +98,8 @@ class FeaturePlanner:
     networks_change: bool = False
     # The resource lists that are undefined, and whose resources therefore stay.
     undefined_lists: Collection[str] = ()
+    # The core roles that have work on any host.
+    busy_roles: Collection[str] = ()
 
     def plan(self) -> FeatureWork:
         work = FeatureWork()
@@ -83,7 +113,7 @@ class FeaturePlanner:
     def _add(self, feature: Feature, work: FeatureWork) -> None:
         name, line, wanted = feature.name, line_for(feature), set(self.wanted[feature.name])
         available = [host for host in self.records if _is_available(feature, host)]
-        apply = [host for host in available if host in wanted and name not in self.converged.get(host, ())]
+        apply = self._outdated(feature, [host for host in available if host in wanted])
         unrecorded = [host for host in available if host in wanted and line not in self.records[host]]
         leaving = self._review(feature, [host for host in available if host not in wanted and line in self.records[host]], work.warnings)
         # The record is written first, so that a later run can remove whatever an interrupted run left.
@@ -94,6 +124,15 @@ class FeaturePlanner:
         if apply and (ROLES / name / "tasks/validate.yml").exists():
             work.validate.append(Step(name, "validate", apply))
         work.hosts[name] = list(dict.fromkeys([*apply, *unrecorded, *leaving]))
+
+    def _outdated(self, feature: Feature, hosts: list[str]) -> list[str]:
+        """Return the hosts that must run the role."""
+        if not hosts or {*self.busy_roles, *(["network"] if self.networks_change else [])}.intersection(feature.depends_on):
+            return hosts
+        differing = [host for host in hosts if feature.name not in self.converged.get(host, ())]
+        if feature.coordinated and (differing or not feature.hosts_agree(surveyed.check_results(feature.name, hosts))):
+            return hosts
+        return differing
 
     def _refresh(self, feature: Feature, applied: Collection[str], available: Sequence[str]) -> Iterator[Step]:
         """Yield the step for the chassis that skip the role although the networks change, and for those that were not surveyed."""

@@ -68,6 +68,7 @@ class Planner:
             self.site, self.tags, self.scope.features, {host: state.optional_roles for host, state in self.states.items()},
             converged={} if self.work["central"] else {host: state.converged for host, state in self.states.items()},
             networks_change=self.networks_change, undefined_lists=list(self.networks.prune_scope.get("undefined", {}).values()),
+            busy_roles=[role for role, hosts in self.work.items() if hosts],
         ).plan()
 
     @cached_property

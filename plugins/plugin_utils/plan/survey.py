@@ -67,7 +67,15 @@ class HostState:
 
 
 def select(context: Context) -> None:
-    """Save the scope of the run."""
+    """Save the scope of the run, or read the host in the option `delegate` if its feature is in that scope."""
+    if not (delegate := context.options.get("delegate")):
+        _save_scope(context)
+        features.prepare_survey(context.site, Scope.load().features)
+    elif run_state.load("run/scope") and Scope.load().features.get(delegate["feature"]):
+        features.read_delegate(context, delegate["feature"], delegate["host"])
+
+
+def _save_scope(context: Context) -> None:
     site = context.site
     known = set(SITE_TAGS)
     # A tag that an importing playbook puts on the import selects everything.
@@ -93,6 +101,7 @@ def compare(context: Context) -> None:
     checks = [{**check, "stage": stage} for stage in stages for check in STAGES[stage][0](site).checks()]
     survey = context.module("survey", {"checks": [*checks, *(check for own in optional.values() for check in own), deployment.check(site)]})
     deployment.record(site, survey["checks"].pop()["result"])
+    survey["checks"] += features.review(site, optional, survey["checks"])
     state = host_state(survey, stages)
     for of_feature in (host_state(survey, [name]) for name in optional):
         state.update(converged=state["converged"] + of_feature["converged"], reason=state["reason"] or of_feature["reason"])

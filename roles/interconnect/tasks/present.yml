@@ -15,20 +15,11 @@
 - name: Configure the interconnection databases and ovn-ic
   ansible.builtin.import_tasks: services.yml
 
-- name: Register the site and configure its peerings with other sites
+- name: Register the site and configure its peerings with other sites  # noqa: args[module]
   overlay.ovn.interconnect:
-    site: "{{ __interconnect_settings.site_name }}"
-    peers: "{{ ovn_interconnect_peers | default([], true) }}"
-    gateways: "{{ lookup('overlay.ovn._settings', 'features.interconnect.feature:Interconnect.gateway_chassis') }}"
-    origin: "{{ __common_run.origin }}"
-    prune: "{{ __interconnect_settings.prune }}"
-    force: "{{ ovn_interconnect_force }}"
-    nb_connection: "{{ __common_db.central.admin.northbound }}"
-    sb_connection: "{{ __common_db.central.admin.southbound }}"
-    ic_nb_connection: "{{ __interconnect_plan.endpoints[0] }}"
-    ic_sb_connection: "{{ __interconnect_plan.endpoints[1] }}"
-    ic_ca_cert: "{{ __interconnect_settings.folder }}/ca.pem"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
+  module_defaults:
+    overlay.ovn.interconnect: "{{ lookup('overlay.ovn._settings', 'features.interconnect.feature:Interconnect.planned_site') }}"
   when: not lookup('overlay.ovn._settings', 'features.interconnect.feature:Interconnect.pending')
   register: __interconnect_applied
   run_once: true

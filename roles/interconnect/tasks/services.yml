@@ -12,13 +12,10 @@
 - name: Apply the changes to the interconnection databases
   ansible.builtin.import_tasks: databases.yml
 
-- name: Configure and start ovn-ic
+- name: Configure and start ovn-ic  # noqa: args[module]
   overlay.ovn.interconnect_daemon:
-    northbound: "{{ __common_db.central.admin.northbound }}"
-    southbound: "{{ __common_db.central.admin.southbound }}"
-    ic_northbound: "{{ __interconnect_plan.endpoints[0] }}"
-    ic_southbound: "{{ __interconnect_plan.endpoints[1] }}"
-    ca_certs: "{{ __interconnect_plan.ca_certs + [ovn_interconnect_ca_cert] }}"
-    force: "{{ ovn_interconnect_force }}"
+    state: present
+  module_defaults:
+    overlay.ovn.interconnect_daemon: "{{ lookup('overlay.ovn._settings', 'features.interconnect.feature:Interconnect.planned_daemon') }}"
   throttle: 1
   register: __interconnect_daemon

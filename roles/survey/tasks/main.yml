@@ -23,9 +23,16 @@
     tasks_from: validate
   run_once: true
 
+# The additional items read the hosts that optional features reach by delegation.
 - name: Select which settings to compare with the inventory on each host
   overlay.ovn._plan:
     step: plan.survey.select
+    delegate: "{{ __survey_delegate }}"
+  loop: "{{ [{}] + query('overlay.ovn._settings', 'features.hooks:Hooks.delegates')[0] }}"
+  loop_control:
+    loop_var: __survey_delegate
+    label: "{{ __survey_delegate.feature | default('site') }}"
+  delegate_to: "{{ __survey_delegate.host | default(inventory_hostname) }}"
   run_once: true
 
 - name: Compare packages, services, files, certificates and interfaces with the inventory

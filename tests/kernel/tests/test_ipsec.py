@@ -135,7 +135,14 @@ def test_switch_on() -> None:
 
 def test_run_without_the_variable_changes_nothing() -> None:
     log = play("site")
-    assert not changed(log), log
+    assert not changed(log) and "overlay.ovn.ipsec :" not in log, log
+
+
+def test_a_manual_change_invalidates_the_plan_and_is_repaired() -> None:
+    approval = re.findall(r"ovn_plan_id=plan-\w+", play("site", "--check"))[0]
+    output("host2", "ip xfrm policy deleteall action block")
+    assert "ovn_plan_id: " in play("site", "-e", approval, fails=True)
+    assert changed(play("site")) and output("host2", "ip xfrm policy list action block")
 
 
 def test_limited_run_cannot_disable_encryption() -> None:

@@ -76,7 +76,8 @@ ALLOWED = {
     # Execution of one module inside another
     "nested": "errors normalize run",
     # Execution of many read-only host checks in one module run
-    "survey": "containers bgp timers nested host_config host_integration errors firewall normalize run cluster health pki tasks tasks/host",
+    "survey": "containers bgp interconnect ipsec lxd timers "
+              "nested host_config host_integration errors firewall normalize run cluster health pki tasks tasks/host",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
     # Code that writes the desired rows to the northbound database

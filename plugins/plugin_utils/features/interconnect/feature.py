@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
@@ -14,6 +14,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ...plan.step import Context, PlanError, Result
 from ...settings.exports import exported
 from ...summary.recorder import with_unreachable
+from ...survey import Check, checks
+from .. import surveyed
 from ..base import Event, Feature
 from .plan import GROUP, PEERS, SITE, DatabaseHosts, Request, plan_databases, validate_inventory
 from .status import interconnect_status
@@ -29,6 +31,9 @@ class Interconnect(Feature):
     tags = ("networks",)
     while_evacuated = True
     central_keeps_in = ("decommission",)
+    coordinated = True
+    depends_on = ("pki", "network")
+    delegate_module = "interconnect_database_info"
     events = {Event.STATUS: "status", Event.BACKUP: "backup_and_fetch", Event.BEFORE_ROTATION: "require_reachable", Event.AFTER_ROTATION: "rotate",
               Event.UPGRADED: "upgrade", Event.CENTRAL_STOPPING: "stop"}
 
@@ -59,6 +64,8 @@ class Interconnect(Feature):
     @cached_property
     def databases(self) -> list[Result]:
         """The result of interconnect_database_info for each database host."""
+        if self.variables.value("__common_play") == "survey":
+            return surveyed.delegate_results(self.name, self.database_hosts)
         return with_unreachable(self.variables.value("__interconnect_databases", {}).get("results", []))
 
     @exported
@@ -93,8 +100,11 @@ class Interconnect(Feature):
 
     @property
     def former_gateways(self) -> list[dict[str, str]]:
-        """The `host` and `ovs_connection` of each gateway to disable. The old gateways stay until one of the new ones is enabled."""
-        site, names = self.site, self.variables.value("__interconnect_applied", {}).get("enabled_gateways", ())
+        return self._former_gateways(self.variables.value("__interconnect_applied", {}).get("enabled_gateways", ()))
+
+    def _former_gateways(self, names: Sequence[str]) -> list[dict[str, str]]:
+        """Return the `host` and `ovs_connection` of each gateway to disable. The old gateways stay until one of the new ones is enabled."""
+        site = self.site
         hosts = [host for host, name in site.hosts.system_ids.items() if name in names]
         if self.variables.value("interconnect_action") != "leave":
             hosts = [host for host in hosts if host not in self.gateways] if set(hosts) & set(self.gateways) else []
@@ -117,6 +127,90 @@ class Interconnect(Feature):
             return self.hosts(among)
         return list(among) if self.switched_on else []
 
+    def validate(self) -> None:
+        """Raise InvalidInput if the settings are invalid, or conflict with what the other sites have published."""
+        site = self.site
+        validate_inventory(DatabaseHosts(self.databases, site.hostvars), site.hostvars, {
+            "site": self.site_name,
+            "peers": site.resources.given(PEERS) or [],
+            "connections": self.external_endpoints,
+            "ca_cert": self.setting("ovn_interconnect_ca_cert"),
+            "other_sites": self.setting("ovn_interconnect_trusted_sites"),
+            "tls": site.db.tls,
+            "ipsec": site.variables.flag("ovn_ipsec"),
+            "manages_services": site.host.manages_services,
+            "central": site.hosts.central,
+            "chassis": site.hosts.system_ids,
+            "gateways": self.gateways,
+            "networks": site.resources.networks,
+            "uplinks": site.resources.uplinks,
+            "instances": site.resources.instances,
+            "force": self.force,
+            "existing_networks": [each["name"] for each in site.stored.document.get("networks", ())],
+            "local_peers": site.resources.canonical("ovn_network_peers"),
+        })
+
+    def plan(self, pki: Result, action: str | None = None) -> Result:
+        """Return the result of plan_databases() for the CAs in a result of pki_info."""
+        return plan_databases(DatabaseHosts(self.databases, self.site.hostvars), Request(
+            site="" if action == "leave" else self.site_name, ca_certs=pki["trusted"]["central"], retired=pki["retired"],
+            other_sites=self.setting("ovn_interconnect_trusted_sites"), renew=action == "renew", convert=action == "convert", force=self.force))
+
+    def daemon_arguments(self, clients: Result) -> dict[str, Any]:
+        """Return the options of the interconnect_daemon module. `clients` has the `endpoints` and `ca_certs` of the databases."""
+        return {**self.site.db.central["admin"], "ic_northbound": clients["endpoints"][0], "ic_southbound": clients["endpoints"][1],
+                "ca_certs": [*clients["ca_certs"], self.setting("ovn_interconnect_ca_cert")], "force": self.force}
+
+    def site_arguments(self, clients: Result) -> dict[str, Any]:
+        """Return the options of the interconnect module, except for the client certificate."""
+        site, admin = self.site, self.site.db.central["admin"]
+        return {"site": self.site_name, "peers": site.resources.given(PEERS) or [], "gateways": self.gateway_chassis, "origin": site.run.origin,
+                "prune": self.prune, "force": self.force, "nb_connection": admin["northbound"], "sb_connection": admin["southbound"],
+                "ic_nb_connection": clients["endpoints"][0], "ic_sb_connection": clients["endpoints"][1], "ic_ca_cert": f"{self.folder}/ca.pem"}
+
+    @property
+    def planned_daemon(self) -> dict[str, Any]:
+        return self.daemon_arguments(self.variables["__interconnect_plan"])
+
+    @property
+    def planned_site(self) -> dict[str, Any]:
+        return self.site_arguments(self.variables["__interconnect_plan"])
+
+    def delegates(self) -> list[str]:
+        return self.database_hosts
+
+    def checks(self) -> list[Check] | None:
+        """The central host for database tasks also checks what the whole site shares."""
+        site, host = self.site, self.site.host
+        if site.db.central_host not in site.hosts.active:
+            return None
+        if self.unprepared or self.missed and not self.prepared:
+            return []
+        hosts = DatabaseHosts(self.databases, site.hostvars)
+        clients = {"endpoints": hosts.endpoints if hosts.addresses else self.external_endpoints, "ca_certs": list(hosts.members().values())}
+        own = [*checks([{"names": ["ovn-ic"]}] if host.manages_packages and host.distribution.package_manager == "apt" else [], "packages"),
+               *checks([self.daemon_arguments(clients)], "interconnect_daemon")]
+        if host.name != site.db.central_host:
+            return own
+        self.validate()
+        files = {name.removeprefix("OVN_").lower(): path for name, path in self.credentials.items()}
+        return [*checks([{"authorities_folder": site.run.ca_dir}], "pki_info"), *own, *checks([self.site_arguments(clients)], self.name, **files)]
+
+    def differences(self, results: Mapping[str, Result]) -> Iterator[str]:
+        yield from (f"the interconnection database host {host} {'cannot be read' if host in self.missed else 'is not set up'}"
+                    for host in sorted(set(self.database_hosts) - set(self.prepared)))
+        try:
+            calls = self.plan(results["pki_info"])["calls"] if "pki_info" in results else []
+        except InvalidInput:
+            yield "the interconnection databases conflict with the inventory"
+        else:
+            yield from (f"the interconnection database host {each['host']} differs from the inventory" for each in calls)
+        if self.name in results:
+            enabled = results[self.name]["enabled_gateways"]
+            yield from sorted(f"{each['host']} is no longer a gateway to other sites" for each in self._former_gateways(enabled))
+            if not enabled:
+                yield "no running chassis is a gateway to other sites"
+
     def chassis_options(self) -> dict[str, Any]:
         return {"is_interconn": True} if self.switched_on and self.site.host.name in self.gateways else {}
 
@@ -137,37 +231,15 @@ class Interconnect(Feature):
 
 def validate(context: Context) -> None:
     """Fail if the settings are invalid, or conflict with what the other sites have published."""
-    site, feature = context.site, Interconnect(context.site)
-    validate_inventory(DatabaseHosts(feature.databases, site.hostvars), site.hostvars, {
-        "site": feature.site_name,
-        "peers": site.resources.given(PEERS) or [],
-        "connections": feature.external_endpoints,
-        "ca_cert": feature.setting("ovn_interconnect_ca_cert"),
-        "other_sites": feature.setting("ovn_interconnect_trusted_sites"),
-        "tls": site.db.tls,
-        "ipsec": site.variables.flag("ovn_ipsec"),
-        "manages_services": site.host.manages_services,
-        "central": site.hosts.central,
-        "chassis": site.hosts.system_ids,
-        "gateways": feature.gateways,
-        "networks": site.resources.networks,
-        "uplinks": site.resources.uplinks,
-        "instances": site.resources.instances,
-        "force": feature.force,
-        "existing_networks": [each["name"] for each in site.stored.document.get("networks", ())],
-        "local_peers": site.resources.canonical("ovn_network_peers"),
-    })
+    Interconnect(context.site).validate()
 
 
 def plan_changes(context: Context) -> Result:
     """Return the result of plan_databases(). The task is delegated to a central host, which has the site's CA certificates."""
     site, feature = context.site, Interconnect(context.site)
     pki, action = context.module("pki_info", {"authorities_folder": site.run.ca_dir}), site.variables.value("interconnect_action")
-    request = Request(site="" if action == "leave" else feature.site_name, ca_certs=pki["trusted"]["central"], retired=pki["retired"],
-                      other_sites=feature.setting("ovn_interconnect_trusted_sites"), renew=action == "renew", convert=action == "convert",
-                      force=feature.force)
     try:
-        plan = plan_databases(DatabaseHosts(feature.databases, site.hostvars), request)
+        plan = feature.plan(pki, action)
     except InvalidInput as exc:
         raise PlanError(f"{exc.reason} The interconnection was not changed.") from None
     return plan if feature.database_hosts else {**plan, "endpoints": feature.external_endpoints}  # pylint: disable=using-constant-test

@@ -53,6 +53,11 @@ class DatabaseHosts:
         """Return the union of a dictionary that every host reports."""
         return {name: value for state in self.states.values() for name, value in state[key].items()}
 
+    def members(self) -> dict[str, str]:
+        """Return the CA certificate of each host by its address. That of an unreachable host comes from the others."""
+        return {address: self.states[host]["ca_cert"] if host in self.states else self.merged("members").get(address, "")
+                for host, address in self.addresses.items()}
+
     def faults(self, force: bool = False) -> Iterator[Fault]:
         """Yield the conditions under which the hosts cannot form one cluster without losing data. C(force) accepts unmanaged files."""
         if not force:
@@ -115,8 +120,7 @@ def plan_databases(hosts: DatabaseHosts, request: Request) -> dict[str, Any]:
         raise InvalidInput([Fault(GROUP, f"cannot reach {first_few(hosts.unreachable)}. Run the playbook again when the database hosts are reachable.")])
     _require([*hosts.faults(request.force), *_trust_faults(request, registered, names, own)])
     changes = {**request.other_sites, request.site: "".join(certificates(*request.ca_certs))}
-    members = {address: hosts.states[host]["ca_cert"] if host in hosts.states else hosts.merged("members").get(address, "")
-               for host, address in hosts.addresses.items()}
+    members = hosts.members()
     steps, joining = _cluster_steps(hosts)
     calls = []
     # The members must trust a new host before it joins.
@@ -217,7 +221,7 @@ def _setting_faults(hosts: DatabaseHosts, hostvars: HostVars, settings: Mapping[
     values = {host: str(told(hostvars[host], SITE, "")) for host in (*settings["central"], *settings["gateways"])}
     if len(set(values.values())) > 1:
         yield Fault(SITE, f"the value is not {settings['site']} on {first_few(host for host in values if values[host] != settings['site'])}. "
-                          "Set the variable for the group all.")
+                          "Set the variable for all hosts of the site.")
 
 
 def _entries(value: Any) -> list[dict[str, Any]]:

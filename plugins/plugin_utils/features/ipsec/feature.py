@@ -15,6 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import
 from ... import run_state
 from ...plan.step import Context, PlanError, Result
 from ...settings.exports import exported
+from ...survey import Check, checks
 from ..base import SYNC, Event, Feature
 from ..registry import SITE_TAGS
 from .plan import Run, ipsec_plan
@@ -38,6 +39,8 @@ class Ipsec(Feature):
     while_evacuated = True
     site_wide = True
     outlasts_networks = True
+    coordinated = True
+    depends_on = ("pki", "chassis")
     events = {Event.STATUS: "status", Event.CERTIFICATES_CHANGED: "reload", Event.RESTORED: "restored", Event.HOST_RETURNING: "return_to_service"}
 
     @cached_property
@@ -106,6 +109,33 @@ class Ipsec(Feature):
         requested = event is Event.HOST_RETURNING and self.stored.get("requested")
         return [host for host in among if requested or _local_fact(self.site.hostvars[host]) is not None]
 
+    def save_plan(self) -> None:
+        """Record the result of ipsec_plan(), or raise InvalidInput."""
+        site = self.site
+        run = Run(chassis=site.hosts.chassis, running=site.hosts.active, membership=site.stored.membership, setting=site.variables.value(self.switch),
+                  tls=site.db.tls, returning=site.variables.flag("ipsec_returning"), validate_only=bool(self.step_options.get("validate_only")),
+                  tags=self.run_tags, networks=site.resources.networks)
+        run_state.save(PLAN, ipsec_plan(site.hostvars, run))
+
+    def prepare_survey(self) -> None:
+        self.save_plan()
+
+    def checks(self) -> list[Check] | None:
+        if not self.plan:
+            return None
+        if not self.wanted or not self.stored:
+            return []
+        host = self.site.host
+        requirements = {"check": "requirements", "address": self.addresses.get(host.name), "peers": self.peers}
+        return [*checks([{"names": self.setting("ovn_ipsec_packages")}] if host.manages_packages else [], "packages"),
+                *checks([requirements], "ipsec_info", ovs_connection=host.ovs_connection),
+                *checks([{}], "ipsec_host", ovs_connection=host.ovs_connection)]
+
+    def differences(self, results: Mapping[str, Result]) -> list[str]:
+        if self.updates_database:
+            return [f"tunnel encryption must be {'enabled' if self.wanted else 'disabled'} in the northbound database"]
+        return [] if self.wanted else ["IPsec must be removed"]
+
     def network_defaults(self) -> dict[str, Any]:
         """A run that cannot disable IPsec, because of its tags, must not raise the MTU either."""
         wanted = self.variables.flag(self.switch) if self.variables.is_set(self.switch) else self.stored.get("requested")
@@ -133,12 +163,8 @@ class Ipsec(Feature):
 
 def decide(context: Context) -> None:
     """Validate the inventory, and record whether encryption must be enabled, kept or disabled."""
-    site, ipsec = context.site, Ipsec(context.site)
-    run = Run(chassis=site.hosts.chassis, running=site.hosts.active, membership=site.stored.membership, setting=site.variables.value(ipsec.switch),
-              tls=site.db.tls, returning=site.variables.flag("ipsec_returning"), validate_only=bool(ipsec.step_options.get("validate_only")),
-              tags=ipsec.run_tags, networks=site.resources.networks)
     try:
-        run_state.save(PLAN, ipsec_plan(site.hostvars, run))
+        Ipsec(context.site).save_plan()
     except InvalidInput as exc:
         # This step also runs between changes, so it must not claim that nothing was changed.
         raise PlanError(exc.reason) from None

@@ -77,7 +77,7 @@ def _setting(hosts: HostVars, of_play: Any) -> bool | None:
             raise InvalidInput([Fault("ovn_ipsec", f"{value!r} is not a boolean. Use true or false.", host)]) from None
     if len(groups) > 1:
         values = " and ".join(f"{'unset' if value is None else str(value).lower()} on {first_few(names)}" for value, names in groups.items())
-        raise InvalidInput([Fault("ovn_ipsec", f"the variable is {values}, but OVN encrypts all tunnels or none. Set it for the group all.")])
+        raise InvalidInput([Fault("ovn_ipsec", f"the variable is {values}, but OVN encrypts all tunnels or none. Set it for all hosts.")])
     return next(iter(groups), None)
 
 

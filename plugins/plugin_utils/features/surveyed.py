@@ -1,0 +1,29 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the survey of the site playbook found out about the features, for its later steps."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+from .. import run_state
+from ..plan.step import Result
+
+
+def save_delegate(feature: str, host: str, result: Result) -> None:
+    run_state.save(f"run/delegate-{feature}-{host}", result)
+
+
+def delegate_results(feature: str, hosts: Iterable[str]) -> list[Result]:
+    """Return the results of Feature.delegate_module in the form of a loop over the hosts."""
+    return [{**run_state.load(f"run/delegate-{feature}-{host}", {"unreachable": True}), "item": host} for host in hosts]
+
+
+def save_checks(feature: str, host: str, results: Mapping[str, Result]) -> None:
+    run_state.save(f"run/checks-{feature}-{host}", results)
+
+
+def check_results(feature: str, hosts: Iterable[str]) -> dict[str, dict[str, Result]]:
+    """Return the results of the passed checks, by host and type of check."""
+    return {host: run_state.load(f"run/checks-{feature}-{host}", {}) for host in hosts}
