@@ -1,12 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Detect inventory sources that Ansible could not parse, so that their absence is not taken as a request to remove something."""
+"""Detect an inventory that differs from its sources: files that Ansible could not parse, and variables that AWX may have kept."""
 
 from __future__ import annotations
 
 import os
 from collections.abc import Iterator
+from typing import Any
 
 from ansible import constants as C
 from ansible.inventory import manager
@@ -14,6 +15,7 @@ from ansible.utils.path import unfrackpath
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 
+from .awx_output import in_awx
 from .summary import journal
 from .survey import HostVars
 
@@ -23,8 +25,7 @@ UNSUPPORTED = ("This version of ansible-core does not show whether it parsed all
 
 def inventory_problem(hostvars: HostVars) -> str:
     """Describe the inventory sources that Ansible skipped with a mere warning, or return an empty string."""
-    # Ansible has no public interface for this.
-    inventory = getattr(getattr(hostvars, "source", hostvars), "_inventory", None)
+    inventory = _manager(hostvars)
     parsed = getattr(getattr(inventory, "_inventory", None), "processed_sources", None)
     if parsed is None or not hasattr(inventory, "_sources") or not hasattr(manager, "IGNORED"):
         if not C.INVENTORY_ANY_UNPARSED_IS_FAILED:
@@ -35,6 +36,19 @@ def inventory_problem(hostvars: HostVars) -> str:
     paths = [unfrackpath(source, follow=False) for source in getattr(inventory, "_sources", ()) if source and "," not in source]
     unparsed = [file for path in paths for file in _inventory_files(path) if file not in parsed]
     return f"Ansible could not parse the inventory source {first_few(unparsed)}" if unparsed else ""
+
+
+def awx_warnings(hostvars: HostVars) -> Iterator[str]:
+    """Yield a warning if an AWX job takes settings from the group all, whose variables a synchronization only merges."""
+    group = getattr(_manager(hostvars), "groups", {}).get("all") if in_awx() else None
+    if group and (names := sorted(name for name in group.vars if str(name).startswith("ovn_"))):
+        yield (f"The group all sets {', '.join(names)}. AWX keeps variables of that group after you delete them from the repository. "
+               "Move them to a parent group of the OVN groups, and delete them from the Variables field of the inventory in AWX.")
+
+
+def _manager(hostvars: HostVars) -> Any:
+    """Return Ansible's InventoryManager, for which there is no public interface, or None."""
+    return getattr(getattr(hostvars, "source", hostvars), "_inventory", None)
 
 
 def _inventory_files(path: str) -> Iterator[str]:

@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory_sources import awx_warnings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.awx import PLACEHOLDER_URL, STRICT_PARSING, AwxSite
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 
+from ....support.planning import Inventory
 from ...modules.test_awx import DATA
 
 URL = "https://git.example/site.git"
@@ -54,3 +56,12 @@ def test_other_credentials_stay_attached(variables, attached):
 
 def test_the_inventory_source_keeps_its_settings():
     assert site({}).inventory_source() == {"source_path": "west", "source_vars": {"TOKEN": "mine", **STRICT_PARSING}}
+
+
+def test_only_awx_warns_and_only_about_the_group_all(monkeypatch):
+    inventory = Inventory({"h0": {}}, ovn_prune=True, ansible_become=True)
+    inventory.inventory.groups["ovn_chassis"].vars["ovn_tls"] = True
+    assert not list(awx_warnings(inventory.site().hostvars))
+    monkeypatch.setenv("AWX_PRIVATE_DATA_DIR", "/runner")
+    (warning,) = awx_warnings(inventory.site().hostvars)
+    assert "ovn_prune" in warning and "ovn_tls" not in warning and "ansible_become" not in warning
