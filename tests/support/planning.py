@@ -19,6 +19,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Conte
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.work import SitePlan
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from .cloud import ACL, UPLINK, instance, network
 
@@ -80,6 +81,8 @@ class SurveyedSite(Inventory):
                             (survey.select, once), (survey.compare, self.active), (site.create, once)):
             for host in where:
                 step(Context(self.site(host), lambda name, arguments, host=host: getattr(self, f"_{name}")(host, arguments), tags=self.task_tags))
+        # Otherwise the test process prints a summary when it exits.
+        run_state.discard(journal.UNREPORTED)
         return SitePlan.load()
 
     def _networks_info(self, _host, _arguments):

@@ -192,13 +192,13 @@ def _addresses(identities: list[dict], southbound: bool) -> Iterable[Fault]:
     lost = [each["host"] for each in identities if each["running"] and not each["encap_ips"]]
     if lost:
         yield Fault("ovn_encap_ip", (
-            f"cannot determine the tunnel address of {capped(lost)}, because ansible_host is not an IP address and no facts were "
-            "gathered. Set ovn_encap_ip."
+            f"cannot determine the tunnel address of {capped(lost)}, because ansible_host is not an IP address and no default IPv4 "
+            "address is known from facts. Set ovn_encap_ip."
         ))
     if not southbound and any(each["running"] for each in identities):
         yield Fault("ovn_southbound_connection", (
-            "cannot determine the address of the central host, because its ansible_host is not an IP address and no facts were gathered. "
-            "Set ovn_central_address on that host, or set ovn_southbound_connection."
+            "cannot determine the address of a central host, because its ansible_host is not an IP address and no default IPv4 address is "
+            "known from facts. Set ovn_central_address on that host, or set ovn_southbound_connection."
         ))
 
 

@@ -20,6 +20,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central impo
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import reached_by, tunnel_addresses
 
 from .. import run_state
+from ..features.hooks import Hooks
 from ..role_input import defaulted_names, known_names
 from ..settings.site import RoleSettings, Site
 from ..settings.templates import COMMON, Templates, fact_subsets
@@ -38,7 +39,7 @@ class Facts(RoleSettings):
     @cached_property
     def hosts(self) -> list[str]:
         hosts = self.site.hosts
-        return list(dict.fromkeys([*hosts.certified, *hosts.dns, *hosts.group("ovn_interconnect")]))
+        return list(dict.fromkeys([*hosts.certified, *hosts.dns, *Hooks(self.site).upgraded_hosts]))
 
     @cached_property
     def templated(self) -> list[tuple[str, str, set[str]]]:

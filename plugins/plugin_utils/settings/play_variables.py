@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -12,7 +13,7 @@ from .. import run_state
 
 IMPORTED = "run/play-variables"
 # No two hosts can have the same value.
-IDENTITY = ("ovn_system_id", "ovn_encap_ip", "ovn_central_address", "ovn_interconnect_address")
+IDENTITY = re.compile(r"ovn_(system_id|encap_ip|\w+_address)")
 
 
 def record(variables: Mapping[str, Any]) -> None:
@@ -37,7 +38,7 @@ class PlayVariables:
             # Python shares small constants, so their identity does not show where they were defined.
             if name in imported and (name not in own or value is not own[name] or imported[name] == [value]):
                 self._imported[name] = value
-            elif name in IDENTITY and "{" not in str(value):
+            elif IDENTITY.fullmatch(str(name)) and "{" not in str(value):
                 continue
             elif name not in own:
                 self._defaults[name] = value
@@ -52,4 +53,4 @@ class PlayVariables:
 
 def _site_wide(variables: Mapping[str, Any]) -> dict[str, Any]:
     """Return the group names, the templates that identify hosts, and the user's own variables that those may reference."""
-    return {name: value for name, value in variables.items() if not str(name).startswith("ovn_") or name.endswith("_group") or name in IDENTITY}
+    return {name: value for name, value in variables.items() if not str(name).startswith("ovn_") or name.endswith("_group") or IDENTITY.fullmatch(name)}

@@ -82,9 +82,9 @@ def test_excluded_types_chassis_and_patterns_are_kept(site):
 
 def test_a_resource_that_was_created_after_the_review_is_kept(site):
     reviewed = list(kept(site.apply({}, **{**PRUNE, "prune": {"delete": False}})))
-    site.apply({"network_nics": [nic("c3", 11, "net2")]})
+    site.apply({"network_nics": [nic("new", 20, "net2")]}, origin="inventory")
     assert kept(site.apply({}, **{**PRUNE, "prune": {"delete": True, "only": reviewed}})) == {
-        "uplink UPLINK": "in_use", "network net2": "in_use", "NIC net2 c3 eth0": "not_selected"}
+        "uplink UPLINK": "in_use", "network net2": "in_use", "NIC net2 new eth0": "not_selected"}
 
 
 @pytest.mark.parametrize(("options", "path"), [
