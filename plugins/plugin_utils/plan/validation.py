@@ -15,6 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distribution
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, texts_for_lists
 
 from .. import run_state
+from ..inventory_sources import awx_warnings
 from ..invocation import Invocation, invocation_error, is_imported, starts_at_task
 from ..role_input import corrected_settings, variable_warnings
 from ..settings import play_variables
@@ -49,6 +50,7 @@ def invocation(context: Context) -> Result:
         raise PlanError(error)
     raw = [site.hostvars.of_inventory(host) for host in hosts.selected]
     _warn({warning for variables in raw for warning in variable_warnings(variables)})
+    _warn(awx_warnings(site.hostvars))
     contacts_hosts = not site.variables.flag("common_offline") and (value("common_needs_root", True) or not site.db.external)
     facts, runs = Facts(site), set(site.run.tags) & {"all", *tags, *context.tags} - {"always"}
     online = runs and not site.variables.flag("common_offline")

@@ -54,6 +54,7 @@ def test_summary_drift_and_status_are_complete(cloud):
     output, artifacts = job(cloud, "check", "playbooks/site.yml", "--check --tags networks")
     plan = artifacts["ovn_plan"]
     assert max(map(len, plan["lines"])) > 1024 and all(words(line) in output for line in plan["lines"]), output
+    assert any("group all" in line and "ovn_networks" in line for line in plan["lines"])
     assert "c0" in plan["disruptions"][0] and output.index(plan["disruptions"][0]) < output.index(plan["lines"][0])
 
     output, artifacts = job(cloud, "drift", "playbooks/drift.yml")
