@@ -44,3 +44,31 @@ def test_without_bfd_the_host_that_receives_nothing_is_named() -> None:
     observed = {"a": {"health": tunnels(b=None)}, "b": {"health": tunnels(a=None), "frames": {"running": True, "tunnels": {"a": silent}}}}
     report = site_status(INFO, observed, [], HOSTS)["health"]
     assert summary(report) == ["error tunnel-down b"] and "6081/udp" in report["findings"][0]["remedy"]
+
+
+@pytest.mark.parametrize("switch, bfd, expected", [
+    ({}, "up", []),
+    ({"remote": ["ssl:198.18.0.2:6642", "ssl:198.18.0.1:6642"]}, "up", []),
+    ({"remote": ["ssl:198.18.0.1:6642"]}, "up", ["warning chassis-database b"]),
+    ({"remote": ["ssl:198.18.9.1:6642"]}, "down", ["error chassis-database b"]),
+    ({"remote": []}, "down", ["error chassis-unconfigured b"]),
+    ({"system_id": "x"}, "down", ["error chassis-identity b"]),
+    ({"addresses": ["198.18.0.9"]}, "down", ["error host-address b"]),
+    ({"foreign_addresses": ["198.18.0.2"]}, "down", ["error host-address b"]),
+    ({"foreign_addresses": ["198.18.0.2"]}, "up", []),
+    ({"unbridged": {"198.18.0.2": "eth0"}}, "down", ["error tunnel-bridge b"]),
+])
+def test_the_settings_of_a_host_explain_its_tunnels(switch, bfd, expected) -> None:
+    inventory = {"remote": ["ssl:198.18.0.1:6642", "ssl:198.18.0.2:6642"], "addresses": ["198.18.0.2"]}
+    observed = {"a": {"health": tunnels(b=bfd)},
+                "b": {"health": {"switch": {**tunnels(a=bfd)["switch"], "system_id": "b", **inventory, **switch}}, "expected": inventory}}
+    assert summary(site_status(INFO, observed, [], HOSTS)["health"]) == expected
+
+
+@pytest.mark.parametrize("ports, migration, expected", [
+    ({}, {}, ["warning port-binding"]), ({"p": []}, {}, ["error port-binding"]), ({"p": []}, {"migration": {"from": "a", "to": "b", "state": "ready"}}, []),
+])
+def test_a_port_on_the_wrong_host(ports, migration, expected) -> None:
+    nic = {"network": "n", "instance": "vm", "name": "eth0", "lsp": "p", "addresses": [], "up": True, "chassis": "b", "host": "a", **migration}
+    state = {"has_flows": True, "flow_restore_wait": False, "conntrack": None, "nics_down": {}, "uplinks": {}, "ports": ports}
+    assert summary(site_status({**INFO, "nics": [nic]}, {"a": {"health": {"forwarding": state}}}, [], HOSTS)["health"]) == expected

@@ -271,3 +271,18 @@ def test_an_integration_bridge_with_nics_in_it_is_not_left(host, central, option
     assert host.external_ids == before and "br-ovn" not in host.names("Bridge")
     host.run("port", bridge="br-int", name="nic0", state="absent")
     host.four_steps("chassis", **options, integration_bridge="br-ovn")
+
+
+def test_userspace_tunnels_need_their_address_on_a_bridge(host, central, options):
+    def warns(check=False):
+        return any("netdev bridge" in text for text in host.run("chassis", check, **options)["warnings"])
+
+    host.card("eth0")
+    ip("address", "add", "198.18.0.21/24", "dev", "eth0")
+    assert not warns(check=True)
+    central.register("host2", "198.18.0.22")
+    assert warns(check=True) and warns()
+    host.run("bridge", name="br-underlay", **NETDEV)
+    ip("address", "flush", "dev", "eth0")
+    ip("address", "add", "198.18.0.21/24", "dev", "br-underlay")
+    assert not warns()

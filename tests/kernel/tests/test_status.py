@@ -1,0 +1,37 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The router probe of the status playbook on the kernel datapath, through bonds, a VLAN and a Linux bridge."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+from pathlib import Path
+
+from conftest import HERE, output
+
+
+def status(folder: Path) -> tuple[str, list[dict]]:
+    """Return the output, and the errors that are not consequences of others."""
+    command = ["ansible-playbook", f"--inventory={HERE}/inventory", "overlay.ovn.status", f"-eovn_status_json={folder}/health.json"]
+    text = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=500, check=False).stdout
+    return text, [each for each in json.loads((folder / "health.json").read_text())["findings"] if each["severity"] != "warning" and not each["caused_by"]]
+
+
+def test_every_router_reaches_its_gateway(tmp_path: Path) -> None:
+    text, errors = status(tmp_path)
+    assert (text.count("  answered"), errors) == (8, []), text
+    assert "hard_timeout" not in output("host1", "ovs-ofctl dump-flows br-int")
+
+
+def test_dead_paths_are_explained(tmp_path: Path) -> None:
+    output("host1", "ovn-nbctl --wait=hv lr-policy-add overlay-net3-lr 900 ip4.dst==10.10.3.0/24 drop")
+    output("host2", "ip -n outside address delete 198.18.4.1/24 dev uplink4")
+    try:
+        text, errors = status(tmp_path)
+    finally:
+        output("host1", "ovn-nbctl lr-policy-del overlay-net3-lr 900")
+        output("host2", "ip -n outside address add 198.18.4.1/24 dev uplink4; ip -n outside route replace 10.10.4.0/24 via 198.18.4.100")
+    assert [each["id"] for each in errors] == ["unmanaged-drop", "router-path"] and "net4 (IPv4)" in errors[1]["message"], text
+    assert text.count("  answered") == 6
