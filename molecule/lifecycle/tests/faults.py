@@ -83,10 +83,7 @@ CLONE = _background(
     "unshare --net ovs-vswitchd --detach --enable-dummy --disable-system", "nice ovn-controller --detach unix:/run/fault/db.sock")
 OTHER_SITE = _background(_database("ovnnb_db", "ovn/ovn-nb"), _database("ovnsb_db", "ovn/ovn-sb"), "ovn-northd --detach", "ovn-nbctl --wait=sb sync")
 LOSE_DATABASE = "systemctl stop ovs-vswitchd ovsdb-server; rm $(realpath /etc/openvswitch/conf.db); systemctl start openvswitch-switch ovn-host"
-# ovn-controller keeps the interface that it already uses, so the stale one must get the port first.
-STALE_PORT = (f"veth={VETH}; port=$(ovs-vsctl get Interface $veth external_ids:iface-id); ovs-vsctl remove Interface $veth external_ids iface-id "
-              "-- add-port br-int stale -- set Interface stale type=internal external_ids:iface-id=$port; "
-              "ovs-vsctl wait-until Interface stale external_ids:ovn-installed=true -- set Interface $veth external_ids:iface-id=$port")
+STALE_PORT = "ovs-vsctl add-port br-int stale -- set Interface stale type=internal external_ids:iface-id=overlay-net1-instance-a3-eth0"
 
 FAULTS = {
     "controller-stopped": Fault(COMPUTE, "systemctl stop ovn-controller", "controller-down"),

@@ -58,6 +58,10 @@ def request_index(frame: bytes) -> int | None:
     return int.from_bytes(payload[6:8], "big") if payload[8:].startswith(b"overlay.ovn") else None
 
 
+def source_address(frame: bytes) -> str:
+    return str(ip_address(frame[22:38] if frame[12:14] == IPV6.to_bytes(2, "big") else frame[26:30]))
+
+
 def solicitation(mac: int, target: str, source: str = "") -> bytes:
     """Return an ARP request or a neighbor solicitation. Without a source address, it changes no existing neighbor entry."""
     sender, wanted = _mac(mac), ip_address(target).packed

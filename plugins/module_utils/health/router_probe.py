@@ -27,7 +27,7 @@ from .capture import Capture, open_capture
 from .daemons import Daemon, find_daemon
 from .forwarding import Switch
 from .neighbors import MARKER, ProviderBridge
-from .packets import Match, Request, request_index
+from .packets import Match, Request, request_index, source_address
 
 ROUND_SECONDS, MIN_ROUNDS, MAX_SECONDS = 1, 3, 60
 # ovs-vswitchd drops captured packets that are not read in time, and gateways limit the rate of their replies.
@@ -239,4 +239,4 @@ class Probe:
                     progress = self._paths[index]
                     progress.stage = max(progress.stage, Stage(label))
                     if label == Stage.SENT:
-                        progress.details["sent_to"] = frame[:6].hex(":")
+                        progress.details.update(sent_to=frame[:6].hex(":"), sent_from=source_address(frame))

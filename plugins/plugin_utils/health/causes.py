@@ -42,7 +42,7 @@ LOCAL = {
     "raft-member": "raft-member timer-failed",
     "controller-down": CHASSIS,
     "version-pinned": CHASSIS,
-    "*-rejected": "chassis-* nic-down gateway-missing",
+    "*-rejected": f"chassis-* nic-down gateway-missing {ROUTERS}",
     "chassis-unregistered": CHASSIS,
     "conntrack-full": f"{ROUTERS} {TRAFFIC}",
     "chassis-lag": f"nic-down {ROUTERS}",
@@ -71,7 +71,7 @@ LOCAL = {
 }
 # What a finding can cause anywhere in the site, if it concerns a central host or no particular host.
 SITE_WIDE = {
-    "raft-quorum": f"{DATABASE} {CLIENTS}",
+    "raft-quorum": f"{DATABASE} {CLIENTS} {ROUTERS}",
     "host-unreachable": "database-unreadable",
     "database-down": "database-unreadable",
     "database-unreadable": CLIENTS,

@@ -46,12 +46,13 @@ def _family(options: Result, version: int) -> dict[str, Any]:
 def _probe(site: Site, network: Result, options: Result, uplink: Result, used: Sequence[str]) -> Mapping[str, Any]:
     names, ports = Names(network["base_name"]), site.diagnostics.get("patch_ports", {})
     keys = [ports.get(name) for name in (names.internal_switch_port, names.internal_router_port, names.external_router_port)]
+    gateway = uplink.get("address" if uplink.get("type") == "bridge" else "gateway") or ""
     subnet = ip_interface(network["address"])
     unused = "" if str(subnet.network[0]) in (str(subnet.ip), *used) else str(subnet.network[0])
     # Without NAT, the gateway may know only the addresses of instances. The ports distinguish a TCP probe from an instance's traffic.
     tcp_source = unused if unused and options.get("nat") else next(iter(used), unused)
     obstacles = {
-        "the uplink has no gateway address": not network["uplink_address"] or "/" not in str(uplink.get("gateway")),
+        "the uplink has no gateway address": not network["uplink_address"] or "/" not in gateway,
         "no host in service is the active gateway": network["active_chassis"] not in site.in_service,
         "the router was not found in the southbound database": not all(keys),
         "the subnet has no address to send from": not tcp_source,
@@ -64,6 +65,6 @@ def _probe(site: Site, network: Result, options: Result, uplink: Result, used: S
     return {
         "host": site.in_service[network["active_chassis"]], "nat": bool(options.get("nat")), "static_mac": uplink.get("gateway_hwaddr"),
         "expects_reply": bool(unused and is_known_upstream and not (uses_routes and uplink.get("routes_anycast"))),
-        "path": asdict(RouterPath(uplink["name"], str(ip_interface(uplink["gateway"]).ip), network["uplink_address"], network["hwaddr"].lower(),
+        "path": asdict(RouterPath(uplink["name"], str(ip_interface(gateway).ip), network["uplink_address"], network["hwaddr"].lower(),
                                   unused, tcp_source, bool(options.get("l3only")), *keys)),
     }

@@ -85,6 +85,8 @@ class Routers:
             return Verdict(UNCONFIRMED, remedy="Test the connection from an instance. To turn this check off, set ovn_status_probe_routers to false.")
         if rule := self._policy(probe):
             return Verdict(detail=f"The declared {rules.describe(rule)} applies") if rule["declared"] else Verdict(DEAD, f"See {rules.describe(rule)}")
+        if probe["nat"] and probe.get("sent_from") in (probe["ping_source"], probe["tcp_source"]):
+            return Verdict(DEAD, "The router did not translate its source address")
         if verdict := self._neighbor_problem(probe):
             return verdict
         if probe["stage"] == Stage.SENT:
@@ -103,7 +105,7 @@ class Routers:
                            f"Run 'ovn-sbctl --no-leader-only --if-exists destroy MAC_Binding {{bindings}}' on {self._site.database_host}.")
         if macs == [] and not probe["static_mac"]:
             return Verdict(DEAD, f"{gateway} does not answer {'NDP' if ':' in gateway else 'ARP'} either",
-                           f"Check the upstream router, its connection to {{host}}, and {probe['family'].lower()}_gateway of uplink {probe['uplink']}.")
+                           f"Check the upstream router, its connection to {{host}}, and the gateway address of uplink {probe['uplink']}.")
         return None
 
     def _silence(self, probe: Result) -> Verdict:

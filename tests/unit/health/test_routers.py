@@ -48,7 +48,8 @@ class Gateway:
         (self.chassis.folder / "ovs-vswitchd.ctl").symlink_to(self.chassis.folder / "vswitchd.ctl")
 
     def deploy(self, *networks, **uplink):
-        run("networks", uplinks=[{**UPLINK, **uplink}], networks=list(networks), network_nics=[NIC], **self.north)
+        uplink = {name: value for name, value in {**UPLINK, **uplink}.items() if value}
+        run("networks", uplinks=[uplink], networks=list(networks), network_nics=[NIC], **self.north)
         self.chassis.vsctl(*(f"wait-until Interface patch-br-int-to-overlay-{each['name']}-ls-ext-lsp-provider ofport>0" for each in networks))
         self.fabric.attach([NIC])
 
@@ -125,6 +126,13 @@ def test_without_nat_the_instance_receives_nothing(gateway):
     assert bytes([198, 18, 1, 1]) not in received and b"overlay.ovn" not in received
 
 
+@pytest.mark.once
+def test_a_managed_bridge_without_ipv6(gateway):
+    uplink = {**dict.fromkeys(UPLINK.keys() - {"name", "ipv4_ovn_ranges"}), "type": "bridge", "ipv4_address": UPLINK["ipv4_gateway"]}
+    gateway.deploy(network(1), **uplink)
+    assert any("net1 (IPv6)" in each for each in gateway.expect("ANSWERED")["not_checked"])
+
+
 @pytest.mark.long
 def test_a_routed_network_needs_a_return_route(gateway):
     gateway.deploy(network(1, nat=False, ipv6_address="none"), network(2), ovn_ingress_mode="routed")
@@ -159,7 +167,8 @@ def test_host_faults_are_named_first(gateway):
     gateway.chassis.vsctl("set Port vm external_ids:overlay_nic=overlay-net1-instance-vm-eth0", "set Port left external_ids:overlay_nic=deleted")
     report = gateway.status()
     assert summary(report) == ["error conntrack-full hv0", "error port-duplicate", "warning nic-orphaned hv0"]
-    assert "ANSWERED" not in report["stages"] and any("del-port stale'" in each["remedy"] for each in report["findings"])
+    assert ("router-path", "conntrack-full") in [(each["id"], each["caused_by"]) for each in report["findings"]]
+    assert any("del-port stale'" in each["remedy"] for each in report["findings"])
 
 
 @pytest.mark.once
