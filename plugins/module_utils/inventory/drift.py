@@ -82,5 +82,5 @@ def _orphans(host: str, others: list[str], ports: set[str], ours: tuple[str, ...
     for trace in others:
         if trace in known:
             yield f"{host} has an interface for port {known[trace]}, but the inventory does not assign that port to this host."
-        elif trace.startswith(ours) or NIC_LINK.fullmatch(trace):
+        elif trace.startswith(ours) and (trace.startswith("#") or "-instance-" in trace) or NIC_LINK.fullmatch(trace):
             yield f"{host} has an interface for NIC {trace}, which has no port in the database."

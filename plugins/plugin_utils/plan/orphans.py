@@ -67,7 +67,7 @@ def report_interfaces(site: Site) -> None:
     known = {trace for port in (*nics.places, *(each["lsp"] for each in nics.entries)) for trace in nic_traces(port)}
     ours = (PREFIX, *(f"{name}-" for name in base_names(site.resources.networks, site.stored.networks).values()))
     for host, found in unlisted.items():
-        if ports := [each for each in found if each not in known and each.startswith(ours)]:
+        if ports := [each for each in found if each not in known and each.startswith(ours) and "-instance-" in each]:
             journal.warning(host, f"These instance interfaces have no logical port: {first_few(ports, MAX_NAMES)}. To reconnect an instance, add "
                                   "it to ovn_instances. To delete its interface, list it there with state: absent.")
 

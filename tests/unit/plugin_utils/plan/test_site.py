@@ -54,11 +54,11 @@ def test_only_the_planned_orphans_are_pruned(site):
 
 
 def test_an_interface_without_a_port_is_reported(site, monkeypatch):
-    monkeypatch.setitem(CONVERGED, "others", ["overlay-net0-instance-lost-eth0", "port-of-another-tool"])
+    monkeypatch.setitem(CONVERGED, "others", ["overlay-net0-instance-lost-eth0", "port-of-another-tool", "overlay-net0-tunnel-a"])
     site.plan()
     report_interfaces(site.site())
     text = dict(journal.read().warnings)["h1"]
-    assert "instance-lost" in text and "another-tool" not in text
+    assert "instance-lost" in text and "another-tool" not in text and "tunnel" not in text
 
 
 def test_a_matching_site_has_no_work(site):
