@@ -134,6 +134,13 @@ options:
         configuration. Then use that bridge as O(parent).
     type: bool
     default: false
+  docker_firewall:
+    description:
+      - Whether to append iptables rules that accept the forwarded traffic of O(managed_bridge), now and whenever Docker starts.
+      - OVN's port on a Linux bridge also gets C(tc) filters, so that instances reach published ports although Docker enables C(br_netfilter).
+    type: bool
+    default: false
+    version_added: 0.2.0
   force:
     description:
       - Whether to override the safety checks for removing or replacing an uplink.

@@ -15,7 +15,7 @@ from .networks import Networks
 from .site import RoleSettings
 from .work import Work
 
-OPTIONS = (*SHARED, "type", "bridge", "managed_bridge", "force")
+OPTIONS = (*SHARED, "type", "bridge", "managed_bridge", "docker_firewall", "force")
 
 
 class Uplinks(RoleSettings):
@@ -23,7 +23,8 @@ class Uplinks(RoleSettings):
 
     @cached_property
     def wanted(self) -> list[dict[str, Any]]:
-        return uplink_wishes(self.site.resources.uplinks, self.site.host.uplink_parents, self.site.run.removing)
+        return [{**each, "docker_firewall": True} if "managed_bridge" in each and self.variables.flag("ovn_docker_firewall") else each
+                for each in uplink_wishes(self.site.resources.uplinks, self.site.host.uplink_parents, self.site.run.removing)]
 
     @cached_property
     def managed(self) -> list[dict[str, Any]]:

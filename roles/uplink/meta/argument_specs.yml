@@ -319,6 +319,12 @@ argument_specs:
               - The next hop that BGP announces for all IPv6 prefixes of this uplink. The default is the uplink address of each network's
                 router or, for a managed bridge, an address of the gateway host.
             type: str
+      ovn_docker_firewall:
+        description:
+          - Whether to let the traffic of managed bridges pass Docker's firewall. See O(overlay.ovn.uplink#module:docker_firewall).
+        type: bool
+        default: false
+        version_added: 0.2.0
       ovn_uplink_parents:
         description:
           - Selects the interface that connects this host to each uplink. Set it for hosts whose interface differs from the one in

@@ -200,6 +200,19 @@ def test_firewall_warning_ends_with_its_remedy(server: Host, firewall: str) -> N
     assert not server.run("uplink", check=True, **routed)["warnings"]
 
 
+def test_docker_firewall(server: Host) -> None:
+    own_rules = sh("iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -P FORWARD DROP; iptables -S")
+    routed = uplink(ipv4_routes=["10.7.0.0/24"])
+    assert not server.four_steps("uplink", **routed, docker_firewall=True)["warnings"]
+    # Without the option, the check evaluates the rules that exist.
+    assert not server.run("uplink", check=True, **routed)["warnings"]
+    server.run("uplink", **routed)
+    assert sh("iptables -S") == own_rules and "ingress" not in sh("tc qdisc show")
+    server.run("uplink", **routed, docker_firewall=True)
+    server.run("uplink", name="UP0", state="absent")
+    assert sh("iptables -S") == own_rules and not list(server.folder.rglob("docker.service.d"))
+
+
 def test_rules_for_other_traffic_cause_no_warning(server: Host) -> None:
     sh("""iptables -t mangle -A FORWARD -m conntrack --ctstate INVALID -j DROP
         nft 'table inet host { chain through { type filter hook forward priority 0; meta nfproto ipv6 drop; }; }'""")

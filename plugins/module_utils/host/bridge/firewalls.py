@@ -30,6 +30,9 @@ TRAFFIC = {"outbound": ("forward", "forwarded traffic"), "inbound": ("forward", 
 def firewall_warnings(bridge: Bridge) -> list[str]:
     """Return one warning for each firewall that drops the bridge's traffic."""
     tables = {version: read_iptables(version) for version in bridge.settings.families}
+    for table in tables.values() if bridge.docker_firewall else ():
+        if "FORWARD" in table.policies:  # the bridge's own rules precede the policy
+            table.policies["FORWARD"] = "accept"
     found = dict.fromkeys([*_firewalld(bridge), *_iptables(bridge, tables), *_nftables(bridge, tables)])
     return [f"On {socket.gethostname()}, {name} drops {effect} of the managed bridge {bridge.name}. {remedy}" for name, effect, remedy in found]
 
@@ -108,7 +111,8 @@ def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -
     }[traffic]
     docker = hook == "forward" and "DOCKER-USER" in table.policies
     commands = " && ".join(f"{program} -I {'DOCKER-USER' if docker else hook.upper()} {rule} -j ACCEPT" for rule in rules)
-    return "Docker's firewall" if docker else program, f"To allow the traffic, now and after every reboot, run: {commands}"
+    opening = "Set ovn_docker_firewall: true. To allow the traffic yourself" if docker and not bridge.docker_firewall else "To allow the traffic"
+    return "Docker's firewall" if docker else program, f"{opening}, now and after every reboot, run: {commands}"
 
 
 def _nft_chains(iptables: Mapping[int, Table], hooks: Collection[str]) -> Iterator[tuple[dict[str, Any], Table]]:

@@ -32,8 +32,9 @@ from .systemd import unit_removal_steps
 SWITCH = "all/forwarding"
 DOCKER_UNITS, LATE_UNIT = ("docker.service", "snap.docker.dockerd.service"), "overlay-ovn-forwarding"
 DOCKER_WILL_DROP = (
-    "From the next reboot on, Docker can drop the forwarded traffic of managed bridges. To allow the traffic, run for each bridge after every "
-    "reboot: iptables -I DOCKER-USER -i BRIDGE -j ACCEPT && iptables -I DOCKER-USER -o BRIDGE -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT"
+    "From the next reboot on, Docker can drop the forwarded traffic of managed bridges. To allow the traffic, set ovn_docker_firewall: true, "
+    "or run for each bridge after every reboot: "
+    "iptables -I DOCKER-USER -i BRIDGE -j ACCEPT && iptables -I DOCKER-USER -o BRIDGE -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT"
 )
 DOCKER_STARTS_LATE = (
     "Docker does not start at boot. When it starts after the managed bridge has enabled IP forwarding, it no longer sets the policy of the "

@@ -28,7 +28,8 @@ from ..links.programs import Run, disable_checksum_offload
 from ..links.steps import delete_step, set_steps, sysctl_steps
 from .conflicts import name_in_use
 from .dnsmasq import configuration, dnsmasq_steps
-from .forwarding import forwarding_steps
+from .docker import docker_steps
+from .forwarding import DOCKER_WILL_DROP, forwarding_steps
 from .nftables import load_rules, nftables_steps, ruleset
 from .spec import Bridge, Names
 from .systemd import unit_removal_steps
@@ -85,11 +86,13 @@ def plan_bridge(links: Links, bridge: Bridge, userspace: bool) -> BridgePlan:
     current = read_ip_config(links, link, with_routes=bool(applied.routes or desired.routes)) if link else IpConfig()
     addresses = ip_steps(bridge.name, None, current=current, applied=applied, desired=desired)
     forwarding, warnings, at_boot = forwarding_steps(links, names.uplink, bridge.routed_versions)
+    warnings = [each for each in warnings if each != DOCKER_WILL_DROP or not bridge.docker_firewall]
     steps = [
         *(_repair_steps(bridge, link) if link else [_creation_step(bridge, setup)]),
         *addresses,
         *(recording if record else ()),
         *nftables_steps(names, ruleset(bridge)),
+        *docker_steps(names, bridge),
         *unit_steps(_boot_unit(bridge, setup, at_boot)),
         *dnsmasq_steps(names, configuration(bridge), restart=bool(addresses)),
     ]
@@ -164,7 +167,7 @@ def plan_removal(links: Links, uplink: str, new_parent: str | None) -> BridgePla
     unit = unit_removal_steps(names.boot_unit)
     steps = [
         *dnsmasq_steps(names, ""), *unit, *forwarding, *nftables_steps(names, ""), *_deletion_steps(links, names, record["name"]),
-        *record_steps(names.file("json"), {}),
+        *docker_steps(names, None), *record_steps(names.file("json"), {}),
     ]
     # With a new parent, traffic moves there first. Otherwise the bridge mapping is deleted last, because later runs look for it.
     return BridgePlan([], steps, warnings) if new_parent else BridgePlan(steps, [], warnings)

@@ -52,6 +52,7 @@ class Bridge:
 
     uplink: Uplink
     settings: ManagedBridge
+    docker_firewall: bool = False
 
     @property
     def name(self) -> str:

@@ -61,7 +61,7 @@ def _written(path: str, wanted: str, text: str) -> tuple:
 
 
 def unit_text(unit: Unit) -> str:
-    lines = [f"{'-' if isinstance(each, MAY_FAIL) else ''}{_escaped(_command(each))}" for each in unit.actions]
+    lines = [f"{'-' if isinstance(each, MAY_FAIL) else ''}{command_line(each)}" for each in unit.actions]
     if unit.needs:
         wait = f"until test -e /sys/class/net/{shlex.quote(unit.needs)}; do sleep 0.2; done"
         lines.insert(0, f"-timeout {PATIENCE} sh -c {_word(wait)}")
@@ -85,6 +85,11 @@ def unit_text(unit: Unit) -> str:
         "[Install]",
         f"WantedBy={WANTED_BY}",
     ])
+
+
+def command_line(action: Any) -> str:
+    """Return an action as the value of ExecStart."""
+    return _escaped(_command(action))
 
 
 def _command(action: Any) -> str:

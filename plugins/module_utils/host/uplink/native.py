@@ -91,6 +91,8 @@ def _new_pair(uplink: Uplink, bridge: Link, before: Link | None) -> list[Step]:
 
 def _hwaddr(uplink: Uplink, bridge: Link, port: Link | None) -> str:
     """It stays, once it is one of ours: the bridge's own may be another after each start of the host."""
+    if uplink.port_hwaddr:
+        return uplink.port_hwaddr
     now = port.address or "" if port else ""
     return now if now.startswith(f"{HIGHEST}:") else uplink_hwaddr(uplink.name, bridge.address)
 

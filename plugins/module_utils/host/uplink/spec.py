@@ -33,6 +33,8 @@ class Uplink:
     migrate_address: bool = False
     force: bool = False
     vlan_tagged: list[str] | None = None
+    # The MAC address of the port in a Linux bridge, instead of a derived one.
+    port_hwaddr: str | None = None
 
     @property
     def own_bridge(self) -> str:
@@ -51,7 +53,7 @@ class Uplink:
 
 
 def read_uplink(params: dict) -> Uplink:
-    return Uplink(**{name: params[name] for name in Uplink.__dataclass_fields__})
+    return Uplink(**{name: params[name] for name in Uplink.__dataclass_fields__ if name != "port_hwaddr"})
 
 
 def input_faults(uplink: Uplink) -> list[Fault]:

@@ -17,6 +17,7 @@ from ...host.bridge.plan import BridgePlan, expected_link, ovs_rows, plan_bridge
 from ...host.bridge.spec import Bridge
 from ...host.links.links import Links
 from ...host.ovs.bridges import bridges
+from ...host.uplink.hairpin import with_hairpin
 from ...host.uplink.native import native_wire
 from ...host.uplink.parent import UplinkParent
 from ...host.uplink.rows import CurrentWiring, WiringPlan
@@ -41,7 +42,7 @@ def read_bridge(params: Mapping[str, Any]) -> Bridge:
             reading.fault(option, f"{params[option]} cannot be set for a managed bridge. Use the options bridge_driver and parent instead.")
     if reading.faults:
         raise InvalidInput(reading.faults)
-    return Bridge(uplink, sure(uplink.bridge))
+    return Bridge(uplink, sure(uplink.bridge), bool(params.get("docker_firewall")))
 
 
 def plan_managed(
@@ -61,7 +62,8 @@ def plan_managed(
     if bridge.settings.is_ovs:
         return UplinkParent(OVS, bridge.name, None), WiringPlan(bridge.name, rows=ovs_rows(bridge, uplink.datapath_type)), plan
     parent = UplinkParent(NATIVE, bridge.name, expected_link(links, bridge), managed=True)
-    return parent, native_wire(links, replace(uplink, mtu=bridge.settings.mtu), parent, wiring), plan
+    uplink = replace(uplink, mtu=bridge.settings.mtu, port_hwaddr=bridge.settings.hwaddr if bridge.docker_firewall else None)
+    return parent, with_hairpin(links, uplink, sure(parent.link), native_wire(links, uplink, parent, wiring)), plan
 
 
 def _require_programs(bridge: Bridge) -> None:

@@ -39,6 +39,7 @@ ARGUMENTS = merge(
         "bridge": {"type": "str"},
         "datapath_type": {"type": "str", "choices": list(DATAPATHS)},
         "managed_bridge": {"type": "dict"},
+        "docker_firewall": {"type": "bool", "default": False},
         "migrate_address": {"type": "bool", "default": False},
         "force": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 15},
