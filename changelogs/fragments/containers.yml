@@ -2,6 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 minor_changes:
+  - containers role - ``ovn_container_pools`` gives a host a block of addresses that any Docker or Podman container can use.
+  - uplink role - ``ovn_docker_firewall`` lets managed bridges pass Docker's firewall, and lets instances reach published ports on a
+    Docker host. It replaces the hand-written drop-in for ``docker.service``.
   - instance_nic role - the NIC option ``compose_project`` reserves a NIC of type ``docker`` for one Compose project.
   - status playbook - check the routes and DNS settings of running containers, and warn if Docker does not know an address.
 bugfixes:

@@ -4,4 +4,4 @@
 - name: Deploy the example, run its containers and tear it down
   ansible.builtin.import_playbook: ../lab/pytest.yml
   vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_containers.py"
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests"

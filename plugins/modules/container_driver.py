@@ -39,6 +39,49 @@ options:
     type: list
     elements: str
     default: []
+  pools:
+    description:
+      - The networks in which containers get the NICs of a pool. See O(overlay.ovn.nic#module:container.pool).
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description:
+          - The name of the pool.
+        type: str
+        required: true
+      runtime:
+        description:
+          - The container runtime.
+        type: str
+        choices: [docker, podman]
+        required: true
+      network:
+        description:
+          - The name of the network in the runtime.
+        type: str
+        required: true
+      subnet:
+        description:
+          - The IPv4 subnet of the OVN network.
+        type: str
+        required: true
+      ip_range:
+        description:
+          - The CIDR block from which Docker assigns addresses. It cannot change while the network has containers.
+        type: str
+        required: true
+      gateway:
+        description:
+          - An unused address that Docker reserves as the gateway. Containers use the OVN router instead.
+        type: str
+        required: true
+      addresses:
+        description:
+          - The IPv4 address of each NIC, by its container name. The task fails if a container uses any other NIC of the pool.
+        type: dict
+        required: true
   detached_nics:
     description:
       - The logical ports of NICs that do not keep a network. In check mode, list the NICs that an earlier task would have detached.

@@ -44,6 +44,7 @@ nics:
     - A NIC is V(broken) if it is missing on the host, V(disconnected) if the running container lacks it, V(outdated) if the container lacks
       its addresses, V(misrouted) if it lacks its routes, and V(unknown) if the runtime does not answer.
     - C(private_names) are the names of other containers in the container's networks outside OVN.
+    - The NICs of a pool also have the keys C(pool) and C(dynamic).
   returned: success
   type: list
   elements: dict

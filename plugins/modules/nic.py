@@ -149,6 +149,15 @@ options:
         description:
           - The only Docker Compose project whose containers get the NIC.
         type: str
+      pool:
+        description:
+          - The pool to which the NIC belongs. Containers then get the NIC by its address instead of by their name.
+        type: str
+      allow_published_ports:
+        description:
+          - Whether a Docker container in a pool may publish ports through Docker, which bypasses the NIC's ACLs.
+        type: bool
+        default: false
   guest_name:
     description:
       - The name of the interface inside the container's network namespace.

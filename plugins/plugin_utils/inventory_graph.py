@@ -13,6 +13,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import FORMATS, HTML, drawn
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.inventory import logical, physical
 
+from .container_pools import VARIABLE as POOLS
+from .container_pools import read_pools
 from .role_input import resource_list
 
 
@@ -22,9 +24,10 @@ def inventory_graph(
     for name, given, choices in (("form", form, FORMATS), ("view", view, ("logical", "physical"))):
         if given not in choices:
             raise AnsibleFilterError(f"{name}: must be one of {', '.join(choices)}, got {given!r}.")
-    variables = {name: resource_list(variables.get(name), name)[0] for name in LISTS}
+    lists = {name: resource_list(variables.get(name), name)[0] for name in LISTS}
     try:
-        views = [logical(variables), physical(variables, chassis, gateways)]
+        lists["ovn_instances"] += [each for pool in read_pools(lists[POOLS], lists["ovn_networks"]) for each in pool.instances()]
+        views = [logical(lists), physical(lists, chassis, gateways)]
     except KeyError as exc:
         raise AnsibleFilterError(
             f"A resource in the inventory is missing the option {exc}. Run overlay.ovn.site with --check to find it."

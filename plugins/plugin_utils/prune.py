@@ -13,11 +13,14 @@ from typing import Any
 import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.pool_names import DEVICE_PREFIX
 from ansible_collections.overlay.ovn.plugins.module_utils.spelling import fold
+from ansible_collections.overlay.ovn.plugins.plugin_utils.container_pools import VARIABLE as POOLS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory_sources import inventory_problem
 from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
 
 EXTRA_ORIGIN = "ovn_extra"
+POOL_NICS = f"NIC * {DEVICE_PREFIX}*"
 # The keys that identify a resource, by the resource type of the networks module.
 IDENTITY = {
     "uplinks": ("name",), "networks": ("name",), "network_address_sets": ("name",), "network_acls": ("name",),
@@ -29,8 +32,11 @@ VARIABLES = {kind: "ovn_instances" if kind == "network_nics" else f"ovn_{kind}" 
 
 def with_extra_origin(resources: list[dict[str, Any]], kind: str, extra: str | Mapping[str, Any] | None) -> list[dict[str, Any]]:
     """Return the resources of one type, with a separate origin on those that C(extra), the value of ovn_extra, defines."""
-    added = ((yaml.safe_load(str(extra)) if isinstance(extra, str) else extra) or {}).get(VARIABLES[kind])
-    if not added:
+    lists = (yaml.safe_load(str(extra)) if isinstance(extra, str) else extra) or {}
+    if kind == "network_nics" and lists.get(POOLS):
+        pools = {(each["network"], DEVICE_PREFIX + each["name"]) for each in resource_list(lists[POOLS], POOLS)[0]}
+        resources = [{**each, "origin": EXTRA_ORIGIN} if (each["network"], each["name"]) in pools else each for each in resources]
+    if not (added := lists.get(VARIABLES[kind])):
         return resources
     added = resource_list(added, VARIABLES[kind])[0]
     if kind == "network_nics":
@@ -60,13 +66,14 @@ def prune_scope(hostvars: Mapping[str, Mapping[str, Any]], run: Mapping[str, Any
     # The inventory has these, although the roles may leave them out of the module's input.
     listed = [f"uplink {name}" for name in run["uplinks"]]
     listed += [f"NIC {nic['network']} {nic['instance']} {nic['name']}" for nic in run["leaving"]]
+    keeps_pools = POOLS in run["undefined"] and not run["allow_empty"]
     return {
         "prune": {
             "delete": run["requested"] and not skipped,
             "types": [kind for kind in IDENTITY if allowed.get(kind, True) and kind not in undefined],
             "chassis": [name for host, name in run["chassis"].items() if host in run["active"]],
         },
-        "ignore": [*run["ignore"], *map(glob.escape, listed), *(["NIC *"] if run["only"] else [])],
+        "ignore": [*run["ignore"], *map(glob.escape, listed), *(["NIC *"] if run["only"] else [POOL_NICS] if keeps_pools else [])],
         "skipped": skipped,
         "undefined": undefined,
     }
@@ -98,4 +105,4 @@ def _differing_variable(hostvars: Mapping[str, Mapping[str, Any]], host: str, ot
     # Templating every list for every host would take minutes on a large site.
     untemplated = getattr(hostvars, "raw_get", hostvars.__getitem__)
     own = untemplated(host)
-    return next((name for theirs in map(untemplated, others) for name in VARIABLES.values() if theirs.get(name) != own.get(name)), "")
+    return next((name for theirs in map(untemplated, others) for name in (*VARIABLES.values(), POOLS) if theirs.get(name) != own.get(name)), "")

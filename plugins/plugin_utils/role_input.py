@@ -29,7 +29,8 @@ from .features.bgp.keys import without_bgp
 ROOT = Path(__file__).parents[2]
 PREFIX = "ovn_"
 # The role whose argument specification describes the items of each list. The other lists take the options of their modules.
-DECLARED_BY = {"ovn_uplinks": "uplink", "ovn_networks": "network", "ovn_instances": "instance_nic", "ovn_expectations": "network"}
+DECLARED_BY = {"ovn_uplinks": "uplink", "ovn_networks": "network", "ovn_instances": "instance_nic", "ovn_expectations": "network",
+               "ovn_container_pools": "containers"}
 # A playbook may pass the same ovn_networks to the instance_nic role and to the networks module, which also has these options.
 GATEWAY_OPTIONS = {name: {"type": "list", "elements": "str"} for name in ("chassis", "chassis_absent")}
 # Setting one of these variables to its documented default is not the same as leaving it unset.

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The manual's example, and then the life of Docker and Podman containers. Each test starts where the previous one ended."""
+"""The life of Docker and Podman containers whose NICs are matched by name. Each test starts where the previous one ended."""
 
 from __future__ import annotations
 
@@ -9,15 +9,11 @@ import json
 import re
 
 import pytest
-import yaml
-from container_lab import CGROUPS, RUN, SCENARIO, error, play, put, sh
-from guides import GUIDES, blocks
+from container_lab import CGROUPS, RUN, error, load, play, put, sh
 from lab import comes_true, host, restart
 
-GUIDE = (GUIDES / "guide_containers.rst").read_text(encoding="utf-8")
-EXAMPLE, COMPOSE = blocks(GUIDE, "yaml")
-EXTENSION = yaml.safe_load((SCENARIO / "files" / "dual_stack.yml").read_text(encoding="utf-8"))
-EXTENDED = {name: yaml.safe_load(EXAMPLE)["all"]["vars"][name] + items for name, items in EXTENSION.items()}
+NAMED = {"ovn_networks": load("inventory/example.yml")["all"]["vars"]["ovn_networks"], **load("files/named_nics.yml")}
+EXTENDED = {**NAMED, **{name: NAMED[name] + items for name, items in load("files/dual_stack.yml").items()}}
 NUMBERS = {"docker1": 11, "docker2": 12, "podman1": 21, "podman2": 22}
 EACH_RUNTIME = pytest.mark.parametrize("runtime", ["docker", "podman"])
 
@@ -37,20 +33,14 @@ def assert_example_works() -> None:
 
 
 def test_example() -> None:
-    assert yaml.safe_load(EXAMPLE) == yaml.safe_load((SCENARIO / "inventory" / "example.yml").read_text(encoding="utf-8"))
-    assert len(EXAMPLE.splitlines()) <= 35
-    put("/etc/systemd/system/docker.service.d/ovnbr0.conf", blocks(GUIDE, "ini")[0])
-    # Docker sets this policy itself on a host that did not forward packets before.
-    put("/etc/systemd/system/docker.service.d/policy.conf", "[Service]\nExecStartPost=iptables -P FORWARD DROP")
-    sh("systemctl daemon-reload && systemctl restart docker")
-    play("site")
-    for name, command in re.findall(r"(host\d)# (.*)", blocks(GUIDE, "console")[0]):
-        sh(command.replace(" run ", f" {RUN} "), name)
+    play("site", **NAMED)
+    sh(f"docker {RUN} --detach --restart always --name web --network net1 app")
+    sh(f"podman {RUN} --detach --restart always --name db --network net1 app && systemctl enable podman-restart", "host2")
     assert_example_works()
 
 
 def test_second_run_changes_nothing() -> None:
-    assert not any(play("site").changed.values())
+    assert not any(play("site", **NAMED).changed.values())
 
 
 def test_existing_network_is_rejected_before_any_change() -> None:
@@ -104,10 +94,10 @@ def test_container_with_explicit_nic() -> None:
 
 
 def test_containers_of_compose() -> None:
-    service = {**yaml.safe_load(COMPOSE)["services"]["web"], "volumes": [CGROUPS], "restart": "always"}
+    service = {"image": "app", "volumes": [CGROUPS], "restart": "always"}
     services = {name: {**service, "networks": networks} for name, networks in
                 {"docker1": ["net2"], "docker2": ["net2", "default"], "cache": ["default"]}.items()}
-    put("/root/compose.yml", json.dumps({"services": services, "networks": {"net2": yaml.safe_load(COMPOSE)["networks"]["net1"]}}))
+    put("/root/compose.yml", json.dumps({"services": services, "networks": {"net2": {"external": True}}}))
     sh("docker rm --force docker1")
     for _attempt in range(2):
         sh("docker compose up --detach --force-recreate")
@@ -160,3 +150,5 @@ def test_teardown() -> None:
         assert "ovn" not in sh("docker network ls && podman network ls && ip netns && ls /run/docker/plugins", name)
         assert not sh("find /etc /usr/local /var/lib -maxdepth 4 -path '*overlay-ovn*docker*' -o -path '*-ovn/containers' -o -path '*netavark/ovn'", name)
     assert "web" in sh("docker ps")
+    sh("docker compose down && docker rm --force web && podman rm --all --force")
+    sh("podman rm --all --force", "host2")

@@ -13,6 +13,7 @@ PROJECTS = ("blog", "shop")
 NIC = {"network": "net1", "type": "docker"}
 PORTS = {(on, project): 8000 + 10 * row + column for row, on in enumerate(HOSTS) for column, project in enumerate(PROJECTS)}
 VARIABLES = {
+    "ovn_container_pools": [],
     "ovn_networks": [*load("inventory/example.yml")["all"]["vars"]["ovn_networks"],
                      {"name": "back", "network": "none", "ipv4_address": "10.173.3.1/24", "ipv6_address": "none"}],
     "ovn_instances": [

@@ -84,7 +84,8 @@ ovn_network_peers:
 # To delete any resource above, add state: absent to it. An uplink can be deleted only when no network uses it.
 
 # An instance is an existing network namespace (container) or a virtual machine. Changing its host moves its NICs.
-# For Podman, Docker, LXC, Incus, systemd-nspawn and libvirt, see docs/docsite/rst/guide_instances.rst.
+# For Docker and Podman, see ovn_container_pools in docs/docsite/rst/guide_containers.rst.
+# For LXC, Incus, systemd-nspawn and libvirt, see docs/docsite/rst/guide_instances.rst.
 ovn_instances:
   - name: c1
     host: host1

@@ -3,6 +3,7 @@
 
 """The remote network driver for Docker: an HTTP server on the socket that systemd passes to it.
 
+In a pool, Docker chooses an address, and the driver lends the NIC that has it. Other NICs are matched by name, which is harder:
 Docker asks for the addresses in CreateEndpoint, but the container can be identified only in the following request, Join. If the first
 request selects a NIC, or only one NIC is possible, Docker configures the interface. Otherwise the driver does so when Docker has moved it.
 """
@@ -28,7 +29,7 @@ from ..system.files import create_directory, write_file
 from .docker_endpoint import Attachment, log, sandbox_path
 from .docker_state import Container, container_name, read_containers
 from .interfaces import create_interface, delete_interface, is_in_use, own_namespace
-from .records import DOCKER, NO_PORTS, ContainerNic, DriverError, NicInUse, find_nic, read_nics
+from .records import DOCKER, NO_PORTS, ContainerNic, DriverError, NicInUse, find_nic, find_pool_nic, read_nics
 from .routing import default_nic, is_outranked
 
 Message = dict[str, Any]
@@ -76,6 +77,10 @@ class Driver:
     def _create_endpoint(self, request: Message) -> Message:
         network, options = _network_name(request), request.get("Options") or {}
         instance, hwaddr = options.get("instance", ""), (request.get("Interface") or {}).get("MacAddress", "")
+        if address := (request.get("Interface") or {}).get("Address"):
+            lent = find_pool_nic(read_nics(DOCKER, network), address.partition("/")[0], hwaddr)
+            self.endpoints[request["EndpointID"]] = Endpoint(lent, True)
+            return {"Interface": {"AddressIPv6": lent.address(6), "MacAddress": "" if hwaddr else lent.hwaddr}}
         # The container's project is not known yet. Join checks it.
         project = next((each.compose_project for each in read_nics(DOCKER, network) if each.instance == instance), "") if instance else ""
         nic = find_nic(DOCKER, network, [instance], hwaddr, project) if instance or hwaddr else self._only_candidate(network)
@@ -97,7 +102,11 @@ class Driver:
         network, endpoint = _network_name(request), self.endpoints.get(request["EndpointID"])
         if endpoint is None:
             raise DriverError("the OVN network driver was restarted. Start the container again.")
-        if (request.get("Options") or {}).get(PORTS):
+        # CreateEndpoint lacks the ports if the container has already joined a bridge network.
+        publishes = bool((request.get("Options") or {}).get(PORTS))
+        if endpoint.nic and endpoint.nic.pool:
+            return self._join_pool(request, endpoint.nic, publishes)
+        if publishes:
             raise DriverError(NO_PORTS)
         nic, container = self._identify(request, network, endpoint)
         self._lend(nic, request)
@@ -112,6 +121,14 @@ class Driver:
         # Docker disables IPv6 on an interface without an address.
         gateways = [version for version in ((4, 6) if endpoint.nic else (4,)) if default_nic(candidates, version) == nic]
         return {**self._attach(request, nic, container, gateways), "DisableGatewayService": True}
+
+    def _join_pool(self, request: Message, nic: ContainerNic, publishes: bool) -> Message:
+        if publishes and not nic.allow_published_ports:
+            raise DriverError(f"pool {nic.pool} does not allow -p, -P or 'ports', because such connections bypass its ACLs. Publish the port with "
+                              "ovn_network_forwards, or set allow_published_ports: true in ovn_container_pools.")
+        create_interface(nic, _interface_name(request), own_namespace())
+        # Docker publishes ports on the network that has the gateway. If there is none, its gateway service adds docker_gwbridge.
+        return {**self._attach(request, nic, None, [] if publishes or nic.isolated else [4, 6]), "DisableGatewayService": not publishes}
 
     def _identify(self, request: Message, network: str, endpoint: Endpoint) -> tuple[ContainerNic, Container | None]:
         """Return the NIC and the container of a Join request."""
@@ -168,8 +185,9 @@ class Driver:
 
 
 def _create_network(request: Message) -> Message:
-    name = ((request.get("Options") or {}).get("com.docker.network.generic") or {}).get("network")
-    if not name or any(pool["AddressSpace"] != "null" for pool in request.get("IPv4Data") or ()):
+    options = (request.get("Options") or {}).get("com.docker.network.generic") or {}
+    name = options.get("network")
+    if not name or ("pool" in options) != any(each["AddressSpace"] != "null" for each in request.get("IPv4Data") or ()):
         raise DriverError("the overlay.ovn.site playbook creates OVN networks. In Compose, declare the network with external: true.")
     create_directory(NETWORKS, 0o700)
     write_file(_network_file(request), name, 0o644)

@@ -17,7 +17,7 @@ from contextlib import suppress
 from typing import Any
 
 from ..system.commands import CommandError, run
-from .records import PARENT, ContainerNic, DriverError, NicInUse
+from .records import ContainerNic, DriverError, NicInUse
 
 # The kernel deletes the interfaces of an exited container asynchronously.
 RELEASE_SECONDS = 2
@@ -62,19 +62,19 @@ def is_in_use(nic: ContainerNic) -> bool:
     return bool(read_interface(nic).get("promiscuity"))
 
 
-def create_interface(nic: ContainerNic, name: str, netns: str) -> None:
+def create_interface(nic: ContainerNic, name: str, netns: str, wait: bool = True) -> None:
     """Create the container's interface, which inherits the NIC's MAC address and MTU. Raise DriverError."""
     deadline = time.monotonic() + RELEASE_SECONDS
     while True:
         try:
-            ip(_holding_path(nic), "link", "add", "link", PARENT, "name", name, "netns", netns, "type", "macvlan", "mode", "passthru")
+            ip(_holding_path(nic), "link", "add", "link", nic.parent, "name", name, "netns", netns, "type", "macvlan", "mode", "passthru")
             return
         except CommandError as exc:
             if not read_interface(nic):
                 raise DriverError(f"{nic} has no interface on this host ({exc.output or exc}). Run the overlay.ovn.site playbook to repair it.") from exc
             if "Invalid argument" not in exc.output:
                 raise DriverError(f"cannot create a macvlan interface for {nic}: {exc}") from exc
-            if time.monotonic() > deadline:
+            if not wait or time.monotonic() > deadline:
                 raise NicInUse(f"{nic} is already in use. Stop the other container, or declare a separate instance for this one.") from exc
         time.sleep(0.1)
 

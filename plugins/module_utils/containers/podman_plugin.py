@@ -8,11 +8,12 @@ from __future__ import annotations
 import json
 import os
 import sys
+from contextlib import suppress
 from typing import Any
 
 from ..errors import OvnError
-from .interfaces import configure_interface, create_interface, delete_interface
-from .records import NO_PORTS, PODMAN, ContainerNic, DriverError, find_nic, read_nics
+from .interfaces import configure_interface, create_interface, delete_interface, read_parents
+from .records import NO_PORTS, PODMAN, ContainerNic, DriverError, NicInUse, find_nic, find_pool_nic, pool_is_full, read_nics
 from .routing import add_routing_rules, resolvers, skip_unless_connected
 
 INFO = {"version": "1.0.0", "api_version": "1.0.0"}
@@ -52,12 +53,8 @@ def setup(request: dict[str, Any], netns: str) -> dict[str, Any]:
     options = request["network_options"]
     if request.get("port_mappings"):
         raise DriverError(NO_PORTS)
-    names = [request["container_name"], *(options.get("aliases") or ())]
-    nic = find_nic(PODMAN, request["network"]["name"], names, options.get("static_mac") or "")
-    if other := set(options.get("static_ips") or ()) - set(nic.plain_addresses):
-        raise DriverError(f"{min(other)} is not an address of {nic}. Remove --ip and --ip6, and set the address in ovn_instances.")
-    name = options["interface_name"]
-    create_interface(nic, name, netns)
+    name, pool = options["interface_name"], [each for each in read_nics(PODMAN, request["network"]["name"]) if each.pool]
+    nic = _lend_from_pool(pool, options, netns) if pool else _lend_by_name(request, netns)
     try:
         configure_interface(nic, name, netns)
         add_routing_rules(nic, name, netns)
@@ -66,7 +63,8 @@ def setup(request: dict[str, Any], netns: str) -> dict[str, Any]:
         delete_interface(name, netns)
         raise
     subnets = [{"ipnet": nic.address(version), "gateway": nic.gateway(version) or None} for version in (4, 6) if nic.address(version)]
-    return {"dns_server_ips": servers, "dns_search_domains": nic.search, "interfaces": {name: {"mac_address": nic.hwaddr, "subnets": subnets}}}
+    return {"dns_server_ips": servers, "dns_search_domains": [] if pool else nic.search,
+            "interfaces": {name: {"mac_address": nic.hwaddr, "subnets": subnets}}}
 
 
 def _resolvers(nic: ContainerNic, netns: str) -> list[str]:
@@ -77,6 +75,34 @@ def _resolvers(nic: ContainerNic, netns: str) -> list[str]:
     for server in set(first).difference(nic.nameservers):
         skip_unless_connected(server, netns)
     return list(dict.fromkeys([*first, *nic.nameservers]))
+
+
+def _lend_by_name(request: dict[str, Any], netns: str) -> ContainerNic:
+    options = request["network_options"]
+    names = [request["container_name"], *(options.get("aliases") or ())]
+    nic = find_nic(PODMAN, request["network"]["name"], names, options.get("static_mac") or "")
+    if other := set(options.get("static_ips") or ()) - set(nic.plain_addresses):
+        raise DriverError(f"{min(other)} is not an address of {nic}. Remove --ip and --ip6, and set the address in ovn_instances.")
+    create_interface(nic, options["interface_name"], netns)
+    return nic
+
+
+def _lend_from_pool(nics: list[ContainerNic], options: dict[str, Any], netns: str) -> ContainerNic:
+    """Lend the requested address, or any free one. Podman's own allocation rotates through its whole range, so a pool could not grow."""
+    hwaddr = options.get("static_mac") or ""
+    if requested := options.get("static_ips"):
+        nic = next((each for each in nics if set(requested) <= set(each.plain_addresses)), None)
+        if nic is None:
+            raise DriverError(f"pool {nics[0].pool} has no NIC with {' and '.join(requested)}. Use one of its fixed_addresses, or remove --ip and --ip6.")
+        create_interface(find_pool_nic(nics, nic.ipv4, hwaddr), options["interface_name"], netns)
+        return nic
+    # A broken NIC is tried last, and reports its error.
+    for nic, parent in sorted(read_parents(nics), key=lambda each: not each[1]):
+        if nic.is_dynamic and not parent.get("promiscuity"):
+            with suppress(NicInUse):  # a concurrent start took it
+                create_interface(find_pool_nic(nics, nic.ipv4, hwaddr), options["interface_name"], netns, wait=False)
+                return nic
+    raise DriverError(pool_is_full(nics))
 
 
 def teardown(request: dict[str, Any], netns: str) -> dict[str, Any]:

@@ -11,13 +11,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ..errors import OvnError, first_few
+from ..pool_names import dynamic_instance
 
 DOCKER, PODMAN = RUNTIMES = ("docker", "podman")
 DRIVER = "ovn"
 RECORDS = Path("/etc/overlay-ovn/containers")
-# The guest end of a NIC's veth pair has this name in the NIC's holding namespace.
-PARENT = "parent"
-NO_PORTS = "OVN networks do not support -p, -P or 'ports'. Remove the option, and publish the port with ovn_network_forwards."
+# The prefix of the holding namespace of a pool.
+POOL_NAMESPACE = "overlay-ovn-pool-"
+NO_PORTS = "only Docker pools support -p, -P or 'ports'. Remove the option, and publish the port with ovn_network_forwards."
 
 
 class DriverError(OvnError):
@@ -44,9 +45,13 @@ class ContainerNic(NamedTuple):
     order: int = 0
     isolated: bool = False
     compose_project: str = ""
+    pool: str = ""
+    allow_published_ports: bool = False
+    # The guest end of the veth pair, in the holding namespace.
+    parent: str = "parent"
 
     def __str__(self) -> str:
-        return f"the NIC of {self.instance} in network {self.network}"
+        return f"the address {self.ipv4} of pool {self.pool}" if self.pool else f"the NIC of {self.instance} in network {self.network}"
 
     def address(self, version: int) -> str:
         """Return the address of an IP version in CIDR notation, or an empty string."""
@@ -55,6 +60,16 @@ class ContainerNic(NamedTuple):
     def gateway(self, version: int) -> str:
         """Return the default gateway of an IP version, or an empty string."""
         return dict(self.routes).get("::/0" if version == 6 else "0.0.0.0/0") or ""
+
+    @property
+    def ipv4(self) -> str:
+        """The IPv4 address without its prefix length."""
+        return self.address(4).partition("/")[0]
+
+    @property
+    def is_dynamic(self) -> bool:
+        """Whether any container of a pool can get the NIC."""
+        return self.instance == dynamic_instance(self.pool, self.ipv4)
 
     @property
     def plain_addresses(self) -> list[str]:
@@ -69,7 +84,7 @@ class ContainerNic(NamedTuple):
     def matches(self, name: str, project: str) -> bool:
         """Return whether the NIC is meant for a container with this name or alias in this Compose project."""
         if not self.compose_project:
-            return name == self.instance
+            return name == self.instance and not self.pool
         return project == self.compose_project and self.instance in (name, f"{project}-{name}")
 
 
@@ -118,3 +133,21 @@ def find_nic(runtime: str, network: str, names: Sequence[str], hwaddr: str = "",
         f"network {network} has no NIC for {wanted} on this host (declared: {declared}). Name the container after a declared instance, "
         f"or add it to ovn_instances with a NIC of type {runtime} and run the overlay.ovn.site playbook."
     )
+
+
+def find_pool_nic(nics: Sequence[ContainerNic], address: str, hwaddr: str = "") -> ContainerNic:
+    """Return the NIC of a pool that has an IPv4 address. Raise DriverError."""
+    nic = next((each for each in nics if each.ipv4 == address), None)
+    if nic is None:
+        raise DriverError(f"{pool_is_full(nics)} If the container itself asks for {address}, add that to fixed_addresses instead.")
+    if hwaddr and hwaddr.lower() != nic.hwaddr:
+        raise DriverError(f"a container in pool {nic.pool} cannot have the MAC address {hwaddr}. Remove --mac-address or mac_address.")
+    return nic
+
+
+def pool_is_full(nics: Sequence[ContainerNic]) -> str:
+    """Return the error message for a container that gets none of these NICs."""
+    if not nics:
+        return "this pool has no addresses on this host. Run the overlay.ovn.site playbook."
+    return (f"pool {nics[0].pool} is full (size: {sum(nic.is_dynamic for nic in nics)}). Stop a container, or raise the size in "
+            "ovn_container_pools and run the overlay.ovn.site playbook.")

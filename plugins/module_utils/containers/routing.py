@@ -32,9 +32,9 @@ def default_nic(nics: Iterable[ContainerNic], version: int) -> ContainerNic | No
 
 
 def is_outranked(nic: ContainerNic, networks: Mapping[str, Any]) -> bool:
-    """Return whether the user gave another of a container's networks a higher gw_priority."""
+    """Return whether the user gave another of a container's networks a higher gw_priority. The driver cannot know that in a pool."""
     priorities = {name: each.get("GwPriority") or 0 for name, each in networks.items()}
-    return priorities.get(nic.network, 0) < max(priorities.values(), default=0)
+    return not nic.pool and priorities.get(nic.network, 0) < max(priorities.values(), default=0)
 
 
 def resolvers(nics: Sequence[ContainerNic], room: int = MAX_RESOLVERS) -> list[str]:

@@ -22,6 +22,9 @@ from ..timers.timer import HEADER, PROGRAMS, interpreter
 from . import docker_driver, podman_plugin
 from .records import DOCKER, DRIVER, PODMAN
 
+# An item of the option pools of the container_driver module.
+Pool = dict[str, Any]
+LAYOUT_LABEL = "overlay.ovn.addresses"
 MAIN = "from {module} import {function}\n\n{function}()\n"
 SOCKET = HEADER + f"""\
 [Unit]
@@ -78,21 +81,29 @@ class Runtime(ABC):
         ids = self.query("ps", "--all", "--quiet").split()
         return json.loads(self.query("container", "inspect", *ids, check=False)) if ids else []
 
+    def members(self, network: str) -> list[str]:
+        """Return the names of a network's containers, whether they run or not."""
+        return self.query("ps", "--all", "--filter", f"network={network}", "--format", "{{.Names}}").split()
+
+    def is_outdated(self, name: str, pool: Pool | None) -> bool:
+        """Return whether a network exists with other addresses, and must be created again."""
+        return False
+
     def delete_network(self, name: str) -> None:
         """Delete a network, but not its containers."""
-        for container in self.query("ps", "--all", "--filter", f"network={name}", "--format", "{{.Names}}").split():
+        for container in self.members(name):
             if self.host.announce(f"Disconnect the {self.name.title()} container {container} from network {name}."):
                 # Members of a pod cannot be disconnected. If a container does remain, the next command names it.
                 self.host.run(self.name, "network", "disconnect", "--force", name, container, check=False)
         if self.host.announce(f"Delete the {self.name.title()} network {name}."):
             self.host.run(self.name, "network", "rm", name)
 
-    def create_network(self, name: str) -> None:
+    def create_network(self, name: str, pool: Pool | None) -> None:
         """Create a network that uses the driver."""
         if self.host.announce(f"Create the {self.name.title()} network {name}."):
-            self.host.run(self.name, "network", "create", "--driver", DRIVER, *self._network_options(name), name)
+            self.host.run(self.name, "network", "create", "--driver", DRIVER, *self._network_options(name, pool), name)
 
-    def _network_options(self, name: str) -> list[str]:
+    def _network_options(self, name: str, pool: Pool | None) -> list[str]:
         return []
 
     def _write_program(self, main: Callable[[], None]) -> bool:
@@ -129,8 +140,20 @@ class Docker(Runtime):
     name, program = DOCKER, PROGRAMS / "docker-driver"
     socket, service = UNITS / "overlay-ovn-docker.socket", UNITS / "overlay-ovn-docker.service"
 
-    def _network_options(self, name: str) -> list[str]:
-        return ["--ipam-driver", "null", "--opt", f"network={name}"]
+    def _network_options(self, name: str, pool: Pool | None) -> list[str]:
+        if not pool:
+            return ["--ipam-driver", "null", "--opt", f"network={name}"]
+        return ["--subnet", pool["subnet"], "--ip-range", pool["ip_range"], "--gateway", pool["gateway"], "--label", f"{LAYOUT_LABEL}={_layout(pool)}",
+                "--opt", f"network={name}", "--opt", "pool=true"]
+
+    @cached_property
+    def _own_networks(self) -> list[list[str]]:
+        """The ID, layout and name of each network of the driver."""
+        columns = '{{.ID}} {{.Label "' + LAYOUT_LABEL + '"}} {{.Name}}'
+        return [line.split(" ", 2) for line in self.query("network", "ls", "--no-trunc", "--filter", f"driver={DRIVER}", "--format", columns).splitlines()]
+
+    def is_outdated(self, name: str, pool: Pool | None) -> bool:
+        return name in self.networks and any(each == name and layout != _layout(pool) for _identifier, layout, each in self._own_networks)
 
     def unmet_requirement(self) -> str:
         if "ServerVersion" not in self.info:
@@ -149,8 +172,7 @@ class Docker(Runtime):
             self.host.systemd.enable(self.socket.name)
             self.host.systemd.stop(self.service.name)
             self.host.systemd.restart(self.socket.name)
-        for line in self.query("network", "ls", "--no-trunc", "--filter", f"driver={DRIVER}", "--format", "{{.ID}} {{.Name}}").splitlines():
-            identifier, name = line.split(" ", 1)
+        for identifier, _addresses, name in self._own_networks:
             self.host.write(docker_driver.NETWORKS / identifier, name)
 
     def remove_driver(self) -> None:
@@ -175,6 +197,10 @@ class Podman(Runtime):
 
     def install_driver(self) -> None:
         self._write_program(podman_plugin.main)
+
+
+def _layout(pool: Pool | None) -> str:
+    return ":".join(pool[key] for key in ("subnet", "ip_range", "gateway")) if pool else ""
 
 
 def _too_old(program: str, version: str, minimum: tuple[int, int]) -> str:

@@ -76,6 +76,8 @@ class Inspected:
     def wants(self, nic: ContainerNic) -> bool:
         """Return whether the container selects a NIC."""
         endpoint = self.networks.get(nic.network) or {}
+        if nic.pool:
+            return nic.ipv4 in (endpoint.get("IPAddress"), (endpoint.get("IPAMConfig") or {}).get("IPv4Address"))
         names = [*self.names(nic.network), (endpoint.get("DriverOpts") or {}).get("instance", "")]
         return (any(nic.matches(name, compose_project(self.details)) for name in names)
                 or nic.hwaddr in (endpoint.get("MacAddress"), self.details["Config"].get("MacAddress")))
@@ -109,7 +111,9 @@ class Inspection:
 
     def _running_state(self, nic: ContainerNic, container: Inspected) -> str:
         interface = container.interfaces[nic.hwaddr]
-        if not {f"{each['local']}/{each['prefixlen']}" for each in interface["addr_info"]}.issuperset(nic.addresses):
+        addresses = {text for each in interface["addr_info"] for text in (each["local"], f"{each['local']}/{each['prefixlen']}")}
+        # In a pool, Docker chooses the prefix length.
+        if not addresses.issuperset(nic.plain_addresses if nic.pool else nic.addresses):
             return "outdated"
         candidates = [each for each in self.nics if each.hwaddr in container.interfaces and not is_outranked(each, container.networks)]
         # A route through any other type of interface, such as a VPN, is the container's own choice.
@@ -128,19 +132,38 @@ class Inspection:
 
     def findings(self) -> Iterator[Finding]:
         """Yield the problems of all NICs."""
+        problems: dict[tuple[str, str], list[ContainerNic]] = {}
         for nic, state in self.states:
             if state in PROBLEMS:
-                description, remedy, severity = PROBLEMS[state]
-                yield Finding("container-nic", f"{nic} {description}", remedy, severity)
+                problems.setdefault((state, nic.pool if nic.pool and state == "broken" else str(nic)), []).append(nic)
+        for (state, _subject), (nic, *others) in problems.items():
+            description, remedy, severity = PROBLEMS[state]
+            names = [each.name for each in self.containers if nic.pool and state != "broken" and each.running and each.wants(nic)]
+            yield Finding("container-nic", " ".join([str(nic), *([f"(like {len(others)} more)"] if others else []), description, *names]), remedy, severity)
         if self.runtime.name == DOCKER:
             yield from self._address_findings()
             yield from self._resolver_findings()
+            yield from dict.fromkeys(self._pool_findings())
 
     def _address_findings(self) -> Iterator[Finding]:
         for nic, container in self.holders:
             if nic.address(4) and not container.networks.get(nic.network, {}).get("IPAddress"):
                 yield Finding("container-address", f"Docker does not know the address of {container.name} in network {nic.network}, "
-                              "so tools such as Traefik cannot find it", f"Set the container's MAC address in that network to {nic.hwaddr}.", WARNING)
+                              "so tools such as Traefik cannot find it", f"Use a pool, or set its MAC address in that network to {nic.hwaddr}.", WARNING)
+
+    def _pool_findings(self) -> Iterator[Finding]:
+        for nic, container in (each for each in self.holders if each[0].pool):
+            if any((container.details["NetworkSettings"].get("Ports") or {}).values()) and not nic.allow_published_ports:
+                yield Finding("container-pool", f"the published ports of {container.name} bypass the ACLs of pool {nic.pool}, and it cannot restart",
+                              "Remove its ports, or set allow_published_ports: true on the pool.", WARNING)
+            # Docker answers from the first network that knows a name.
+            project = compose_project(container.details)
+            own = {name: each for each in self.containers if each is not container and compose_project(each.details) == project
+                   for network in each.networks.keys() & container.networks.keys() for name in each.names(network)}
+            for other in (each for each in self.containers if each.running and nic.network in each.networks and compose_project(each.details) != project):
+                for name in sorted(own.keys() & set(other.names(nic.network))):
+                    yield Finding("container-name", f"{container.name} can resolve {name} to {other.name} in pool {nic.pool} instead of {own[name].name}",
+                                  f"Rename one of the services, or take {other.name} out of the pool.", WARNING)
 
     def _resolver_findings(self) -> Iterator[Finding]:
         affected: dict[tuple[str, str], list[str]] = {}

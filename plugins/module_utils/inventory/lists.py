@@ -11,7 +11,7 @@ from ..errors import Fault, InvalidInput
 from .hosts import FAILURE
 
 LISTS = ("ovn_uplinks", "ovn_networks", "ovn_network_acls", "ovn_network_address_sets", "ovn_network_forwards", "ovn_network_load_balancers",
-         "ovn_network_peers", "ovn_instances", "ovn_expectations")
+         "ovn_network_peers", "ovn_instances", "ovn_expectations", "ovn_container_pools")
 
 
 def names(given: str | float | Iterable | None) -> list[str]:

@@ -17,7 +17,7 @@ OF_HOST = {
     "host_name": "name", "netns": "netns", "multi_queue": "multi_queue", "tap_user": "user", "tap_group": "group", "parent": "parent",
     "vf": "vf", "persistent": "persistent",
 }
-NOT_OF_NETWORK = {*OF_HOST, "type", "state", "compose_project"}
+NOT_OF_NETWORK = {*OF_HOST, "type", "state", "compose_project", "container"}
 ETH0, PRESENT, ABSENT = "eth0", "present", "absent"
 # What was in another network, and goes when the instance has its NIC there: on another host, or a TAP that a machine may have open.
 LEFT = "left"
@@ -67,7 +67,8 @@ def _container(name: str, nic: Mapping, order: int, network: Mapping | None) -> 
     """Return the option container of the nics module. A gateway that the user chose can lead out of a network without an uplink."""
     exits = (network.get("network"), network.get("ipv4_dhcp_gateway"), nic.get("ipv4_gateway"), nic.get("ipv6_gateway")) if network else ()
     optional = {"order": order, "isolated": bool(exits) and set(exits) <= {None, "none"}, "compose_project": nic.get("compose_project")}
-    return {"runtime": nic["type"], "name": name, "network": nic["network"], **{key: value for key, value in optional.items() if value}}
+    return {"runtime": nic["type"], "name": name, "network": nic["network"],
+            **{key: value for key, value in optional.items() if value}, **nic.get("container", {})}
 
 
 def _destination(host: str | None, system_ids: Mapping[str, str]) -> dict[str, str]:

@@ -11,6 +11,7 @@ from shlex import quote
 
 from ..containers.records import RUNTIMES
 from ..finding import Finding
+from ..pool_names import address_count, by_pool
 from .nics import PRESENT
 
 # The limit of pings per host. More would take longer and rarely show anything new.
@@ -95,8 +96,8 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
         # Unknown chassis are not an error, because they may belong to another inventory.
         *(f"  {line}" for line in unknown_chassis(info, chassis)),
         *table("Networks", ("name", "subnets", "uplink addresses", "active gateway"), map(_network, info["networks"])),
-        *table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, info["nics"])),
-        *table("Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), map(_allocation, info.get("allocations", ()))),
+        *table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, _pooled(info["nics"]))),
+        *table("Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), _allocations(info.get("allocations", ()))),
         *table("Address ranges", ("owner", "option", "range", "used", "free"), map(_address_range, info.get("address_ranges", ()))),
         *table("Pings", ("from", "to", "address", "reply"), [(each["from"], each["to"], each["address"], _answer(each)) for each in pings]),
     ]
@@ -120,6 +121,17 @@ def _identity(nic: dict) -> tuple[str, str, str]:
 def _network(network: dict) -> tuple:
     inside, outside = ([network[f"{side}ipv{version}_address"] for version in (4, 6)] for side in ("", "uplink_"))
     return network["name"], _listed(inside), _listed(outside), network["active_chassis"] or "none"
+
+
+def _pooled(nics: Iterable[dict]) -> Iterator[dict]:
+    """Yield the NICs, with one item for the dynamic addresses of a pool that have the same state."""
+    for pool, members in by_pool(nics, lambda nic: f"{nic['instance']} {nic['name']}", lambda nic: (nic["network"], nic["up"], nic_locations(nic)[1])):
+        yield {**members[0], "instance": "pool", "name": pool, "pool": pool, "addresses": [address_count(len(members))]} if pool else members[0]
+
+
+def _allocations(allocations: Iterable[dict]) -> Iterator[tuple]:
+    for pool, members in by_pool(allocations, lambda each: each["used_by"], lambda each: (each["network"], each["nat"])):
+        yield _allocation({**members[0], "address": address_count(len(members)), "used_by": f"pool {pool}"} if pool else members[0])
 
 
 def _nic(nic: dict) -> tuple:
@@ -174,7 +186,7 @@ def _wrong(info: dict) -> Iterator[Finding]:
             yield Finding("gateway-missing", f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.",
                           related=network_locations(network))
     disabled = disabled_nics(info)
-    for nic in info["nics"]:
+    for nic in _pooled(info["nics"]):
         if not nic["up"] and _identity(nic) not in disabled:
             yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
                                       "nothing is attached to its port, or its host is offline.", reattach(nic), related=nic_locations(nic))
@@ -194,6 +206,8 @@ def _wrong(info: dict) -> Iterator[Finding]:
 
 def reattach(nic: dict) -> str:
     """Return the remedy for a NIC without an interface."""
+    if "pool" in nic:
+        return "Run the overlay.ovn.site playbook, then restart the containers of the pool."
     return ("Start the instance, or list it with state: absent if it no longer exists. "
             f"Then run the overlay.ovn.instances playbook with -e {quote('ovn_only=' + nic['instance'])}.")
 

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from ..network.base.names import PREFIX, Names
+from ..pool_names import address_count, by_pool
 from .views import Box, Entry, Group, Section, View, acl_note
 
 NONE = "none"
@@ -81,10 +82,12 @@ def _acls(resource: Mapping) -> list[str]:
 
 
 def _nics(variables: Mapping) -> Iterator[tuple[str, str, Mapping]]:
-    """Yield the host, label and options of each NIC."""
-    for instance in _present(variables.get("ovn_instances")):
-        for nic in _present(instance.get("nics")):
-            yield instance["host"], f"{instance['name']} {nic.get('name', 'eth0')}", nic
+    """Yield the host, label and options of each NIC and pool."""
+    nics = ((instance["host"], f"{instance['name']} {nic.get('name', 'eth0')}", nic)
+            for instance in _present(variables.get("ovn_instances")) for nic in _present(instance.get("nics")))
+    for pool, members in by_pool(nics, lambda each: each[1], lambda each: each[0]):
+        host, _label, nic = members[0]
+        yield (host, f"pool {pool} on {host}", {**nic, "ipv4_address": address_count(len(members))}) if pool else members[0]
 
 
 def _published(variables: Mapping) -> Iterator[tuple[str, Entry]]:

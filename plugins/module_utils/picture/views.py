@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from ..pool_names import address_count, by_pool
 from ..reach.survey import Survey
 from ..reach.wiring import LOCALNET, NORMAL, Door, Listener, Port, Router, Wiring
 
@@ -109,9 +110,8 @@ def physical(survey: Survey) -> View:
     for door in wiring.doors:
         if door.name in placement.bindings:
             entries[placement.host(door)].append(Entry(f"gateway of {door.router.name}", ""))
-    for _name, port in sorted(wiring.ports.items()):
-        if port.kind == NORMAL:
-            entries[placement.host(port)].append(_nic(port, port.network, wiring))
+    for pool, ports in by_pool((port for _name, port in sorted(wiring.ports.items()) if port.kind == NORMAL), str, placement.host):
+        entries[placement.host(ports[0])].append(_nic(pool, ports, ports[0].network, wiring))
     boxes = [Box(f"host {host.name}", host.name, tuple(map(" ".join, host.encaps)), tuple(entries[host])) for host in placement.chassis]
     boxes += [Box("host", "not bound to a chassis", (), tuple(entries[None]))] if entries[None] else []
     return View("Hosts", (Section("", tuple(Group(None, (box,)) for box in boxes)),))
@@ -148,14 +148,17 @@ def acl_note(names: Iterable[str]) -> str:
 def _network(switch: str, wiring: Wiring) -> Box:
     name = wiring.switches[switch]
     subnets = tuple(str(interface) for port in wiring.gateways.get(switch, []) for interface in port.interfaces)
-    nics = [_nic(port, " ".join(map(str, port.addresses)), wiring) for port in wiring.members[switch] if port.kind == NORMAL]
+    groups = by_pool((port for port in wiring.members[switch] if port.kind == NORMAL), str, lambda port: port.requested_chassis)
+    nics = [_nic(pool, ports, address_count(len(ports)) if pool else " ".join(map(str, ports[0].addresses)), wiring) for pool, ports in groups]
     return Box(f"network {name}", name, subnets or ("no router",), tuple(nics), wiring.intents.get(f"network {name}", ""))
 
 
-def _nic(port: Port, detail: str, wiring: Wiring) -> Entry:
-    """Return a NIC's entry. A change to one of its ACLs counts as a change to the NIC."""
-    intent = port.intent + "".join(wiring.intents[f"ACL {acl}"] for acl in sorted(port.acls))
-    return Entry(str(port), detail, UP if port.is_up else DOWN, intent, note=acl_note(port.acls))
+def _nic(pool: str, ports: list[Port], detail: str, wiring: Wiring) -> Entry:
+    """Return the entry of a pool or of a single NIC. A change to one of its ACLs counts as a change to the entry."""
+    port = ports[0]
+    intent = "".join(sorted(each.intent for each in ports)) + "".join(wiring.intents[f"ACL {acl}"] for acl in sorted(port.acls))
+    text = f"pool {pool} on {port.requested_chassis}" if pool else str(port)
+    return Entry(text, detail, UP if all(each.is_up for each in ports) else DOWN, intent, note=acl_note(port.acls))
 
 
 def _joined(wiring: Wiring) -> dict[str, list[str]]:

@@ -14,6 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT
 
 from .. import run_state
+from ..container_pools import VARIABLE as POOLS
 from ..plan.step import Context, Result
 from ..settings.exports import exported
 from ..settings.work import Work
@@ -28,10 +29,9 @@ Assignment = dict[str, list[dict[str, Any]]]
 
 
 class Containers(Feature):
-    """A host uses the feature while the inventory gives it a NIC of type docker or podman."""
+    """A host uses the feature while the inventory gives it a pool, or a NIC of type docker or podman."""
 
     name = "containers"
-    resource_list = "ovn_instances"
     tags = ("nics",)
     outlasts_networks = True
     events = {Event.NETWORKS_CHANGED: "refresh"}
@@ -43,6 +43,15 @@ class Containers(Feature):
     @exported
     def podman_networks(self) -> list[str]:
         return self._networks(PODMAN)
+
+    @exported
+    def pools(self) -> list[dict[str, Any]]:
+        return [each for each in self._items if "instance" not in each]
+
+    @property
+    def resource_list(self) -> str:  # type: ignore[override]
+        """An inventory with pools needs no instances. The removal keeps the network of every NIC that still exists."""
+        return POOLS if self.variables.is_set(POOLS) else "ovn_instances"
 
     @exported
     def detached_nics(self) -> list[str]:
@@ -59,23 +68,29 @@ class Containers(Feature):
         return line_for(self)
 
     @property
-    def arguments(self) -> dict[str, list[str]]:
-        return {"docker_networks": self.docker_networks, "podman_networks": self.podman_networks}
+    def arguments(self) -> dict[str, list[Any]]:
+        return {"docker_networks": self.docker_networks, "podman_networks": self.podman_networks, "pools": self.pools}
 
     def _networks(self, runtime: str) -> list[str]:
         return sorted({nic["network"] for nic in self._nics if nic["runtime"] == runtime})
 
-    @cached_property
+    @property
     def _nics(self) -> list[dict[str, Any]]:
+        return [each for each in self._items if "instance" in each]
+
+    @cached_property
+    def _items(self) -> list[dict[str, Any]]:
         # The role can also run alone, with other instances than an earlier play saved.
         alone = self.variables.raw.get("ansible_role_name") == "overlay.ovn.containers" and not Work(self.site).play_name
         saved = None if alone else run_state.load(ASSIGNMENT)
         return (self._assign() if saved is None else saved).get(self.site.host.name, [])
 
     def _assign(self) -> Assignment:
-        """Return the container NICs of all hosts. A host whose container NICs are all absent has an empty list."""
+        """Return the container NICs and pools of all hosts. A host on which all are absent has an empty list."""
         assignment: Assignment = {}
-        for instance in self.site.resources.instances:
+        for pool in self.site.resources.pools:
+            assignment.setdefault(pool.host, []).extend([pool.driver_options()] if pool.present and not self.site.run.removing else [])
+        for instance in self.site.resources.canonical("ovn_instances"):
             for nic in (each for each in instance["nics"] if each.get("type") in RUNTIMES):
                 nics = assignment.setdefault(instance["host"], [])
                 if ABSENT not in (self.variables.value("ovn_state"), nic.get("state", instance.get("state"))):
@@ -85,7 +100,7 @@ class Containers(Feature):
     def hosts(self, among: Sequence[str]) -> list[str]:
         assignment = self._assign()
         run_state.save(ASSIGNMENT, assignment)
-        names: dict[str, list[str]] = {nic["network"]: [] for nics in assignment.values() for nic in nics}
+        names: dict[str, list[str]] = {nic["network"]: [] for nics in assignment.values() for nic in nics if "instance" in nic}
         for instance in self.site.resources.instances if names else ():
             for nic in (each for each in instance["nics"] if each["network"] in names and each.get("state", instance.get("state")) != ABSENT):
                 names[nic["network"]].append(instance["name"])
@@ -107,11 +122,16 @@ class Containers(Feature):
 
     def health(self, context: Context) -> Result:
         result = context.module("container_info", {})
-        lines = [f"{nic['runtime'].title()} container {nic['instance']} in network {nic['network']}: {nic['state']}" for nic in result["nics"]]
+        lines = [f"{nic['runtime'].title()} container {nic['instance']} in network {nic['network']}: {nic['state']}"
+                 for nic in result["nics"] if not nic.get("dynamic")]
         known = {(nic["instance"], nic["network"]) for nic in result["nics"]}
         missing = [Finding("container-nic", f"the network driver has no NIC for {nic['instance']} in network {nic['network']}",
                            "Run the overlay.ovn.site playbook.", ERROR)._asdict()
                    for nic in self._nics if nic["enabled"] and (nic["instance"], nic["network"]) not in known]
+        for pool in self.pools:
+            line, findings = _pool_health(pool, [nic for nic in result["nics"] if nic.get("pool") == pool["name"]])
+            lines.append(line)
+            missing += [each._asdict() for each in findings]
         return {"lines": lines, "findings": [*result["findings"], *missing, *(each._asdict() for each in _ambiguous_names(result["nics"]))]}
 
     def drift(self, context: Context) -> Iterator[str]:
@@ -120,6 +140,18 @@ class Containers(Feature):
             yield f"the container networks cannot be checked: {result['msg']}"
         elif result.get("diff"):
             yield "the network drivers or networks of Docker or Podman differ from the inventory."
+
+
+def _pool_health(pool: dict[str, Any], nics: list[dict[str, Any]]) -> tuple[str, list[Finding]]:
+    """Return the status line and the findings of a pool."""
+    states, findings = [nic["state"] for nic in nics if nic["dynamic"]], []
+    used = "an unknown number" if "unknown" in states else sum(state not in ("stopped", "not created", "broken") for state in states)
+    if lacking := pool["addresses"].keys() - {nic["instance"] for nic in nics}:
+        findings.append(Finding("container-nic", f"the network driver lacks {len(lacking)} of the addresses of pool {pool['name']}",
+                                "Run the overlay.ovn.site playbook.", ERROR))
+    elif states and used == len(states):
+        findings.append(Finding("container-pool", f"pool {pool['name']} is full", "Raise its size, and run the overlay.ovn.site playbook.", WARNING))
+    return f"{pool['runtime'].title()} pool {pool['name']} in network {pool['network']}: {used} of {len(states)} addresses in use", findings
 
 
 def _ambiguous_names(nics: list[dict[str, Any]]) -> Iterator[Finding]:

@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import manages
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
+from ansible_collections.overlay.ovn.plugins.module_utils.pool_names import pooled_labels
 
 from .. import run_state
 from ..features import hooks
@@ -189,8 +190,8 @@ def _predict(networks: Networks) -> bool:
                        "in them. To review that, first apply --tags central,chassis.")
         return False
     lists = {kind: networks.resources[kind] if kind == "network_nics" else networks.site.resources.canonical(f"ovn_{kind}") for kind in LABELS}
-    changes = [f"add {LABELS[kind]} {' '.join(str(each[key]) for key in IDENTITY[kind] if key in each)}"
+    changes = [f"{LABELS[kind]} {' '.join(str(each[key]) for key in IDENTITY[kind] if key in each)}"
                for kind, listed in lists.items() for each in listed if each.get("state") != "absent"]
-    for change in changes:
-        journal.predict(journal.NETWORKS, change)
+    for change in pooled_labels(changes):
+        journal.predict(journal.NETWORKS, f"add {change}")
     return bool(changes)

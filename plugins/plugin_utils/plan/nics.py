@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT, hosts_of_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.pool_names import pool_of
 
 from .. import run_state
 from ..features import hooks
@@ -99,8 +100,8 @@ def predict(context: Context) -> Result:
     context.lines.append(f"{nics.obstacle}, so this run skips the affected NICs.")
     absent = {each["iface_id"] for each in nics.share["absent"]}
     ports = [each["iface_id"] for each in nics.share["own"] if each["iface_id"] not in absent]
-    for port in ports:
-        journal.predict(context.site.host.name, f"attach NIC {port}")
+    for name in dict.fromkeys(f"pool {pool_of(port)}" if pool_of(port) else f"NIC {port}" for port in ports):
+        journal.predict(context.site.host.name, f"attach {name}")
     return {"changed": bool(ports)}
 
 

@@ -15,7 +15,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_traces
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import base_names
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import PREFIX
+from ansible_collections.overlay.ovn.plugins.module_utils.pool_names import DEVICE_PREFIX, pooled_labels
 
+from ..prune import POOL_NICS, POOLS
 from ..settings.networks import Networks
 from ..settings.nics import Nics
 from ..settings.site import Site
@@ -51,7 +53,7 @@ def report(networks: Networks, found: Iterable[Orphan]) -> None:
     """Put the orphans that the networks module found into the summary, and warn about those that incomplete input protects."""
     if not (scope := networks.prune_scope):
         return
-    remaining = [*(each for each in found if each["status"] != "deleted"), *_host_only_uplinks(networks)]
+    remaining = [*(each for each in found if each["status"] != "deleted"), *_host_only_uplinks(networks), *_undefined_pools(networks)]
     journal.orphans(remaining, lines(remaining, scope))
     for warning in lines([each for each in remaining if _reason(each, scope) != KEPT[each["status"]]], scope):
         Display().warning(warning)
@@ -77,12 +79,13 @@ def lines(orphans: Iterable[Orphan], scope: Mapping[str, Any]) -> Iterator[str]:
     by_reason: dict[str, list[str]] = {}
     for each in orphans:
         by_reason.setdefault(_reason(each, scope), []).append(each["label"] + (f" (used by {each['used_by']})" if "used_by" in each else ""))
-    for reason, names in by_reason.items():
+    for reason, labels in by_reason.items():
+        names = pooled_labels(labels)
         yield f"Resources still active but not in the inventory ({len(names)}): {first_few(names, MAX_NAMES)}. {reason}"
 
 
 def _reason(orphan: Orphan, scope: Mapping[str, Any]) -> str:
-    if orphan["status"] == "type_excluded" and (variable := scope["undefined"].get(orphan["type"])):
+    if orphan["status"] == "type_excluded" and (variable := {**scope["undefined"], "pools": POOLS}.get(orphan["type"])):
         return f"These resources were not pruned, because {variable} is not defined. To delete them, set {variable}: []."
     if orphan["status"] == "reported" and scope["skipped"]:
         return f"Pruning was skipped because {scope['skipped']}."
@@ -95,3 +98,12 @@ def _host_only_uplinks(networks: Networks) -> list[Orphan]:
     stored = {each["name"] for each in networks.site.stored.document.get("uplinks", ())}
     return [{"type": "uplinks", "name": name, "label": f"uplink {name}", "status": "unknown_origin"} for name in sorted(attached - stored)
             if not any(fnmatchcase(f"uplink {name}", pattern) for pattern in networks.prune_scope["ignore"])]
+
+
+def _undefined_pools(networks: Networks) -> list[Orphan]:
+    """Return the stored pools that the networks module ignored, because their variable is not defined."""
+    patterns, listed = networks.prune_scope["ignore"], {each.name for each in networks.site.resources.pools}
+    nics = networks.site.stored.document.get("network_nics", ()) if POOL_NICS in patterns else ()
+    names = {nic["name"].removeprefix(DEVICE_PREFIX) for nic in nics if nic.get("name", "").startswith(DEVICE_PREFIX)}
+    return [{"type": "pools", "name": name, "label": f"pool {name}", "status": "type_excluded"} for name in sorted(names - listed)
+            if not any(fnmatchcase(f"pool {name}", pattern) for pattern in patterns)]

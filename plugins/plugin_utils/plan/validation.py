@@ -15,6 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distribution
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, texts_for_lists
 
 from .. import run_state
+from ..container_pools import host_faults
 from ..inventory_sources import awx_warnings
 from ..invocation import Invocation, invocation_error, is_imported, starts_at_task
 from ..role_input import corrected_settings, variable_warnings
@@ -81,6 +82,7 @@ def inventory(context: Context) -> None:
     _warn(variable_warnings(site.hostvars.raw_get(site.host.name), site.variables))
     _require_host_settings(site)
     resources.validate()
+    _reject(host_faults([] if site.run.removing else resources.pools, hosts.chassis))
     lists = {"ovn_uplinks": resources.uplinks, "ovn_networks": resources.networks, "ovn_instances": resources.instances,
              "ovn_network_forwards": resources.canonical("ovn_network_forwards"), "ovn_state": site.variables.value("ovn_state")}
     _reject([*faults.inventory_faults(lists, hosts.chassis, hosts.gateways, hosts.identities, bool(site.db.southbound)),

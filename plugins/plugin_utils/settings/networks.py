@@ -15,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks imp
 
 from .. import run_state
 from ..features import hooks
-from ..prune import VARIABLES, prune_scope, with_extra_origin
+from ..prune import POOLS, VARIABLES, prune_scope, with_extra_origin
 from .nics import Nics
 from .resources import Resource
 from .site import RoleSettings
@@ -135,7 +135,7 @@ class Networks(RoleSettings):
         return prune_scope(site.hostvars, {
             "requested": variables.flag("ovn_prune"), "allow_empty": variables.flag("ovn_prune_allow_empty"),
             "ignore": names(variables.value("ovn_prune_ignore") or []),
-            "undefined": [name for name in VARIABLES.values() if not variables.is_set(name)] + variables.value("__common_extra_only", []),
+            "undefined": [name for name in (*VARIABLES.values(), POOLS) if not variables.is_set(name)] + variables.value("__common_extra_only", []),
             "only": site.run.only, "tags": site.run.tags, "host": site.host.name, "chassis": site.hosts.system_ids,
             "known": [each["name"] for each in site.stored.membership.get("chassis", ()) if not each["remote"]],
             "gateways": site.hosts.gateways, "selected": self.work.selected, "active": set(site.hosts.active) - set(site.stored.evacuated),

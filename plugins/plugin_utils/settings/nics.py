@@ -15,6 +15,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics
 
 from .. import run_state
+from ..container_pools import former_instances
 from ..survey import Check, checks
 from .exports import exported
 from .resources import Resource
@@ -43,7 +44,9 @@ class Nics(RoleSettings):
         """The result of instance_nics(). With --tags networks alone, no NIC leaves its network, because it would not get the new one."""
         site = self.site
         leave = "nics" in site.run.tags or "networks" not in site.run.tags
-        return selected_nics(site.resources.instances, site.resources.networks, site.hosts.system_ids, self.variables.value("ovn_state"),
+        pools = site.resources.pools if leave else []
+        former = former_instances(pools, site.stored.document.get("network_nics", ()), site.hosts.system_ids) if pools else []
+        return selected_nics(site.resources.instances + former, site.resources.networks, site.hosts.system_ids, self.variables.value("ovn_state"),
                              site.run.only, site.stored.networks, leave)
 
     @cached_property

@@ -11,6 +11,8 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
 
+from ..container_pools import VARIABLE as POOLS
+from ..container_pools import Pool, read_pools
 from ..role_input import resource_list
 from .hosts import Hosts
 from .variables import Variables
@@ -60,10 +62,15 @@ class Resources:
     def networks(self) -> list[Resource]:
         return self.canonical("ovn_networks")
 
-    @property
+    @cached_property
+    def pools(self) -> list[Pool]:
+        items = self.canonical(POOLS)
+        return read_pools(items, self.networks, self.canonical("ovn_instances")) if items else []
+
+    @cached_property
     def instances(self) -> list[Resource]:
-        """Use this only in tasks that run once: reading all instances for each host takes quadratic time."""
-        return self.canonical("ovn_instances")
+        """The instances, including those of pools. Use this only in tasks that run once: reading all instances for each host takes quadratic time."""
+        return [*self.canonical("ovn_instances"), *(each for pool in self.pools for each in pool.instances())]
 
     @cached_property
     def absent_uplinks(self) -> list[str]:

@@ -5,5 +5,6 @@
   overlay.ovn.container_driver:
     docker_networks: "{{ __containers_settings.docker_networks }}"
     podman_networks: "{{ __containers_settings.podman_networks }}"
+    pools: "{{ __containers_settings.pools }}"
     detached_nics: "{{ __containers_settings.detached_nics }}"
     state: "{{ ovn_state | default('present') }}"

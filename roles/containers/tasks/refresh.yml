@@ -7,7 +7,9 @@
     tasks_from: record_feature
   vars:
     common_feature: "{{ __containers_settings.record }}"
-  when: __common_play == 'instances' and (__containers_settings.docker_networks + __containers_settings.podman_networks) | length > 0
+  when:
+    - __common_play == 'instances'
+    - (__containers_settings.docker_networks + __containers_settings.podman_networks + __containers_settings.pools) | length > 0
 
 - name: Update the runtime networks after NICs have changed
   ansible.builtin.import_tasks: main.yml

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The manual's example of Docker and Podman on the kernel datapath. Each test continues from the state that the previous one left."""
+"""Docker and Podman NICs and a pool on the kernel datapath. Each test continues from the state that the previous one left."""
 
 from __future__ import annotations
 
@@ -18,11 +18,14 @@ PACKAGES = {1: "busybox-static crun dnsmasq-base docker-cli docker.io nftables",
 DOCKER_CONFIG = json.dumps({"storage-driver": "vfs", "iptables": False, "bridge": "none", "exec-opts": ["native.cgroupdriver=cgroupfs"],
                             "runtimes": {"crun": {"path": "/usr/bin/crun", "runtimeArgs": ["--cgroup-manager=disabled"]}}})
 RUN = "run --detach --runtime crun --network net1"
+VARIABLES = {"ovn_docker_firewall": False, "ovn_container_pools": [
+    {"name": "apps", "host": "host1", "network": "net1", "ipv4_range": "10.173.1.64/26", "size": 2, "security_acls": ["web"]}]}
 
 
 def play(name: str) -> str:
     """Run a playbook of the collection and return its output."""
-    done = subprocess.run(["ansible-playbook", f"--inventory={HERE}/containers", f"overlay.ovn.{name}"],
+    done = subprocess.run(["ansible-playbook", f"--inventory={HERE}/containers", f"overlay.ovn.{name}",
+                           "-e", f"@{INSTALL.with_name('named_nics.yml')}", "-e", json.dumps(VARIABLES)],
                           stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=1500, check=False)
     assert done.returncode == 0, done.stdout[-4000:] + done.stderr
     return done.stdout
@@ -49,6 +52,13 @@ def test_packets_before_and_after_a_restart() -> None:
         assert comes_true(lambda: run("host2", "curl -sf -m 5 http://198.18.0.11").stdout) == "client 198.18.0.12\n"
         assert comes_true(lambda: "client 10.173.1." in run("host1", "docker exec web timeout 10 wget -qO- db:6379").stdout)
         assert "(7)" in run("host1", "ip netns exec c1 curl -sS -m 10 db:6379").stderr
+
+
+def test_pool() -> None:
+    # Docker's DNS server needs iptables extensions.
+    command = "docker run --rm --runtime crun --network 0-apps app sh -c 'echo nameserver 10.173.0.1 > /etc/resolv.conf; timeout 20 wget -qO- db.ovn:{}'"
+    assert output("host1", command.format(6379)).strip() == "client 10.173.1.65"
+    assert "refused" in run("host1", command.format(80)).stderr
 
 
 def test_second_run_and_teardown() -> None:

@@ -39,4 +39,4 @@ def test_only_hosts_with_container_nics_use_the_feature() -> None:
         {"name": "vm", "host": "c", "nics": [{**NIC, "type": "tap"}]},
     ]})))
     assert feature.hosts(["a", "b", "c"]) == ["a"]
-    assert feature.arguments == {"docker_networks": ["net1"], "podman_networks": []}
+    assert feature.arguments == {"docker_networks": ["net1"], "podman_networks": [], "pools": []}

@@ -18,6 +18,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.containers.records imp
 from ansible_collections.overlay.ovn.plugins.module_utils.containers.routing import outgoing_interface
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
+from ansible_collections.overlay.ovn.plugins.module_utils.host.nic.spec import OPTIONS
 
 from .conftest import Host, ip, reaches
 from .test_boot import start
@@ -133,3 +134,29 @@ def test_container_excludes_netns(host: Host, netns: str) -> None:
     with pytest.raises(InvalidInput) as error:
         host.run("nic", **nic(netns), netns=netns)
     assert [fault.path for fault in error.value.faults] == ["container"]
+
+
+def test_docker_pool(host: Host, netns: str) -> None:
+    defaults = {"state": "present", **{name: option.get("default") for name, option in OPTIONS.items()}}
+    nics = [{**defaults, "iface_id": f"{netns}-10-9-0-{number}-pool.{netns}", "hwaddr": f"00:16:3e:00:00:0{number}",
+             "guest_config": {**CONFIG, "addresses": [f"10.9.0.{number}/24"]},
+             "container": {"runtime": "docker", "name": f"{netns}-10-9-0-{number}", "network": "0-apps", "pool": netns}} for number in (2, 3)]
+    assert [host.run("nics", check=check, nics=nics)["plan"]["kinds"].get("pool") for check in (True, False, False)] == [{"add": 1}, {"add": 1}, None]
+    driver = docker_driver.Driver(host.folder / "never read")
+
+    def call(method: str, **fields: Any) -> Any:
+        return driver.answer(method, {"NetworkID": "a", "EndpointID": "1", "SandboxKey": f"/run/netns/{netns}", **fields})
+
+    call("CreateNetwork", Options={"com.docker.network.generic": {"network": "0-apps", "pool": "true"}}, IPv4Data=[{"AddressSpace": "LocalDefault"}])
+    assert "size: 2" in call("CreateEndpoint", Interface={"Address": "10.9.0.4/24"})["Err"]
+    assert call("CreateEndpoint", Interface={"Address": "10.9.0.3/24"})["Interface"]["MacAddress"] == nics[1]["hwaddr"]
+    assert "allow_published_ports" in call("Join", Options={docker_driver.PORTS: [{"Port": 80}]})["Err"]
+    assert call("Join")["Gateway"] == "10.9.0.1"
+    ip("link", "set", "ovc1", "up")
+    assert host.run("nics", nics=[])["busy"] == [nics[1]["iface_id"]]
+    call("DeleteEndpoint")
+    namespace = Path("/run/netns", read_nics("docker")[0].netns)
+    for each in nics:
+        assert namespace.exists()
+        host.run("nic", iface_id=each["iface_id"], state="absent")
+    assert not namespace.exists()

@@ -38,6 +38,12 @@ def test_resources_with_host_interfaces_need_their_hosts_and_tags(run, excluded,
     assert (prune.IDENTITY.keys() - scope["types"], scope["chassis"]) == (excluded, chassis)
 
 
+@pytest.mark.parametrize("undefined", [[], ["ovn_container_pools"]])
+def test_pools_are_kept_while_their_variable_is_undefined(undefined):
+    patterns = prune.prune_scope({"h0": {}, "h1": {}}, {**RUN, "undefined": undefined})["ignore"]
+    assert any(prune.fnmatchcase("NIC net1 db pool.apps", each) for each in patterns) == bool(undefined)
+
+
 @pytest.fixture
 def cloud(tmp_path_factory, schema_root):
     """A deployed site whose inventory has since lost the uplink OLD, the network net1 and the instance c1 on h1."""

@@ -25,6 +25,8 @@ ALLOWED = {
     "system": "errors",
     # The result type of health checks
     "finding": "",
+    # The names of the NICs of container pools
+    "pool_names": "",
     # Memory-efficient data classes
     "slotted": "",
     # Progress messages of long tasks
@@ -97,7 +99,7 @@ ALLOWED = {
     # Networks, uplinks and peers
     "network/network": "errors model network/base network/state network/acl network/listener network/gateway network/nic",
     # The compiler that translates resources into rows
-    "network/document": "errors model network",
+    "network/document": "pool_names errors model network",
     # Kernel network interfaces and reversible changes to them
     "host/links": "errors",
     # The Open vSwitch database of a host
@@ -107,7 +109,7 @@ ALLOWED = {
     # Managed uplink bridges with their forwarding settings, nftables rules and dnsmasq service
     "host/bridge": "errors firewall model network/base network/state host/links",
     # NICs on a host
-    "host/nic": "containers/records containers/interfaces errors ovsdb model host/links host/ovs",
+    "host/nic": "pool_names reconcile/summary containers/records containers/interfaces errors ovsdb model host/links host/ovs",
     # External interfaces and tunnels on a host
     "host/external": "errors ovsdb model host/links host/ovs host/nic",
     # Chassis configuration
@@ -146,13 +148,13 @@ ALLOWED = {
     # The systemd timers for metrics and backups, and the packaging of their programs
     "timers": "errors finding host_changes cluster pki health metrics",
     # The network drivers for Docker and Podman, and their installation
-    "containers": "errors finding host/links/names host_changes timers/program timers/timer",
+    "containers": "pool_names errors finding host/links/names host_changes timers/program timers/timer",
     # Reachability checks with ovn-trace, and simulation on database copies
     "reach": "errors progress ovsdb model/marks connect network/base",
     # Topology diagrams
-    "picture": "reach network/base",
+    "picture": "pool_names reach network/base",
     # Inventory processing for filters
-    "inventory": "containers/records errors finding drift host/links network/base cluster",
+    "inventory": "pool_names containers/records errors finding drift host/links network/base cluster",
     # Argument specifications of the resource types
     "tasks/options": "errors model arguments network",
     # Code that loads the network configuration, translates it into rows and writes the rows

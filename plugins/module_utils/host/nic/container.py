@@ -6,10 +6,16 @@
 from __future__ import annotations
 
 import os
+import re
+from collections.abc import Iterator
 from dataclasses import replace
+from typing import Any
 
-from ...containers.records import PARENT, ContainerNic, holding_namespace, record_files
-from ..links.actions import DeleteNetns, Step
+from ...containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, holding_namespace, read_nics, record_files
+from ...pool_names import DEVICE_PREFIX, address_count
+from ...reconcile.summary import summary
+from ..links.actions import AddNetns, DeleteNetns, Step
+from ..links.boot import Unit, unit_steps
 from ..links.config_files import file_steps
 from ..links.links import named_netns, read_sysctl
 from ..links.names import nic_link
@@ -18,30 +24,61 @@ from .links import LinkPlan
 from .spec import unit_name
 from .state import View
 
+POOL_PORT = re.compile(rf"-{re.escape(DEVICE_PREFIX)}([a-z0-9-]+)$")
+
 
 def plan_containers(view: View, plan: LinkPlan) -> None:
     """Add the steps and boot actions of all current and former container NICs to `plan`."""
     # The local port of a bridge in the userspace datapath is a TAP device.
     userspace = bool(view.bridge and view.bridge.is_tap)
-    boot_actions = {}
+    units = {unit.name: unit for unit in plan.at_boot}
+    plan.after += _pool_removal_steps(view)
     for nic, state in view.nics:
-        link = nic_link(nic.iface_id)
-        netns = named_netns(holding_namespace(link))
-        if nic.container:
-            # With IPv6, the parent would configure the container's addresses and answer for a stopped container.
-            setup = (Run((*netns.prefix, "sysctl", "--ignore", "-w", f"net/ipv6/conf/{PARENT}/disable_ipv6=1")),
-                     *([disable_checksum_offload(PARENT, netns.prefix)] if userspace else []))
-            boot_actions[unit_name(link)] = setup
-            steps = _record_steps(link, _supported(nic.container))
-            if steps or not state.peer:
-                steps.insert(0, Step(f"settings of {PARENT} in {netns}", {}, {"ipv6.disable_ipv6": "1"}, setup, setup))
-            plan.before += [(nic, step) for step in steps]
+        link, container = nic_link(nic.iface_id), nic.container
+        if not (container and not container.pool) and os.path.exists((own := named_netns(holding_namespace(link))).path):
+            plan.after.append(Step(f"network namespace {own}", {"up": True}, {}, (DeleteNetns(own),)))
+        if not container:
+            plan.after += _record_steps(link, None)
             continue
-        if os.path.exists(netns.path):
-            plan.after.append(Step(f"network namespace {netns}", {"up": True}, {}, (DeleteNetns(netns),)))
-        plan.after += _record_steps(link, None)
-    if boot_actions:
-        plan.at_boot = [replace(unit, actions=unit.actions + boot_actions.get(unit.name, ())) for unit in plan.at_boot]
+        netns, unit = named_netns(container.netns), units[unit_name(link)]
+        # With IPv6, the parent would configure the container's addresses and answer for a stopped container.
+        setup = (Run((*netns.prefix, "sysctl", "--ignore", "-w", f"net/ipv6/conf/{container.parent}/disable_ipv6=1")),
+                 *([disable_checksum_offload(container.parent, netns.prefix)] if userspace else []))
+        if container.pool:
+            # The units of the NICs run in parallel, and would find a namespace that another one has only half created.
+            units[container.netns] = replace(unit, name=container.netns, title=f"Namespace of the OVN pool {container.pool}", actions=(AddNetns(netns),))
+            unit = replace(unit, after=f"{unit.after} {container.netns}.service")
+        units[unit.name] = replace(unit, actions=unit.actions + setup)
+        steps = _record_steps(link, _supported(container))
+        if steps or not state.peer:
+            steps.insert(0, Step(f"settings of {container.parent} in {netns}", {}, {"ipv6.disable_ipv6": "1"}, setup, setup))
+        plan.before += [(nic, step) for step in steps]
+    plan.at_boot = list(units.values())
+
+
+def _pool_removal_steps(view: View) -> Iterator[Step]:
+    """Yield the steps that delete the namespaces of pools that lose their last NIC."""
+    before = {nic.parent: nic.netns for runtime in RUNTIMES for nic in read_nics(runtime) if nic.pool}
+    after = {**before, **{nic_link(nic.iface_id): nic.container and nic.container.netns for nic, _state in view.nics if before}}
+    for name in sorted(set(before.values()).difference(after.values())):
+        yield from unit_steps(Unit(name, ""))
+        if os.path.exists((netns := named_netns(name)).path):
+            yield Step(f"network namespace {netns}", {"up": True}, {}, (DeleteNetns(netns),))
+
+
+def pooled_plan(view: View, result: dict[str, Any]) -> dict[str, Any]:
+    """Return the plan of a result with one item per pool instead of its interfaces, files, units and rows."""
+    pools = {nic_link(nic.iface_id).removeprefix("ovn"): ("destroy" if not nic.present else "change" if state.host else "add", found[1])
+             for nic, state in view.nics if (found := POOL_PORT.search(nic.iface_id))}
+    changed: dict[tuple[str, str], set[str]] = {}
+    items = []
+    for each in result["diff"] if pools else ():
+        if (match := re.search(r"[0-9a-f]{12}\b", each["after_header"])) and match[0] in pools:
+            changed.setdefault(pools[match[0]], set()).add(match[0])
+        elif POOL_NAMESPACE not in each["after_header"]:
+            items.append(Step(each["after_header"], each["before"], each["after"]).item())
+    grouped = [(verb, "pool", f"pool {pool} ({address_count(len(links))})") for (verb, pool), links in changed.items()]
+    return summary([*grouped, *items]) if grouped else result["plan"]
 
 
 def _record_steps(link: str, nic: ContainerNic | None) -> list[Step]:

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from ...containers.interfaces import is_in_use
+from ...containers.interfaces import read_parents
 from ...containers.records import RUNTIMES, read_nics
 from ..links.actions import Netns
 from ..links.boot import has_unit
@@ -27,9 +27,11 @@ def joined_links(links: Links, known: Iterable[Link], wanted: Collection[str]) -
     used = set(_identities(Path("/proc").glob("[0-9]*/ns/net")))
     spaces = {links.space_of(named_netns(path.name)) for path in NAMED.iterdir() if used.intersection(_identities([path]))}
     peers = {link.peer_space for link in lasting}
-    held = {links.space_of(named_netns(nic.netns)): nic for runtime in RUNTIMES for nic in read_nics(runtime) if (NAMED / nic.netns).exists()}
-    spaces |= {space for space, nic in held.items() if space in peers and is_in_use(nic)}
-    return frozenset(link.name for link in lasting if link.peer_space in spaces - {None})
+    nics = [nic for runtime in RUNTIMES for nic in read_nics(runtime)]
+    held = {name: links.space_of(named_netns(name)) for name in {nic.netns for nic in nics} if (NAMED / name).exists()}
+    parents = read_parents([nic for nic in nics if nic.netns in held and held[nic.netns] in peers])
+    lent = {(held[nic.netns], parent["ifindex"]) for nic, parent in parents if parent.get("promiscuity")}
+    return frozenset(link.name for link in lasting if link.peer_space in spaces - {None} or (link.peer_space, link.peer) in lent)
 
 
 def has_processes(netns: Netns) -> bool:

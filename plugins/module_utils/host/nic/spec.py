@@ -10,7 +10,7 @@ import pwd
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
-from ...containers.records import PARENT, RUNTIMES, ContainerNic, holding_namespace
+from ...containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, holding_namespace
 from ...errors import Fault, InvalidInput
 from ...model.values import unicast_mac
 from ..links.boot import Unit
@@ -39,6 +39,8 @@ OPTIONS = {
         "order": {"type": "int", "default": 0},
         "isolated": {"type": "bool", "default": False},
         "compose_project": {"type": "str"},
+        "pool": {"type": "str"},
+        "allow_published_ports": {"type": "bool", "default": False},
     }},
     "guest_name": {"type": "str", "default": "eth0"},
     "hwaddr": {"type": "str"},
@@ -145,8 +147,13 @@ def _with_container(nic: Nic, options: dict, faults: list[Fault]) -> Nic:
     optional = {key: options[key] for key in ContainerNic._field_defaults if options.get(key)}
     if optional.get("order", 0) not in ORDERS:
         faults.append(nic.fault("container.order", f"{optional['order']} is out of range. Valid values: 0 to {ORDERS[-1]}."))
+    if pool := options.get("pool"):
+        # One namespace for the whole pool is much faster to read.
+        netns, optional["parent"] = POOL_NAMESPACE + pool, nic_link(nic.iface_id)
+        if not NETNS_NAME.fullmatch(netns):
+            faults.append(nic.fault("container.pool", f"{pool!r} is not a valid name. Use letters, digits, dots, hyphens and underscores."))
     container = ContainerNic(options["runtime"], options["name"], options["network"], netns, str(nic.hwaddr), **vars(config), **optional)
-    return replace(nic, netns=netns, persistent=True, guest_name=PARENT, guest_config=None, container=container)
+    return replace(nic, netns=netns, persistent=True, guest_name=container.parent, guest_config=None, container=container)
 
 
 def _with_guest_config(nic: Nic, options: dict, faults: list[Fault]) -> Nic:

@@ -9,6 +9,7 @@ import json
 from collections.abc import Callable, Iterator, Mapping
 
 from ...model.entries import EntryChange
+from ...pool_names import by_pool, pooled_labels
 from ..base.memory import Remembered, given
 from ..base.reading import Reading
 from ..base.uses import Address
@@ -22,7 +23,22 @@ def entry_changes(
     present: Mapping[Address, Reading], removed: Mapping[Address, Reading], homes: Mapping[Address, list[Remembered]],
 ) -> tuple[EntryChange, ...]:
     """C(homes) are the rows that remember the entries, C(present) are those that a task gives."""
-    return (*_given(present, homes), *_gone(removed, homes))
+    groups = by_pool((*_given(present, homes), *_gone(removed, homes)), lambda each: each.name, _shared_part)
+    return tuple(_pool_change(changes) if pool else changes[0] for pool, changes in groups)
+
+
+def _shared_part(change: EntryChange) -> str:
+    """Return what the changes to the addresses of a pool must have in common to be reported as one."""
+    sides = [_only(each, each.keys() - {"instance", "instance_id", "ipv4_address"}) for each in (change.before, change.after)]
+    return json.dumps([change.verb, change.name.split()[1], *sides], sort_keys=True)
+
+
+def _pool_change(changes: list[EntryChange]) -> EntryChange:
+    verb, _network, before, after = json.loads(_shared_part(changes[0]))
+    for merged, sides in ((before, [each.before for each in changes]), (after, [each.after for each in changes])):
+        if addresses := [each["ipv4_address"] for each in sides if "ipv4_address" in each]:
+            merged["ipv4_addresses"] = " ".join(sorted(addresses))
+    return EntryChange(verb, "pool", pooled_labels(each.name for each in changes)[0], before, after)
 
 
 def way_back(
