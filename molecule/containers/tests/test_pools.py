@@ -75,7 +75,7 @@ def test_example() -> None:
     assert eventually("curl -sf -m 2 198.18.0.11", "outside") == "client 198.18.0.1"
     assert fetch("proxy", "db.ovn:6379") == "10.173.1.200"
     assert fetch("proxy", "198.18.0.11") == "10.173.0.1"
-    assert "apps (10 addresses)" in report and "apps-10-173" not in report and "DOCKER-USER" not in report
+    assert "apps (10 addresses) on host1" in report and "apps-10-173" not in report and "DOCKER-USER" not in report
 
 
 def test_more_pools() -> None:

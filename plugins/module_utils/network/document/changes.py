@@ -38,7 +38,9 @@ def _pool_change(changes: list[EntryChange]) -> EntryChange:
     for merged, sides in ((before, [each.before for each in changes]), (after, [each.after for each in changes])):
         if addresses := [each["ipv4_address"] for each in sides if "ipv4_address" in each]:
             merged["ipv4_addresses"] = " ".join(sorted(addresses))
-    return EntryChange(verb, "pool", pooled_labels(each.name for each in changes)[0], before, after)
+    # Pools on different hosts can have the same name.
+    chassis = (after or before).get("requested_chassis")
+    return EntryChange(verb, "pool", pooled_labels(each.name for each in changes)[0] + (f" on {chassis}" if chassis else ""), before, after)
 
 
 def way_back(
