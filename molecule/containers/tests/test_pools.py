@@ -155,7 +155,7 @@ def test_resize() -> None:
     assert "10.173.2.18" in done.text and not any(done.changed.values())
     play("site", **variables(3))
     for on in HOSTS:
-        sh(f"docker {RUN} --rm --network 0-small app wget -qO- small1 && docker rm --force small1 small2", on)
+        sh(f"docker {RUN} --rm --network 0-small app ping -c 1 small1 && docker rm --force small1 small2", on)
     sh(f"podman {RUN} --rm --network 0-pods app wget -qO- 10.173.1.57")
 
 

@@ -48,7 +48,7 @@ argument_specs:
             required: true
           size:
             description:
-              - The number of dynamic addresses, at most 500. Each is a logical port. The size can change while containers run.
+              - The number of dynamic addresses, at most 500. Each has a logical port and a unit that runs at boot.
             type: int
             required: true
           runtime_network:
