@@ -118,6 +118,7 @@ action_groups:
     - ovs_port
     - ovs_ssl
     - tunnel_info
+    - udp_flush
     - uplink
 plugin_routing:
   # Northbound tasks run in the controller's process where they can: plugins/action/northbound.py
@@ -223,6 +224,7 @@ plugin_routing:
     survey: {action_plugin: overlay.ovn._launcher}
     transit_switch: {action_plugin: overlay.ovn._launcher}
     tunnel_info: {action_plugin: overlay.ovn._launcher}
+    udp_flush: {action_plugin: overlay.ovn._launcher}
     undo_history: {action_plugin: overlay.ovn._launcher}
     upgrade_info: {action_plugin: overlay.ovn._launcher}
     upgrade_step: {action_plugin: overlay.ovn._launcher}

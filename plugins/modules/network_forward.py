@@ -14,7 +14,7 @@ description:
     whole address (a floating IP).
   - An external listen address is reachable from the uplink, from other networks and from the network's own instances.
   - In OVN, a network forward consists of the load balancers C(BASE-lb-ADDRESS-tcp) and C(BASE-lb-ADDRESS-udp), where BASE is the network's
-    name prefix (C(base_name)). They are attached to the network's router and switch.
+    name prefix (C(base_name)). A default target has C(BASE-lb-ADDRESS-default). They are attached to the network's router and switch.
   - The OVN load balancers are also attached to the switch of a peer network if the listen address is internal, or if the peer uses the same
     uplink without NAT and without anycast routes. The peer's egress ACL rules then see the target address.
   - In a network with C(flavor=incus), the router also has a route to the listen address. The default target of an external address is then
@@ -77,7 +77,7 @@ options:
     description:
       - The IP address of the instance that receives all traffic for the listen address, except for the ports in O(ports). Use this option
         to create a floating IP. If omitted, only the listed ports are forwarded.
-      - This option is not allowed if O(listen_address) is the network's source NAT address.
+      - If O(listen_address) is also a source NAT address, replies to outgoing connections still reach the instance that opened them.
     type: str
   target_instance:
     description:

@@ -19,7 +19,7 @@ description:
   - The OVN load balancers are also attached to the switch of a peer network if the listen address is internal, or if the peer uses the same
     uplink without NAT and without anycast routes. The peer's egress ACL rules then see the target address.
   - Health checks are sent from the last usable address of the subnet, which is then reserved. If the network has C(flavor=lxd) and OVN is
-    version 25.09.90 or later, they are sent from the router's address instead, and ACLs must allow that address.
+    version 25.09.90 or later, they are sent from the router's address instead, as they are with C(l3only). ACLs do not block them.
 notes:
   - On an uplink with C(ovn_ingress_mode=l2proxy), the router answers ARP and neighbor discovery requests for O(listen_address), even if the
     address is outside the uplink's subnet.

@@ -223,6 +223,12 @@ options:
       - Whether to return the prefixes that BGP should announce after this task, in RV(bgp_routes). The task then reads all networks.
     type: bool
     default: false
+  return_stale_udp:
+    description:
+      - Whether to return RV(stale_udp).
+    type: bool
+    default: false
+    version_added: 0.3.0
   return_published_ports:
     description:
       - Whether to return the ports that hosts should publish after this task, in RV(published_ports). The task then reads all networks.
@@ -359,6 +365,11 @@ previous:
   description: The configuration from before the change. To undo the change, pass this dictionary as the options of M(overlay.ovn.networks).
   returned: when O(return_previous=true) and the task wrote a change
   type: dict
+stale_udp:
+  description: The options C(streams) and C(nb_cfg) with which M(overlay.ovn.udp_flush) makes running UDP streams follow this change.
+  returned: when O(return_stale_udp=true) and the task changed a translation of UDP
+  type: dict
+  version_added: 0.3.0
 gateway_moves:
   description: The existing networks in which another chassis gets the highest gateway priority.
   returned: if the preferred gateway of a network changes

@@ -175,6 +175,13 @@ DEVIATIONS = [
         _without_keys("options", lambda key: key == "neighbor_responder"),
     ),
     Deviation(
+        None,
+        "Where OVN supports them, the collection sets `mac_binding_age_threshold` on routers, `ct_flush` on load balancers that carry UDP, "
+        "and `ovn-owned` on DNS rows with one address family. For IPv6 listen addresses outside the uplink's subnet, it sets `mcast_flood` "
+        "on the router's uplink port.",
+        _without_keys("options", lambda key: key in ("mac_binding_age_threshold", "ct_flush", "ovn-owned", "mcast_flood")),
+    ),
+    Deviation(
         "Port_Group",
         "LXD and Incus mistake an IP address in an ACL rule for an unknown ACL name and create unused port groups such as `lxd_acl0`. "
         "The collection does not create the unused port groups.",

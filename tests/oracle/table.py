@@ -85,13 +85,15 @@ BESIDE = [
     ("Logical_Router_Port", "In the collection, a single peering definition connects two networks in both directions. LXD and Incus "
      "require a peer definition on each network."),
     ("Load_Balancer_Health_Check", "A load balancer backend whose address does not belong to a NIC gets no health check, because OVN "
-     "needs a logical port for the probes."),
+     "needs a logical port for the probes. A health check that no backend can pass is omitted."),
     ("HA_Chassis", "The collection derives gateway priorities from the network and chassis names, so that check mode can predict them. "
      "LXD and Incus choose gateway priorities at random."),
     ("Logical_Router_Port", "The collection derives router MAC addresses and automatic subnets from the network name. LXD and Incus "
      "choose MAC addresses and subnets at random."),
-    ("Load_Balancer", "The collection does not allow forwarding all traffic for a network's SNAT address to one instance, because that "
-     "instance would receive replies meant for other instances. Forwarding individual ports on the SNAT address is allowed."),
+    ("Load_Balancer", "A forward's default target has its own load balancer. It forwards every protocol but is declared as `sctp`, because "
+     "LXD's `tcp` blocks outbound TCP from the same address on some OVN releases."),
+    ("ACL", "Rules at priority 700 allow health checks from the router, and hide the internal listen addresses of NAT networks from the uplink."),
+    ("DNS", "Before OVN 24.03, an IPv4-only name also has an IPv4-mapped IPv6 address if the router is the DNS server."),
     ("Logical_Router", "A network without the `network` option has no uplink. LXD automatically uses the uplink if exactly one exists, "
      "so the same LXD command behaves differently after a second uplink is added."),
     ("Logical_Switch", "A network can refer to a DNS zone that does not exist yet, because zones are stored on the name servers instead "

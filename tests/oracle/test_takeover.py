@@ -16,6 +16,7 @@ from ..support.recorded import insertions
 from .cases import cases
 from .deviations import by_ports
 from .hushed import unhushed
+from .listener_rows import in_lxd_layout
 from .names import acl_groups, address_sets
 from .replay import Replay
 from .test_cases import parameters, replay_of, rows
@@ -30,7 +31,7 @@ DEVIATING = {
     "Logical_Router": {"options"},
     "Logical_Switch": {"other_config"},
     "Logical_Switch_Port": {"options"},
-    "DNS": {"records"},
+    "DNS": {"records", "options"},
     "HA_Chassis": {"priority"},
     "Load_Balancer": {"options"},
     # The rules themselves are compared.
@@ -77,7 +78,7 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
     planned, _compiled = run_change(TaskOptions.of(params, True), change, adopt=True)
     done, _compiled = run_change(TaskOptions.of(params, False), change, adopt=True)
     assert planned["diff"] == done["diff"]
-    assert "\n".join(_differences(before, _without_default_targets(unscoped(unhushed(rows(northbound)))))) == ""
+    assert "\n".join(_differences(before, _without_default_targets(unscoped(unhushed(in_lxd_layout(rows(northbound))))))) == ""
     assert not run_change(TaskOptions.of(params, True), change, adopt=True)[0]["changed"]
 
 

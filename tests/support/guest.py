@@ -27,7 +27,7 @@ class Guest:
     def __init__(self, chassis: DummyChassis, interface: str, mac: str, stack: ExitStack):
         self._stack, path = stack, f"{chassis.folder}/{interface}"
         chassis.vsctl(f"set Interface {interface} options:pstream=punix:{path}")
-        relay = stack.enter_context(subprocess.Popen(["unshare", "--net", sys.executable, "-I", __file__, path], stdout=subprocess.PIPE))
+        relay = stack.enter_context(subprocess.Popen(["unshare", "--net", sys.executable, "-IS", __file__, path], stdout=subprocess.PIPE))
         stack.callback(relay.terminate)
         assert relay.stdout and relay.stdout.readline()
         self._shell = ["nsenter", "--net", f"--target={relay.pid}", "sh", "-ec"]
@@ -37,9 +37,11 @@ class Guest:
         """Run a shell command and return its output."""
         return subprocess.run([*self._shell, command], check=check, stdout=subprocess.PIPE, stdin=subprocess.DEVNULL, text=True, timeout=60).stdout
 
-    def start(self, command: str) -> None:
-        """Start a program that runs until the guest is deleted."""
-        self._stack.callback(self._stack.enter_context(subprocess.Popen([*self._shell, f"exec {command}"])).terminate)
+    def start(self, command: str, pipe: int | None = None) -> subprocess.Popen:
+        """Start a program that runs until the guest is deleted. `pipe` is for its standard input and output."""
+        process = self._stack.enter_context(subprocess.Popen([*self._shell, f"exec {command}"], stdin=pipe, stdout=pipe, text=True))
+        self._stack.callback(process.terminate)
+        return process
 
 
 def _relay(path: str) -> None:

@@ -52,6 +52,16 @@ class Merge(Edit):
 
 
 @dataclass(frozen=True, **SLOTS)
+class Default(Edit):
+    """As a value in a Merge: set the key only if it is unset."""
+
+    value: str
+
+    def apply(self, old: str | None) -> str:
+        return self.value if old is None else old
+
+
+@dataclass(frozen=True, **SLOTS)
 class Replace(Edit):
     """Hold exactly these keys, but for the ones that others keep there (northd's notes, marks)."""
 

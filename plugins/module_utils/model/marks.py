@@ -52,7 +52,7 @@ CONFIG_MARK = "overlay_config"
 # Key prefix, followed by each resource that this one references.
 USES_MARK = "overlay_uses_"
 # On resources of these types whose rows have the current format (tasks/format_updates.py).
-FORMAT = ("overlay_format", "3")
+FORMAT = ("overlay_format", "4")
 FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 # Which source defines the resource, such as an inventory. Missing on resources that an earlier release created.
 ORIGIN_MARK = "overlay_origin"

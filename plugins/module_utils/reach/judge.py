@@ -146,8 +146,22 @@ class Judge:
         if not arrived:
             verdict = min(stopped, key=lambda each: each.is_as(False))
             return replace(verdict, obstacle=self._offline_backend(pair, traces) or verdict.obstacle) if verdict.is_as(False) else verdict
+        if not pair.via and (obstacle := self._ambiguous_hairpin(pair)):
+            return replace(arrived[0], obstacle=obstacle, to_be_answered=False)
         verdict = replace(stopped[0], is_partial=True) if stopped and not pair.via else arrived[0]
         return replace(verdict, to_be_answered=all(each.to_be_answered for each in arrived))
+
+    def _ambiguous_hairpin(self, pair: Pair) -> Obstacle | None:
+        """Detect a NIC that connects to its own port of a forward with another default target. Two flows of equal priority then match."""
+        nic, service = pair.source.port, pair.service
+        if not nic:
+            return None
+        mapped, default = ({address for address, _port in self.wiring.switch_backends(nic.switch, pair.target.address, service.protocol, port)}
+                           for port in (service.port, None))
+        if not default or pair.source.address not in mapped - default:
+            return None
+        return Obstacle("OVN can drop a connection to the sender's own port of a forward that has another default target",
+                        "Connect to the instance's own address, or give that port another listen address.", caveat=UNDECIDED)
 
     def _has_unknown_sender(self, pair: Pair) -> bool:
         """Return whether the source is a neighbor of the target without a port, so that a trace from the uplink would prove nothing."""
@@ -292,12 +306,15 @@ class Judge:
             yield from self._follow(tracer, pair)
             return
         backends = self.wiring.switch_backends(nic.switch, pair.target.address, service.protocol, service.port)
+        traces = list(self._follow(tracer, pair))
+        if any(flow.stage == "ls_in_lb" for trace in traces for flow in trace.flows):  # the flow lists only healthy backends
+            backends = tuple(each for each in backends if any(each in map(address_and_port, trace.targets) for trace in traces))
         own = [(address, port) for address, port in backends if address == pair.source.address]
         for address, port in own:
             itself = Packet(nic.name, nic.mac, nic.mac, pair.target.address, address, replace(service, port=port or service.port), is_hairpin=True)
             yield from tracer.follow(itself, FIRST)
         if not own or len(own) < len(backends):
-            yield from (trace for trace in self._follow(tracer, pair) if all(trace.resolved != str(address) for address, _port in own))
+            yield from (trace for trace in traces if all(trace.resolved != str(address) for address, _port in own))
 
     def _is_there(self, trace: Trace, end: Spot) -> bool:
         """Return whether the packet was delivered: to the target's port, to a port that serves its address, or to the outside."""

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from .packet import Packet, Service, packet
+from .packet import ICMP, Packet, Service, packet
 from .places import Spot
 from .reasons import UNDECIDED, Obstacle, Reasons
 from .trace import Trace
@@ -33,7 +33,24 @@ class ReplyCheck:
 
     def obstacle(self, source: Spot, target: Spot, service: Service) -> Obstacle | None:
         """Return what stops the reply. The arguments describe the request as it was sent."""
-        return next(filter(None, (self._check(reply, source) for reply in self._replies(source, target, service))), None)
+        blocked = (self._check(reply, source) for reply in self._replies(source, target, service))
+        return self._captured(target, service) or next(filter(None, blocked), None)
+
+    def _captured(self, target: Spot, service: Service) -> Obstacle | None:
+        """Detect a load balancer on the request's NAT address that takes the reply for a new connection."""
+        doors = self.wiring.doors_on(tuple(self.wiring.names.get(each, each) for each in self.request.path))
+        if not (doors and self.request.source):
+            return None
+        outer = address_and_port(self.request.source)[0]
+        listener = next((each for each in doors[0].router.listeners if each.address == outer and each.port in (None, service.client_port)), None)
+
+        def reply(to: Service) -> Trace:
+            return self.tracers.follow(packet(Spot(target.address), Spot(outer), to, self.wiring, is_answer=True, hop=doors[0]), FIRST)[0]
+
+        if not listener or not reply(service).skips_unsnat or reply(Service(ICMP)).has_common_zone:
+            return None
+        return Obstacle(f"{listener.kind} {outer} captures {service.protocol} replies to that NAT address",
+                        "Run the site playbook to update the forward. If the problem remains, use another address as the NAT source.")
 
     def _replies(self, source: Spot, target: Spot, service: Service) -> Iterator[Packet]:
         """Yield the reply as the receiving NIC sends it, and as the router passes it to the sending NIC."""

@@ -26,6 +26,7 @@ FLOW = re.compile(r"^ *\d+\. (?P<stage>\w+)(?: \(\S+\))?: (?P<match>.*?)(?:, pri
 RULES = re.compile(r"ls_(in|out)_acl(_after_lb)?(_eval)?")
 # The pipeline stages that apply user configuration.
 DECIDING = re.compile(rf"{RULES.pattern}|ls_in_lb|lr_(in|out)_(ip_routing|policy|[sd]nat)")
+SKIP_UNSNAT = ("lr_in_unsnat", 120)
 ON_THE_WAY = re.compile(r'^ingress\(dp="([^"]*)"', re.MULTILINE)
 PIPELINE = re.compile(r'\n *(?:in|e)gress\(dp=.*port="(.*)"\)')
 CHANGED = re.compile(r"ct_[sd]nat\w*\(ip|ct_lb\w*\(backends=")
@@ -94,6 +95,10 @@ class Trace:
     pipelines: tuple[Pipeline, ...] = ()
     # The last ARP or ND request that was not needed, because the router has learned the MAC address.
     learned: Question | None = None
+    # A load balancer on a NAT source address kept a router from reversing SNAT.
+    skips_unsnat: bool = False
+    # SNAT and DNAT share a conntrack zone, as they do by default before OVN 23.06.
+    has_common_zone: bool = False
 
     def then(self, rest: Trace) -> Trace:
         """Return this trace continued by C(rest)."""
@@ -133,6 +138,7 @@ def _way(details: str) -> Trace:
         (), flows[-1] if flows else None, rules[-1] if rules else None, bool(CHANGED.search(details)),
         source=hidden["address"] if hidden else None, targets=tuple("".join(translated[-1]).split(",")) if translated else (),
         next_hop=["", *NEXT_HOP.findall(details)][-1], resolved=["", *RESOLVED.findall(details)][-1],
+        skips_unsnat=any((flow.stage, flow.priority) == SKIP_UNSNAT for flow in flows), has_common_zone="_in_czone" in details,
         path=tuple(name for name, _same in groupby(ON_THE_WAY.findall(details))),
         pipelines=tuple(Pipeline(port, "ct_next" in text or "ct_lb" in text, "ct_commit" in text or "(backends=" in text)
                         for port, text in zip(parts[1::2], parts[2::2])),

@@ -36,13 +36,22 @@ class Tracers(ExitStack):
         """Return every trace of a packet whose conntrack lookups all yield C(state).
 
         ovn-trace ignores the prefix lengths in port_security, so it drops packets that a chassis forwards. Such packets are traced again
-        in a copy of the southbound database that has no port security.
+        in a copy of the southbound database that has no port security. So are those of a sender that is its own backend: ovn-trace 25.03
+        crashes on them unless the Load_Balancer table has no VIPs, which the logical flows do not need.
         """
-        traces = self._tracer(state, secured=True).follow(str(packet))
-        if not any(self._is_wrongly_dropped(packet, trace) for trace in traces):
-            return traces
+        if not self._may_hairpin(packet):
+            traces = self._tracer(state, secured=True).follow(str(packet))
+            if not any(self._is_wrongly_dropped(packet, trace) for trace in traces):
+                return traces
         return [trace if packet.is_flooded or self._is_accepted(packet, trace) else replace(trace, outputs=(), last=Flow(OUTPUT_CHECK, "1", 0))
                 for trace in self._tracer(state, secured=False).follow(str(packet))]
+
+    def _may_hairpin(self, packet: Packet) -> bool:
+        port, service = self._wiring.ports.get(packet.inport), packet.service
+        if not port or packet.is_answer:
+            return False
+        backends = self._wiring.switch_backends(port.switch, packet.target, service.protocol, service.port)
+        return any(address == packet.source for address, _port in backends) and port.permits(packet.source)
 
     def _is_wrongly_dropped(self, packet: Packet, trace: Trace) -> bool:
         stage = trace.last.stage if trace.last and not trace.outputs else ""
@@ -66,5 +75,5 @@ class Tracers(ExitStack):
         shadow = self.enter_context(Shadow([], self._endpoints, self._tls))
         endpoints = [Endpoint("unix", shadow.endpoint.removeprefix("unix:"))]
         with Session("OVN_Southbound", endpoints, option="sb_connection") as session:
-            session.commit([op.update("Port_Binding", [], {"port_security": ["set", []]})])
+            session.commit([op.update("Port_Binding", [], {"port_security": ["set", []]}), op.update("Load_Balancer", [], {"vips": ["map", []]})])
         return endpoints

@@ -12,8 +12,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, CONFIG_MARK, FORWARD_MARK, KIND_MARK
-from ..network.base.addresses import Address, Interface, Prefix, eui64
+from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, CONFIG_MARK, FORWARD_MARK, KIND_MARK, LISTENER_MARK, NIC_MARK
+from ..network.base.addresses import Address, Interface, Prefix, address_and_port, eui64
 from ..network.base.memory import recalled
 from .trace import LOCALNET
 
@@ -180,6 +180,8 @@ class Wiring:
     entrances: dict[str, tuple[Port, RouterPort]] = field(default_factory=dict)
     # The ports that hosts publish, by address, protocol and port.
     published: dict[tuple[Address, str, int | None], Listener] = field(default_factory=dict)
+    # The listen addresses of forwards and load balancers, including those that have no target.
+    listen_addresses: set[Address] = field(default_factory=set)
 
     @cached_property
     def members(self) -> dict[str, list[Port]]:
@@ -329,7 +331,7 @@ class Wiring:
 
     @cached_property
     def _answered(self) -> set[Address]:
-        return {each.address for each in self.listeners}.union(*(router.answers for router in self.routers))
+        return {each.address for each in self.listeners}.union(self.listen_addresses, *(router.answers for router in self.routers))
 
     def switch_backends(self, switch: str, address: Address, protocol: str, port: int | None) -> tuple[tuple[Address, int | None], ...]:
         """Return the backends among which a switch balances a connection. A VIP with a port takes precedence over one without."""
@@ -362,6 +364,8 @@ def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
         found.groups[row["name"]] = sorted(switch_ports[each]["name"] for each in row["ports"] if each in switch_ports)
     found.intents.update(_intents(tables))
     found.published = {(each.address, each.protocol, each.port): each for each in _published(tables["Load_Balancer"], balancers)}
+    marks = (row["external_ids"].get(LISTENER_MARK, "") for row in tables["Load_Balancer"] if not _entry(row, "network_forwards", PUBLISHED))
+    found.listen_addresses.update(_read(ipaddress.ip_address, (each.rpartition("/")[2] for each in marks)))
     for switch in tables["Logical_Switch"]:
         network = (_entry(switch, "networks", NAMED) or switch)["name"]
         name = switch["name"] or switch["_uuid"]
@@ -481,15 +485,11 @@ def _routers(tables: Mapping[str, list[dict]], ports: Mapping[str, RouterPort], 
         answers = {interface.ip for port in own for interface in port.interfaces}
         answers |= set(_read(ipaddress.ip_address, (nat["external_ip"] for nat in translations)))
         answers |= {each.address for each in listeners}
-        hidden = tuple(_read(ipaddress.ip_network, (nat["logical_ip"] for nat in translations if nat["type"] == "snat")))
+        # The external address of a NIC does not hide it in a network without NAT.
+        hiding = (nat for nat in translations if nat["type"] == "snat" and NIC_MARK not in nat["external_ids"])
+        hidden = tuple(_read(ipaddress.ip_network, (nat["logical_ip"] for nat in hiding)))
         static = _routes(routes[each] for each in sorted(row["static_routes"]) if each in routes)
         snats = tuple((prefix, outer) for nat in translations if nat["type"] != "dnat"
                       for prefix in _read(_prefix, [nat["logical_ip"]]) for outer in _read(ipaddress.ip_address, [nat["external_ip"]]))
         found.append(Router(row["name"], tuple(own), frozenset(answers), hidden, static, listeners, snats))
     return found
-
-
-def address_and_port(text: str) -> tuple[Address, int | None]:
-    """Parse ADDRESS, ADDRESS:PORT or [ADDRESS]:PORT and return the address and port (ovn-nb(5), Load_Balancer:vips)."""
-    address, _colon, port = text.rpartition(":") if text.startswith("[") or text.count(":") == 1 else (text, "", "")
-    return ipaddress.ip_address(address.strip("[]")), int(port) if port else None

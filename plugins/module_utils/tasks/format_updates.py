@@ -20,6 +20,7 @@ from ..model.marks import (
     ACL_NETWORK_MARK,
     ADDRESSES_MARK,
     FORMAT,
+    FORMAT_KINDS,
     FORWARD_MARK,
     LOAD_BALANCER_MARK,
     NETWORK_MARK,
@@ -32,13 +33,19 @@ from ..model.marks import (
 )
 from ..network.acl.spoofing import ACL_POLICY_PRIORITIES
 from ..network.base.memory import Remembered
+from ..network.listener.shared_rows import SHARED_PRIORITY
+from ..network.listener.vips import ALL_PORTS_PROTOCOL
 from ..network.network.baseline import HUSHED_PRIORITY
+from ..network.nic.dns import MAPPED_PREFIX, OWNED_KEY
 from ..network.state.switch_port import DYNAMIC
 from ..reconcile.state.change import ColumnChange, Plan, RowChange
 from ..reconcile.state.have import Have
 
 # Part of the name of each per-network member group of an ACL.
 MEMBER_GROUP = "__"
+RESOURCE_MARKS = (NETWORK_MARK, FORWARD_MARK, LOAD_BALANCER_MARK)
+# The options that format 4 added.
+NEW_OPTIONS = frozenset(("ct_flush", "mac_binding_age_threshold", "mcast_flood"))
 
 
 def split_plan(plan: Plan, have: Have, stored: list[Remembered]) -> tuple[Plan, Plan]:
@@ -67,6 +74,14 @@ def _records_dynamic_addresses(change: RowChange) -> bool:
     return {entry.replace(DYNAMIC, ids.new[ADDRESSES_MARK]) for entry in addresses.old} == addresses.new
 
 
+def _updated_dns(name: str, column: ColumnChange) -> Any:
+    """Return the current value of a column with the answer for a missing address family, which also depends on the release of OVN."""
+    if name == "options":
+        return {OWNED_KEY: column.new[OWNED_KEY], **column.old} if OWNED_KEY in column.new else column.old
+    old, new = ({key: value.partition(f" {MAPPED_PREFIX}")[0] for key, value in each.items()} for each in (column.old, column.new))
+    return column.new if old == new else column.old
+
+
 class _Formats:
     """Knows which resources have an earlier format, and how their rows differ from the current one."""
 
@@ -74,7 +89,10 @@ class _Formats:
         self.rows = {row.uuid: row.columns for row in chain(have.scoped, *have.found.values())}
         self.rows |= {change.uuid: {name: each.new if change.action == "create" else each.old for name, each in change.columns.items()}
                       for change in plan.changes if change.action != "update"}
-        old = [each for each in stored if FORMAT not in each.marks.items()]
+        old = [each for each in stored if FORMAT[0] not in each.marks]
+        # The networks, forwards and load balancers that predate format 4.
+        self.outdated = {each.marks[key] for each in stored for key in RESOURCE_MARKS
+                         if each.kind in FORMAT_KINDS and key in each.marks and FORMAT not in each.marks.items()}
         networks = {each.marks.get(NETWORK_MARK, ""): each for each in old if each.kind == "networks"}
         self.networks = set(networks)
         # The first release did not list a resource's dependencies in its external_ids.
@@ -89,6 +107,16 @@ class _Formats:
         incus = {each.options["name"] for each in stored if each.kind == "networks" and each.options.get("flavor") == "incus"}
         self.incus_forwards = {each.marks[FORWARD_MARK] for each in old if FORWARD_MARK in each.marks and each.options.get("network") in incus}
         self.default_targets = {change.uuid for change in plan.changes if self._adds_default_target(change)}
+        # Format 4 moved each default target from the TCP load balancer to one of its own.
+        had = {(self._ids(change.uuid).get(FORWARD_MARK), *vip) for change in plan.changes if "vips" in change.columns
+               for vip in change.columns["vips"].old.items()}
+        self.moved = {change.uuid: vip for change in plan.changes if change.action == "create" and self._is_outdated(change.uuid)
+                      for vip in self.rows[change.uuid].get("vips", {}).items() if (self._ids(change.uuid).get(FORWARD_MARK), *vip) in had}
+        # The TCP load balancer is attached whenever a forward gains one for its default target.
+        gaining = {self._ids(uuid)[FORWARD_MARK] for uuid in self.default_targets}
+        self.attached = {uuid for uuid, row in self.rows.items() if self._ids(uuid).get(FORWARD_MARK) in gaining and not row.get("vips")}
+        self.default_targets |= self.moved.keys()
+        self.attached |= self.default_targets
         # Earlier releases wrote an empty DNS row for each NIC with dns_mode none.
         self.empty_dns = {change.uuid for change in plan.changes if (change.table, change.action) == ("DNS", "delete")
                           and not self.rows[change.uuid].get("records") and self._ids(change.uuid).get(NIC_NETWORK_MARK) in self.networks}
@@ -104,6 +132,9 @@ class _Formats:
 
     def _ids(self, uuid: str) -> dict[str, str]:
         return self.rows.get(uuid, {}).get("external_ids", {})
+
+    def _is_outdated(self, uuid: str) -> bool:
+        return any(self._ids(uuid).get(key) in self.outdated for key in RESOURCE_MARKS)
 
     def _adds_default_target(self, change: RowChange) -> bool:
         """Return whether a load balancer only gains the default target of a forward, which used to be a NAT rule alone."""
@@ -122,6 +153,8 @@ class _Formats:
             # Member groups, the rules that are in them or use them, and the default rule (priority 0).
             names = (row.get("name"), row.get("match"), change.wanted.link and change.wanted.link.parent)
             return any(MEMBER_GROUP in str(name) for name in names) or change.table == "ACL" and not row.get("priority")
+        if change.table == "ACL" and row.get("priority") == SHARED_PRIORITY:
+            return self._is_outdated(change.uuid)
         if change.table == "ACL":
             return row.get("priority") == HUSHED_PRIORITY and ids.get(NETWORK_MARK) in self.first_networks
         if change.table == "Logical_Router_Policy":
@@ -155,8 +188,19 @@ class _Formats:
         if name == "dns_records":
             return column.old - self.empty_dns
         if name == "load_balancer":
-            return column.old | {uuid for uuid in column.new - column.old if uuid in self.default_targets or self._is_of_peer(uuid, change)}
-        return column.new if name == "vips" and change.uuid in self.default_targets else column.old
+            return column.old | {uuid for uuid in column.new - column.old if uuid in self.attached or self._is_of_peer(uuid, change)}
+        if change.table == "DNS":
+            return _updated_dns(name, column)
+        return self._in_format_4(change, name, column) if self._is_outdated(change.uuid) else column.old
+
+    def _in_format_4(self, change: RowChange, name: str, column: ColumnChange) -> Any:
+        """Return the current value of a column with the new options, and with default targets in their own load balancer."""
+        if name == "options":
+            keys = NEW_OPTIONS | ({"neighbor_responder"} if change.label.endswith("-default") else set())
+            return {**{key: column.new[key] for key in keys & column.new.keys()}, **column.old}
+        if name == "vips":
+            return dict(column.old.items() - set(self.moved.values()))
+        return column.new if (name, column.old, column.new) == ("protocol", "tcp", ALL_PORTS_PROTOCOL) else column.old
 
     def _is_of_peer(self, balancer: str, switch: RowChange) -> bool:
         """Return whether a switch gains a load balancer of a peer network, which earlier releases did not attach."""

@@ -9,7 +9,7 @@ import ipaddress
 from dataclasses import replace
 from functools import partial
 
-from ..apply import TaskOptions
+from ..apply import TaskOptions, after_writing
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
 from ..model.purge import PURGE, read_purge_limits
@@ -25,6 +25,7 @@ from ..run import uncollected
 from . import backup, network, nic
 from .backup import is_wanted, recalled, require_folder, way_back
 from .document.change import run_change
+from .document.stale_udp import flush_arguments
 from .gateway_moves import gateway_moves
 from .options.checked import Checker
 from .options.entries import DOCUMENT, ENTRIES
@@ -50,6 +51,7 @@ ARGUMENTS = merge(
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
         "return_bgp_routes": {"type": "bool", "default": False},
+        "return_stale_udp": {"type": "bool", "default": False},
         "return_published_ports": {"type": "bool", "default": False},
         "graph": {"type": "str", "choices": list(FORMATS)},
     },
@@ -88,6 +90,9 @@ def run_networks(params: dict, check_mode: bool) -> dict:
         result["bgp_routes"] = announcements(compiled.document)
     if result["changed"] and (moves := gateway_moves(compiled)):
         result["gateway_moves"] = moves
+    if params.get("return_stale_udp") and result["changed"] and compiled.stale_udp and not check_mode:
+        with after_writing(True):
+            result["stale_udp"] = flush_arguments(compiled.stale_udp, options.connection)
     if params.get("return_published_ports"):
         result["published_ports"] = published_ports(compiled.document)
     if params["prune"] is not None:

@@ -11,6 +11,7 @@
 
 - name: Create, update or delete networks, ACLs, forwards, load balancers, peerings and NIC ports
   overlay.ovn.networks:
+    return_stale_udp: true
   module_defaults:
     overlay.ovn.networks: "{{ __network_planned.arguments | default({}) }}"
   when: __network_planned.arguments | length > 0
@@ -30,3 +31,12 @@
     name: overlay.ovn.common
     tasks_from: replicate_history
   when: __network_planned.copies
+
+- name: Make running UDP streams follow the change
+  overlay.ovn.udp_flush:
+    streams: "{{ __network_made.stale_udp.streams }}"
+    nb_cfg: "{{ __network_made.stale_udp.nb_cfg }}"
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
+  when:
+    - __network_made.stale_udp is defined
+    - ovn_chassis_group | default('ovn_chassis') in group_names

@@ -18,6 +18,7 @@
     # Whoever does not say which one is shown all.
     rollback: "{{ ovn_undo | default('?', true) }}"
     rollback_since: "{{ ovn_undo_since | default(omit) }}"
+    return_stale_udp: true
     backup: true
     backup_keep: "{{ __common_run.undo_keep }}"
     backup_dir: "{{ __common_run.undo_dir }}"
@@ -39,6 +40,16 @@
     tasks_from: replicate_history
   when: __network_result.backup_file is defined
   run_once: true
+
+- name: Make running UDP streams follow the rollback
+  overlay.ovn.udp_flush:
+    streams: "{{ __network_result.stale_udp.streams }}"
+    nb_cfg: "{{ __network_result.stale_udp.nb_cfg }}"
+    ovs_connection: "{{ hostvars[item].ovn_ovs_connection | default(omit) }}"
+  loop: "{{ groups[ovn_chassis_group | default('ovn_chassis')] | default([]) if __network_result.stale_udp is defined else [] }}"
+  delegate_to: "{{ item | default(inventory_hostname) }}"
+  run_once: true
+  ignore_unreachable: true
 
 - name: Show the rollback summary
   ansible.builtin.debug:

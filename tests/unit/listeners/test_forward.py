@@ -28,7 +28,7 @@ def vips(*ports: dict, address: str = ADDRESS, **options) -> dict[str, dict]:
 
 
 def test_a_target_for_everything_has_no_port():
-    assert vips(target_address="10.10.1.11") == {"tcp": {ADDRESS: "10.10.1.11"}}
+    assert vips(target_address="10.10.1.11") == {"tcp": {}, "default": {ADDRESS: "10.10.1.11"}}
 
 
 def test_each_protocol_is_a_load_balancer_of_its_own():
@@ -51,7 +51,7 @@ def test_ports_are_answered_for_one_by_one(listen, target, pairs):
 
 def test_ipv6_stands_in_brackets():
     made = vips({**PORT, "target_address": "fd42:10:1::11"}, address="fd42:18:2::10", target_address="fd42:10:1::12")
-    assert made["tcp"] == {"fd42:18:2::10": "fd42:10:1::12", "[fd42:18:2::10]:80": "[fd42:10:1::11]:80"}
+    assert made == {"default": {"fd42:18:2::10": "fd42:10:1::12"}, "tcp": {"[fd42:18:2::10]:80": "[fd42:10:1::11]:80"}}
 
 
 def test_an_address_is_the_same_however_it_is_written():
@@ -77,7 +77,7 @@ def test_who_is_on_the_wire_is_answered_for_addresses_outside_its_subnet_too(add
     uplink = {**UPLINK, "ovn_ingress_mode": ingress, "ipv4_routes": [*UPLINK["ipv4_routes"], "198.18.1.8/29"]}
     target = "fd42:10:1::11" if ":" in address else "10.10.1.11"
     made = rows("Load_Balancer", {**SITE, "uplinks": [uplink]}, forward(address, target_address=target))
-    assert [columns["options"].items for columns in made.values()] == [{"neighbor_responder": responder}]
+    assert {columns["options"].items["neighbor_responder"] for columns in made.values()} == {responder}
 
 
 def test_incus_translates_the_default_target_and_has_a_route():
@@ -101,7 +101,7 @@ def test_the_networks_own_router_may_be_listened_at():
 def test_an_address_of_the_subnet_may_be_listened_at_and_no_instance_gets_it():
     site = {"networks": [NETWORKS[2]]}
     document = {"network_forwards": [{"network": "alone", "listen_address": "10.10.3.50", "target_address": "10.10.3.11"}]}
-    assert rows("Load_Balancer", site, document)["overlay-alone-lb-10.10.3.50-tcp",]["vips"] == {"10.10.3.50": "10.10.3.11"}
+    assert rows("Load_Balancer", site, document)["overlay-alone-lb-10.10.3.50-default",]["vips"] == {"10.10.3.50": "10.10.3.11"}
     switch = rows("Logical_Switch", site, document)["overlay-alone-ls-int",]
     assert "10.10.3.50" in switch["other_config"].items["exclude_ips"].split()
 
@@ -164,10 +164,9 @@ def test_two_entries_cannot_have_one_port():
     assert found == {"network_forwards[0].ports[1].listen_port": "tcp port 85 is listed twice, first in ports[0]. Remove the duplicate."}
 
 
-def test_everything_cannot_go_where_the_answers_to_the_instances_go():
+def test_the_nat_address_can_be_forwarded():
     router = compiled(SITE).document.networks["net1"].outer[4].ip.compressed
-    found = faults(SITE, forward(router, target_address="10.10.1.11"))
-    assert "ipv4_nat" in found["network_forwards[0].target_address"]
+    assert vips(address=router, target_address="10.10.1.11")["default"] == {router: "10.10.1.11"}
     assert compiled(SITE, forward(router, ports=[PORT]))
 
 
@@ -243,7 +242,7 @@ def test_an_uplink_that_is_routed_from_now_on_lets_nobody_answer_on_its_wire(tas
     tasks.forward(network="net1", listen_address=ADDRESS, target_address="10.10.1.11")
     for ingress, options in (("routed", {}), ("l2proxy", {"neighbor_responder": "all"})):
         tasks.networks({"uplinks": [{**UPLINK, "ovn_ingress_mode": ingress}]})
-        assert [row["options"] for row in tasks.rows("Load_Balancer")] == [options]
+        assert [row["options"] for row in tasks.rows("Load_Balancer") if row["vips"]] == [{**options, "ct_flush": "true"}]
 
 
 def test_a_chosen_address_is_kept(tasks, four_steps):
@@ -253,7 +252,7 @@ def test_a_chosen_address_is_kept(tasks, four_steps):
     again = tasks.forward(network="net2", listen_address="0.0.0.0", target_address="10.10.2.12")
     assert again["changed"] and again["listen_address"] == "198.18.2.1"
     tasks.forward(network="net2", listen_address="0.0.0.0", state="absent")
-    assert [row["name"] for row in tasks.rows("Load_Balancer")] == ["overlay-net1-lb-198.18.2.2-tcp"]
+    assert {row["name"] for row in tasks.rows("Load_Balancer")} == {"overlay-net1-lb-198.18.2.2-tcp", "overlay-net1-lb-198.18.2.2-default"}
 
 
 def made_at_once(tasks, address: str) -> list:

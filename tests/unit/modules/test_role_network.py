@@ -81,7 +81,7 @@ def test_the_example_is_foreseen_made_and_taken_away(site):
 
     site.play([ROLE])
     made = site.rows()
-    assert made["Load_Balancer"] == 3 and made["Address_Set"] and made["ACL"] and made["Logical_Router_Port"] == 5
+    assert made["Load_Balancer"] == 4 and made["Address_Set"] and made["ACL"] and made["Logical_Router_Port"] == 5
     for arguments in ((), ("--check",)):
         assert "changed=0" in site.play([ROLE], *arguments)
     assert site.rows() == made

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import time
 import uuid
 
 import pytest
@@ -56,7 +57,7 @@ def test_what_a_router_has_learnt_wrongly_is_told(site):
     ((port,),) = site.southbound.session().read([op.select("Port_Binding", [["logical_port", "==", inner]], ["datapath"])])
     wrong = [(outer, back["uplink_ipv4_address"], other), (inner, "10.10.1.10", other)]
     for name, address, mac in (*wrong, (outer, apart["uplink_ipv4_address"], apart["hwaddr"]), (outer, "198.18.1.1", other)):
-        row = {"logical_port": name, "ip": address, "mac": mac, "datapath": ["uuid", port["datapath"]]}
+        row = {"logical_port": name, "ip": address, "mac": mac, "datapath": ["uuid", port["datapath"]], "timestamp": int(time.time() * 1000)}
         write(site.southbound, op.insert("MAC_Binding", str(uuid.uuid4()), row))
     assert [(row["logical_port"], row["ip"], row["mac"]) for row in networks_info.run_networks_info(asked, False)["wrong_mac_bindings"]] == wrong
     told = drift_info.run_drift_info(params(drift_info.ARGUMENTS, nb_connection=asked["nb_connection"], sb_connection=asked["sb_connection"]), False)

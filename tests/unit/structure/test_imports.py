@@ -158,12 +158,12 @@ ALLOWED = {
     # Argument specifications of the resource types
     "tasks/options": "errors model arguments network",
     # Code that loads the network configuration, translates it into rows and writes the rows
-    "tasks/document": "errors ovsdb model connect run apply network progress reconcile/state tasks/options",
+    "tasks/document": "errors ovsdb model connect run apply network progress reconcile/state prerequisites tasks/options",
     # Modules that manage which chassis act as gateways for each network
     "tasks/gateway": "errors ovsdb model reconcile arguments connect progress apply network tasks/options",
     # Modules that configure a host
     "tasks/host": "firewall normalize errors ovsdb model reconcile arguments connect run host network/base network/state "
-                  "tasks/options",
+                  "health/daemons tasks/options",
     # The remaining modules that manage more than one table
     "tasks": "nested normalize errors ovsdb model reconcile arguments table_arguments connect run progress report apply drift "
              "network host/links reach picture tasks/options tasks/document tasks/gateway",

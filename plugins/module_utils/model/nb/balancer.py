@@ -47,10 +47,10 @@ def vips_are_read(balancer: dict) -> tuple[str, str] | None:
 
 
 def protocol_applies(balancer: dict) -> tuple[str, str] | None:
-    """Only ports have a protocol. tcp is what ovn-nbctl writes anyway."""
+    """Only ports have a protocol. tcp is what ovn-nbctl writes anyway, and sctp lets TCP and UDP use the VIP as a NAT source."""
     vips, protocol = balancer["vips"], balancer["protocol"]
     by_port = {"tp_src", "tp_dst"} & set(balancer["selection_fields"])
-    if protocol in (None, "tcp") or not vips or by_port or any(has_port(key) for key in vips):
+    if protocol != "udp" or not vips or by_port or any(has_port(key) for key in vips):
         return None
     return "protocol", f"the protocol {protocol} has no effect because no VIP has a port. Write VIPs as IP:PORT, or set protocol: tcp."
 

@@ -9,12 +9,21 @@ from collections.abc import Callable
 from typing import Any
 
 from ...model import northbound as nb
+from ..base.reading import Reading
 from ..base.uses import Address
+from ..state.acl import Acl
 from ..state.document import Document
 from ..state.kind import Kind, by_name, is_same
 from .acl import check_acl, read_acl
 from .address_set import address_set_absent, address_set_home, address_set_rows, address_set_scopes, check_address_set, read_address_set
 from .rows import acl_absent, acl_home, acl_rows, acl_scopes
+from .shadowing import warn_in_acl
+
+
+def _check_acl(acl: Acl, document: Document, reading: Reading) -> None:
+    check_acl(acl, document, reading)
+    if not reading.is_remembered:
+        warn_in_acl(acl, document)
 
 
 def _of_acl(identity: tuple, document: Document, former: Document) -> list[Address]:
@@ -61,7 +70,7 @@ ACLS = Kind(
     home=nb.PORT_GROUP,
     identity=by_name,
     read=read_acl,
-    check=check_acl,
+    check=_check_acl,
     rows=acl_rows,
     scopes=acl_scopes,
     absent=acl_absent,

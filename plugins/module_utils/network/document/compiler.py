@@ -112,6 +112,8 @@ class Compiled:
     back: Callable[[], dict[str, list[dict]]] = dict
     orphans: tuple[Orphan, ...] = ()
     new_routes: tuple[NewRoute, ...] = ()
+    # After the change is written, the tracked UDP connections that it outdates.
+    stale_udp: tuple[dict, ...] = ()
 
 
 def compile_change(change: DocumentChange, memory: list[Remembered], observed: Observed, known: Known = WHOLE, made: Made | None = None) -> Compiled:

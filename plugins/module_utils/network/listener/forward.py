@@ -21,9 +21,10 @@ from .addresses import is_internal, listen_address, read_addresses
 from .check import check_listener, check_targets
 from .peers import peer_switch_rows
 from .rows import marks, memory, responder, route_rows
+from .shared_rows import rows_needed_by
 from .targets import Target, check_named, read_target
 from .uplink_use import listeners
-from .vips import Balancers, Vip, balancer, balancers_absent
+from .vips import ALL_PORTS_PROTOCOL, Balancers, Vip, balancer, balancers_absent, flushing
 
 KIND = "network_forwards"
 TABLES = (nb.LOAD_BALANCER, nb.NAT, nb.STATIC_ROUTE)
@@ -111,20 +112,6 @@ def check_forward(forward: Forward, document: Document, reading: Reading) -> Non
         former = document.former_listener(forward)
         for target in dict.fromkeys(forward.targets):
             check_named(target, forward, document, reading, is_stored=bool(former and target in former.targets))
-        _check_replies(forward, network, document, reading)
-
-
-def _check_replies(forward: Forward, network: Network, document: Document, reading: Reading) -> None:
-    """A target for all ports takes the answers to what the network's instances ask under the same address."""
-    address, side = listen_address(forward, document), network.settings.sides[forward.address.version]
-    if address is None or not side.nat or not forward.default or _by_translation(address, network):
-        return
-    hidden = side.nat_address or (network.outer[side.version].ip if side.version in network.outer else None)
-    if address == hidden:
-        reading.fault(forward.default.option, (
-            f"{address} is the network's NAT address (ipv{side.version}_nat), so forwarding all of its ports would capture the replies to "
-            "outgoing connections. Forward selected ports with the ports option, or use a different listen_address."
-        ))
 
 
 def forward_rows(forward: Forward, document: Document) -> list[Row]:
@@ -132,36 +119,41 @@ def forward_rows(forward: Forward, document: Document) -> list[Row]:
     network = document.networks[forward.network]
     address = listen_address(forward, document) or never()
     default = forward.default.resolve(forward, document) if forward.default else None
-    vips = [] if default is None or _by_translation(address, network) else [Vip("tcp", None, ((default, None),))]
+    vips = []
     for mapping in forward.mappings:
         target = mapping.target.resolve(forward, document)
         # A port without a backend drops its traffic, which would otherwise reach the default target.
         if target or default:
             vips += [Vip(mapping.protocol, listen, ((target, port),) if target else ()) for listen, port in mapping.ports]
-    who = marks(forward, network), memory(forward, address, network)
+    who = marks(forward, network), memory(forward, address, network), document.observed
     if forward.host:
         rows = Balancers(network.names, address, tuple(vips), *who, vip_address=network.outer[address.version].ip).rows()
     else:
-        balancers = Balancers(network.names, address, tuple(vips), *who, responder(address, network))
-        rows = [*balancers.rows(), *route_rows(forward, address, network), *_translation(forward, default, address, network)]
-    return [*rows, *peer_switch_rows(rows, address, network, document)]
+        # LXD and earlier releases have the default target in the TCP row, from which it must be removed.
+        required = ("tcp",) if default and not _by_translation(address, network) else ()
+        balancers = Balancers(network.names, address, tuple(vips), *who, responder(address, network), required=required)
+        rows = [*balancers.rows(), *route_rows(forward, address, network), *(_default_rows(forward, default, address, document) if default else ())]
+    return [*rows, *peer_switch_rows(rows, address, network, document), *rows_needed_by(forward, network, document)]
 
 
 def _by_translation(address: Address, network: Network) -> bool:
     return network.settings.is_incus and not is_internal(address, network)
 
 
-def _translation(forward: Forward, default: Address | None, address: Address, network: Network) -> list[Row]:
-    """Return the NAT rule for a default target. It applies only to packets from the uplink, so the switch gets a load balancer as well."""
-    if default is None or not _by_translation(address, network):
-        return []
+def _default_rows(forward: Forward, default: Address, address: Address, document: Document) -> list[Row]:
+    """Return the load balancer for a default target. With the flavor incus, the router has a NAT rule instead."""
+    network = document.networks[forward.network]
     refs, mark = Refs(network.names), Merge(dict([forward.mark(network.names)]))
-    inside = balancer(network.names, address, "default")
-    return [
-        row(nb.NAT, ("dnat", str(address), str(default)), {"options": Merge({"stateless": "false"}), "external_ids": mark}, parent=refs.router),
-        Row(inside, {"protocol": "tcp", "vips": {str(address): str(default)}, "external_ids": mark}),
-        Row(refs.internal_switch, {"load_balancer": Members(add=frozenset([inside]))}),
+    ref = balancer(network.names, address, "default")
+    options = Merge({"neighbor_responder": responder(address, network), **flushing(document.observed)})
+    rows = [
+        Row(ref, {"protocol": ALL_PORTS_PROTOCOL, "vips": {str(address): str(default)}, "options": options, "external_ids": mark}),
+        Row(refs.internal_switch, {"load_balancer": Members(add=frozenset([ref]))}),
     ]
+    if not _by_translation(address, network):
+        return [*rows, Row(refs.router, {"load_balancer": Members(add=frozenset([ref]))})]
+    nat = row(nb.NAT, ("dnat", str(address), str(default)), {"options": Merge({"stateless": "false"}), "external_ids": mark}, parent=refs.router)
+    return [*rows, nat, Row(refs.router, {"load_balancer": Members(remove=frozenset([ref]))})]
 
 
 def forward_scopes(forward: Forward, document: Document) -> list[Scope]:

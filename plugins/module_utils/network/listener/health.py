@@ -12,6 +12,7 @@ from ..base import forms
 from ..base.addresses import Address, last_usable
 from ..base.reading import Reading
 from ..state.document import Document, Network
+from ..state.nic_addressing import addressing
 
 COUNT = range(1, 2**31)
 # From this release on northd probes from an address that a router has.
@@ -48,7 +49,7 @@ def probe_source(network: Network, version: int, document: Document) -> Address 
     side = network.settings.sides[version]
     if side.subnet is None:
         return None
-    return side.router if _from_router(network, document) else last_usable(side.subnet)
+    return side.router if _from_router(network, version, document) else last_usable(side.subnet)
 
 
 def reserved_source(network: Network, version: int, document: Document) -> Address | None:
@@ -65,8 +66,24 @@ def require_probe_support(version: int, document: Document) -> None:
                          "so a failed backend is not detected. Upgrade OVN, or set healthcheck: false.")
 
 
-def _from_router(network: Network, document: Document) -> bool:
-    return not network.settings.is_incus and _release(document.observed.northd) >= FROM_ROUTER
+def unprobeable(network: Network, version: int, document: Document) -> dict[Address, str]:
+    """Return the addresses of NICs that fail a health check even if they work, each with the reason and its remedy."""
+    # The instance sends its reply through the router, but OVN accepts it only from the instance's own port.
+    is_routed = network.settings.sides[version].l3only and not _from_router(network, version, document)
+    found: dict[Address, str] = {}
+    for nic in document.nics_of(network.name):
+        found |= dict.fromkeys(nic.shared, "it is a shared address. Use the NICs' own addresses, or set healthcheck: false.")
+        if is_routed:
+            found |= dict.fromkeys(addressing(nic, document).known, f"ipv{version}_l3only is set. Upgrade to OVN 26.03, or set healthcheck: false.")
+        elif nic.migrate_to:
+            found |= dict.fromkeys(addressing(nic, document).known, f"probes do not follow {nic.instance} to {nic.migrate_to}. "
+                                                                    "Remove migrate_to as soon as the instance has moved.")
+    return found
+
+
+def _from_router(network: Network, version: int, document: Document) -> bool:
+    is_preferred = not network.settings.is_incus or network.settings.sides[version].l3only
+    return is_preferred and _release(document.observed.northd) >= FROM_ROUTER
 
 
 def _release(text: str) -> tuple[int, ...]:

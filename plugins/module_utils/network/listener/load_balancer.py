@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ...errors import never
 from ...model import northbound as nb
@@ -21,9 +21,10 @@ from ..state.nic_addressing import addressing
 from .addresses import listen_address, read_addresses
 from .check import check_listener, check_targets
 from .forward import listener_absent, listener_scopes, refuse_twice
-from .health import Probe, probe_source, read_probe, require_probe_support
+from .health import Probe, probe_source, read_probe, require_probe_support, unprobeable
 from .peers import peer_switch_rows
 from .rows import marks, memory, responder, route_rows
+from .shared_rows import rows_needed_by
 from .vips import Balancers, Vip, written
 
 KIND = "network_load_balancers"
@@ -254,9 +255,29 @@ def load_balancer_rows(balancer: LoadBalancer, document: Document) -> list[Row]:
     address = listen_address(balancer, document) or never()
     mappings = _mappings(network, address.version, document) if balancer.is_probed else {}
     vips = tuple(vip for port in balancer.ports for vip in _vips(port, balancer, document) if vip.targets)
-    who = marks(balancer, network), memory(balancer, address, network)
+    if balancer.is_probed:
+        vips = _with_usable_probes(vips, balancer, mappings, document)
+    who = marks(balancer, network), memory(balancer, address, network), document.observed
     rows = Balancers(network.names, address, vips, *who, responder(address, network), mappings).rows()
-    return [*rows, *route_rows(balancer, address, network), *peer_switch_rows(rows, address, network, document)]
+    return [*rows, *route_rows(balancer, address, network), *peer_switch_rows(rows, address, network, document), *rows_needed_by(balancer, network, document)]
+
+
+def _with_usable_probes(vips: tuple[Vip, ...], balancer: LoadBalancer, mappings: dict[str, str], document: Document) -> tuple[Vip, ...]:
+    """Omit each health check that all of its backends would fail. Warn about that, and about every backend that OVN cannot check."""
+    reasons = unprobeable(document.networks[balancer.network], balancer.address.version, document)
+    usable, notices = [], []
+    for vip in vips:
+        backends = [address for address, _port in vip.targets if vip.probe]
+        if backends and all(address in reasons for address in backends):
+            usable.append(replace(vip, probe=None))
+            notices.append(f"A health check of {balancer.title} is turned off. OVN cannot check backend {backends[0]}, because {reasons[backends[0]]}")
+            continue
+        usable.append(vip)
+        for address in (each for each in backends if each in reasons or written(each) not in mappings):
+            reason = reasons.get(address, "no NIC has that address. Set it on a NIC, or set healthcheck: false.")
+            notices.append(f"The health check of {balancer.title} can exclude backend {address} even if it works, because {reason}")
+    document.notices += dict.fromkeys(notices)
+    return tuple(usable)
 
 
 def _vips(port: Port, balancer: LoadBalancer, document: Document) -> list[Vip]:

@@ -14,17 +14,21 @@ from ...model.rows import Ref, Row, row
 from ..base.addresses import Address
 from ..base.names import Names
 from ..base.refs import Refs
+from ..state.document import Observed
 from .health import Probe
 
 PROTOCOLS = ("tcp", "udp")
+# A VIP without a port forwards every protocol. If its address is also a NAT source, ovn-northd does not reverse SNAT for the protocol
+# of its row (lr_in_unsnat, priority 120), which breaks outbound connections. The row must have one, so it gets the least used.
+ALL_PORTS_PROTOCOL = "sctp"
 
 
 @dataclass(frozen=True)
 class Vip:
-    """One port of a listen address, None for all of them, and who answers, in order."""
+    """One port of a listen address, and who answers, in order."""
 
     protocol: str
-    port: int | None
+    port: int
     targets: tuple[tuple[Address, int | None], ...]
     probe: Probe | None = None
 
@@ -39,17 +43,20 @@ class Balancers:
     # The marks of every row, and what those that remember the entry carry beside it.
     marks: dict[str, str | None]
     memory: dict[str, str]
+    observed: Observed
     # For which addresses routers answer who asks for them (ovn-nb(5), Load_Balancer:options:neighbor_responder).
     responder: str | None = None
     # Where targets are attached and are probed from, PORT:SOURCE, by their address.
     mappings: dict[str, str] = field(default_factory=dict)
     # The address of the VIPs, if a host translates the listen address before packets reach OVN.
     vip_address: Address | None = None
+    # The protocols that have a row even without a VIP.
+    required: tuple[str, ...] = ()
 
     def rows(self) -> list[Row]:
         """The balancers at the router and at the switch, so that the network's own instances reach them too. Without a virtual
         address there is one that only remembers, and that nothing holds."""
-        protocols = [protocol for protocol in PROTOCOLS if any(vip.protocol == protocol for vip in self.vips)]
+        protocols = [protocol for protocol in PROTOCOLS if protocol in self.required or any(vip.protocol == protocol for vip in self.vips)]
         refs = frozenset(balancer(self.names, self.address, protocol) for protocol in protocols or ["tcp"])
         held = Members(add=refs) if protocols else Members(remove=refs)
         network = Refs(self.names)
@@ -65,7 +72,7 @@ class Balancers:
         probed = {written(address) for vip in vips if vip.probe for address, _port in vip.targets}
         return Row(ref, {
             "protocol": protocol,
-            "options": Merge({"neighbor_responder": self.responder}),
+            "options": Merge({"neighbor_responder": self.responder, **(flushing(self.observed) if protocol == "udp" else {})}),
             "vips": {endpoint(self.vip_address or self.address, vip.port): _answering(vip) for vip in vips},
             "ip_port_mappings": {address: self.mappings[address] for address in sorted(probed & self.mappings.keys())},
             "external_ids": Merge({**self.marks, **self.memory}),
@@ -76,6 +83,11 @@ class Balancers:
             "options": sure(vip.probe).options(),
             "external_ids": Merge(self.marks),
         }, parent=ref)
+
+
+def flushing(observed: Observed) -> dict[str, str]:
+    """Return the option that deletes the tracked connections of a removed backend. A UDP stream would otherwise never leave it."""
+    return observed.supported({"ct_flush": "true"})
 
 
 def balancer(names: Names, address: Address, protocol: str) -> Ref:

@@ -9,6 +9,7 @@ import ipaddress
 
 from ...errors import sure
 from ..acl.acl import check_acls
+from ..acl.shadowing import warn_in_assignment
 from ..base.addresses import Prefix, is_host
 from ..base.reading import Reading
 from ..listener.uplink_use import uses
@@ -26,6 +27,8 @@ def check_network(settings: Settings, document: Document, reading: Reading) -> N
     reading.warn_unless("bridge_mtu" if reading.get("bridge_mtu") else "encap_mtu", require_ipv6_mtu, settings)
     _check_names(settings, document, reading)
     check_acls(settings.acls, "security_acls", settings.name, document, reading)
+    if not reading.is_remembered:
+        warn_in_assignment(document.networks[settings.name], None, document)
     _check_external_ports(settings, document, reading)
     for version, side in settings.sides.items():
         if settings.uplink is None:

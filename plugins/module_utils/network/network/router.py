@@ -9,27 +9,30 @@ from collections.abc import Iterable
 
 from ...errors import sure
 from ...model import northbound as nb
-from ...model.edits import Merge, Replace
+from ...model.edits import Default, Merge, Replace
 from ...model.rows import Row, row
 from ..base.addresses import Interface, Prefix
 from ..base.refs import Refs, flag, network_marks
+from ..state.document import Observed
 from ..state.settings import Settings
 
 ANYWHERE = {4: "0.0.0.0/0", 6: "::/0"}
 ALLOW_PRIORITY = 600
 DROP_PRIORITY = 500
+# Seconds until a learned MAC address expires. Before OVN 23.09 it expires even while in use, so a short time costs packets.
+NEIGHBOR_LIFETIME = Default("300")
 
 
-def router_rows(settings: Settings, refs: Refs, outer: dict[int, Interface]) -> list[Row]:
+def router_rows(settings: Settings, refs: Refs, outer: dict[int, Interface], observed: Observed) -> list[Row]:
     """All rows of the router. C(outer) holds its addresses on the uplink, by address family."""
-    rows = [_router(settings, refs), internal_port(settings, refs), *_policies(settings, refs)]
+    rows = [_router(settings, refs, observed), internal_port(settings, refs), *_policies(settings, refs)]
     if outer:
         rows += [_external_port(settings, refs, outer), *_routes(settings, refs), *_translations(settings, refs, outer)]
         rows += [_binding(port, gateway, mac) for (port, gateway), mac in bindings(settings).items()]
     return rows
 
 
-def _router(settings: Settings, refs: Refs) -> Row:
+def _router(settings: Settings, refs: Refs, observed: Observed) -> Row:
     relay = settings.relay if settings.relay is not None or not settings.is_incus else False
     return row(nb.LOGICAL_ROUTER, refs.router.key, {
         "options": Merge({
@@ -37,6 +40,7 @@ def _router(settings: Settings, refs: Refs) -> Row:
             "always_learn_from_arp_request": "false",
             "dynamic_neigh_routers": "true",
             "mcast_relay": flag(relay),
+            **observed.supported({"mac_binding_age_threshold": NEIGHBOR_LIFETIME}),
         }),
         "external_ids": network_marks(settings.names),
     })

@@ -21,6 +21,7 @@ from ..gateway.priorities import priorities, standby_priorities
 from ..gateway.turnover import turnover
 from ..listener.addresses import reserved
 from ..listener.published import publishing_hosts
+from ..listener.shared_rows import shared_rows
 from ..nic.dhcp import dhcp_rows
 from ..nic.port_security import port_security_rows, port_security_scopes
 from ..nic.shared_addresses import shared_addresses
@@ -40,7 +41,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
     rows = [*_chassis_group(network, refs, former, document.observed.evacuated, publishing_hosts(settings.name, document)),
             *switch_rows(network, refs, reserved(settings.name, document), shared_addresses(settings.name, document))]
     if settings.has_router:
-        rows += [*router_rows(settings, refs, network.outer), *dhcp_rows(settings, refs)]
+        rows += [*router_rows(settings, refs, network.outer, document.observed), *dhcp_rows(settings, refs), *shared_rows(network, document)]
     return [
         *rows,
         *address_set_rows(settings, refs, _behind(settings, document)),

@@ -8,6 +8,7 @@ from __future__ import annotations
 from ...errors import Lack, sure
 from ...model.values import spelt
 from ..acl.acl import check_acls
+from ..acl.shadowing import warn_in_assignment
 from ..base.addresses import Address, Prefix, is_host, lies_in
 from ..base.reading import Reading
 from ..listener.addresses import listen_address, reserved
@@ -16,7 +17,7 @@ from ..state.document import Document
 from ..state.nic import Nic
 from ..state.nic_addresses import unserved
 from ..state.nic_addressing import addressing
-from ..state.settings import Settings
+from ..state.settings import DNAT_AND_SNAT, Settings
 from .migration import check_migration
 from .neighbours import Neighbours, neighbours
 from .overrides import check_overrides
@@ -53,6 +54,8 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
     check_shared_addresses(nic, document, reading)
     check_port_security(addressing(nic, document), reading)
     check_acls(nic.acls, "security_acls", nic.network, document, reading)
+    if not reading.is_remembered:
+        warn_in_assignment(network, nic, document)
 
 
 def _check_base(nic: Nic, reading: Reading) -> None:
@@ -247,3 +250,8 @@ def _check_egress(nic: Nic, settings: Settings, document: Document, reading: Rea
                 f"{address} is not the listen address of any forward or load balancer in network {nic.network}. "
                 "Create a forward or a load balancer with that listen_address first. You can create it without targets."
             ))
+        elif settings.proxy == DNAT_AND_SNAT and not settings.sides[version].nat and not reading.is_remembered:
+            document.notices.append(
+                f"OVN may ignore {option} {address} of NIC {nic.instance} {nic.device}: the NAT rule that publishes the NIC's own address "
+                f"on the uplink has the same priority. Set ipv{version}_nat: true on network {nic.network}, or use a routed uplink."
+            )

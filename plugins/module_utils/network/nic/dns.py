@@ -6,27 +6,45 @@
 from __future__ import annotations
 
 from ...model import northbound as nb
-from ...model.edits import Members, Replace
+from ...model.edits import Members, Merge, Replace
 from ...model.rows import Row, row
 from ...model.values import spelt
 from ..base.addresses import Address
 from ..base.names import PREFIX
 from ..base.refs import Refs, nic_marks
+from ..state.document import Observed
 from ..state.nic import Nic
 from ..state.nic_addressing import Addressing
 from ..state.settings import Settings
 
+# OVN refuses a query for the missing address family of an owned name. Otherwise the query waits for a DNS server that may not exist.
+OWNED_KEY = "ovn-owned"
+OWNED, NOT_OWNED = Merge({OWNED_KEY: "true"}), Merge({OWNED_KEY: None})
+MAPPED_PREFIX = "::ffff:"
 
-def dns_rows(here: Addressing, refs: Refs, *, is_new: bool) -> list[Row]:
+
+def dns_rows(here: Addressing, refs: Refs, observed: Observed, *, is_new: bool) -> list[Row]:
     """Return the NIC's DNS row and its reference from the switch. Even an empty row makes ovn-northd recompute, so dns_mode none has no row."""
     nic, settings = here.nic, here.settings
     if settings.dns_mode == "none":
         return [row(nb.DNS, (nic.port,), state="absent", among=refs.records)]
-    found = _records(dns_name(nic, settings), here.known if nic.is_known else [])
-    records = row(nb.DNS, (nic.port,), {"records": Replace(found), "external_ids": nic_marks(nic.names, nic.port)})
+    name, addresses = dns_name(nic, settings), here.known if nic.is_known else []
+    found, versions = _records(name, addresses), {each.version for each in addresses}
+    options = {}
+    if OWNED_KEY not in observed.unsupported:
+        options["options"] = OWNED if len(versions) == 1 else NOT_OWNED
+    elif versions == {4} and _has_no_server(settings):
+        # The only way to answer AAAA queries. Some programs print this address, so it is used only where lookups would fail without it.
+        found[name] += f" {MAPPED_PREFIX}{addresses[0]}"
+    records = row(nb.DNS, (nic.port,), {"records": Replace(found), **options, "external_ids": nic_marks(nic.names, nic.port)})
     # What was taken over has other UUIDs, and outlives a switch that is removed by hand.
     records.among = refs.records if is_new and nic.names.base.startswith(PREFIX) else None
     return [records, Row(refs.internal_switch, {"dns_records": Members(add=frozenset([records.ref]))})]
+
+
+def _has_no_server(settings: Settings) -> bool:
+    """Return whether instances send their queries to the router, which answers only from DNS rows."""
+    return settings.sides[4].router in settings.nameservers if settings.nameservers else settings.uplink is None
 
 
 def dns_name(nic: Nic, settings: Settings) -> str:

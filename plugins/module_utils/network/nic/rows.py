@@ -43,7 +43,7 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
     return [
         port,
         *dhcp,
-        *dns_rows(here, refs, is_new=before is None),
+        *dns_rows(here, refs, document.observed, is_new=before is None),
         *group_rows(nic, port.ref, network, refs, document),
         *relisted_rows(nic, document),
         *secured_member_rows(here, before, port.ref, document),

@@ -92,12 +92,18 @@ class Observed:
     switch_ports: dict[str, SwitchPort] = field(default_factory=dict)
     # The release of ovn-northd, as it says itself: empty when none ever ran.
     northd: str = ""
+    # The option keys that this release of OVN does not support.
+    unsupported: frozenset[str] = frozenset()
     # Home rows that say of an entry what cannot be read.
     unread: tuple[Remembered, ...] = ()
     # Rows that LXD or Incus made and that bear no name of ours: our way to name each, and the row.
     adopted: dict[Ref, Ref] = field(default_factory=dict)
     # All rules, where ACLs of LXD or Incus may be taken over.
     rules: list[dict] = field(default_factory=list)
+
+    def supported(self, options: dict[str, Any]) -> dict[str, Any]:
+        """Return the options that this release of OVN supports."""
+        return {key: value for key, value in options.items() if key not in self.unsupported}
 
     def ipv4_address(self, port: str) -> IpAddress | None:
         """Return the IPv4 address of a switch port, if the port exists and has one."""

@@ -122,7 +122,8 @@ def _side(reading: Reading, version: int) -> UplinkSide:
         reading.fault(f"ipv{version}_ovn_ranges", (
             f"requires {option}; without it, routers get no IPv{version} address on the uplink. Set {option} too."
         ))
-    _check_apart(reading, version, ranges, leased)
+    if _assigns_addresses(reading, version):
+        _check_apart(reading, version, ranges, leased)
     _check_usable(reading, ranges, gateway)
     if version == 6 and gateway and not ranges:
         reading.warn_unless("ipv6_ovn_ranges", _may_choose, gateway)
@@ -190,6 +191,11 @@ def _may_choose(gateway: Interface) -> None:
             f"an address range is required, because the prefix of the gateway {gateway} is longer than /64 and routers cannot derive an "
             "address in it. Set this option to the uplink addresses that routers may use."
         )
+
+
+def _assigns_addresses(reading: Reading, version: int) -> bool:
+    """Return whether a DHCP server uses the DHCP ranges. Only a managed bridge is known not to."""
+    return not reading.get("managed") or reading.get(f"ipv{version}_dhcp", True) and (version == 4 or reading.get("ipv6_dhcp_stateful", False))
 
 
 def _check_apart(reading: Reading, version: int, ranges: list[tuple[str, Range]], leased: list[tuple[str, Range]]) -> None:

@@ -25,6 +25,7 @@ from .occupied import occupied_networks
 from .other_routes import check_other_routes, report_site_peerings
 from .recollection import compiled
 from .stale_neighbours import forget_stale
+from .stale_udp import stale_streams
 
 # Who failed so often looks at everything: marks that somebody took away by hand, say, are no other writers.
 NARROW_ATTEMPTS = 3
@@ -66,6 +67,7 @@ def _doubts(last: Compiled) -> list[str]:
 def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: bool) -> tuple[dict, Compiled]:
     seen: dict[str, Compiled] = {}
     attempts = count(1)
+    streams: list[dict] = []
 
     def program(database: Database):
         seen["last"] = compiled(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
@@ -76,11 +78,12 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
         return seen["last"].want
 
     def beside(plan):
+        streams[:] = stale_streams(plan, seen["last"].document)
         if plan and seen["last"].is_marked:
             yield op.mutate(nb.NB_GLOBAL.name, [], [["external_ids", "delete", MARKED[0]], ["external_ids", "insert", ["map", [list(MARKED)]]]])
 
     result = apply_northbound(options, program, adopt=adopt, beside=beside)
-    return result, seen["last"]
+    return result, replace(seen["last"], stale_udp=tuple(streams))
 
 
 def run_entry(kind: str, options: dict, params: dict, check_mode: bool) -> tuple[dict, Compiled]:

@@ -49,6 +49,7 @@ from ...network.state.known import Known, Missing, Needs
 from ...network.state.switch_port import SwitchPort
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
+from ...prerequisites.releases import is_older
 from ...reconcile.state.size import is_large
 from ..options.entries import ENTRIES
 from .questions import Questions
@@ -62,6 +63,8 @@ NETWORKS, NICS, SETS = "networks", "network_nics", "network_address_sets"
 HOME = ("_uuid", "external_ids")
 COLUMNS = {NETWORKS: (*HOME, "name", "ports"), NICS: (*HOME, "name", "addresses", "dynamic_addresses")}
 Choose = Callable[[Remembered], bool]
+# The option keys that the compiler omits on older servers, and the release that introduced each.
+OPTIONAL_KEYS = {"mac_binding_age_threshold": "22.09", "ct_flush": "23.03", "ovn-owned": "24.03"}
 
 
 def compiled(database: Database, change: DocumentChange, adopt: bool = False, *, whole: bool = False) -> Compiled:
@@ -155,6 +158,7 @@ class Recollection:
             switches=self._switches,
             census=self._census,
             northd=settings["options"].get("northd_internal_version", "") if settings else "",
+            unsupported=frozenset(key for key, release in OPTIONAL_KEYS.items() if is_older(self.database.schema, release)),
             unread=tuple(each for each in self._all() if not each.options),
             **self.around.facts(),
             **self._adopted,

@@ -1,0 +1,71 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Rows that a network needs only while it has certain forwards or load balancers. Each of them and the network write the same rows."""
+
+from __future__ import annotations
+
+from ...model import northbound as nb
+from ...model.edits import Merge
+from ...model.rows import Ref, Row, row
+from ..base.addresses import Address
+from ..base.refs import derived_marks, refs_of
+from ..state.document import Document, Network
+from ..state.listener import Listener
+from .addresses import is_internal
+from .health import probe_source
+from .rows import responder
+from .uplink_use import listeners
+
+# Above every ACL rule of a user.
+SHARED_PRIORITY = 700
+
+
+def shared_rows(network: Network, document: Document) -> list[Row]:
+    """Return the rows that depend on all forwards and load balancers of a network."""
+    own = listeners(network.name, document)
+    rows = _probe_rows({each.address.version for each in own if each.is_probed}, network, document)
+    if network.outer:
+        # Recent releases pass a neighbor solicitation to a router only if the target is in its subnet, or if its port gets all multicast.
+        flood = "true" if any(_is_solicited_off_subnet(each, network) for each in own) else None
+        rows.append(Row(Ref(nb.LOGICAL_SWITCH_PORT, (network.names.external_switch_port,)), {"options": Merge({"mcast_flood": flood})}))
+        rows += [_uplink_drop_row(address, network) for address in sorted((each.address for each in own if _is_private(each, network)), key=str)]
+    return rows
+
+
+def rows_needed_by(listener: Listener, network: Network, document: Document) -> list[Row]:
+    """Return the shared rows if this forward or load balancer depends on them."""
+    return shared_rows(network, document) if listener.is_probed or _is_private(listener, network) or _is_solicited_off_subnet(listener, network) else []
+
+
+def _probe_rows(versions: set[int], network: Network, document: Document) -> list[Row]:
+    """Allow health checks from the router's address. Those from another address bypass ACLs.
+
+    Only a packet that ovn-controller injects has no input port, so an instance cannot imitate a probe.
+    """
+    routers = {version: network.settings.sides[version].router for version in sorted(versions)}
+    return [
+        row(nb.ACL, ("to-lport", SHARED_PRIORITY, f'inport == "none" && ip{version}.src == {router}', None),
+            {"action": "allow", "external_ids": derived_marks(network.names)}, parent=refs_of(network.names).internal_switch)
+        for version, router in routers.items() if router and probe_source(network, version, document) == router
+    ]
+
+
+def _is_private(listener: Listener, network: Network) -> bool:
+    return is_internal(listener.address, network) and network.settings.sides[listener.address.version].nat
+
+
+def _uplink_drop_row(address: Address, network: Network) -> Row:
+    """Hide an internal listen address from the uplink. A router serves its load balancers, and answers ARP for them, on all ports."""
+    match = f"ip4.dst == {address} || arp.tpa == {address}" if address.version == 4 else f"ip6.dst == {address}"
+    return row(nb.ACL, ("from-lport", SHARED_PRIORITY, f'inport == "{network.names.provider_port}" && ({match})', None),
+               {"action": "drop", "external_ids": derived_marks(network.names)}, parent=refs_of(network.names).external_switch)
+
+
+def _is_solicited_off_subnet(listener: Listener, network: Network) -> bool:
+    """Return whether the router may have to answer NDP for a listen address outside the uplink's subnet."""
+    uplink = network.settings.uplink
+    if listener.address.version == 4 or listener.host or uplink is None:
+        return False
+    candidates = [route[end] for route in uplink.sides[6].routes for end in (0, -1)] if listener.is_automatic else [listener.address]
+    return any(responder(address, network) for address in candidates)
