@@ -68,7 +68,7 @@ FILL_DISK = (f"systemctl stop {SERVERS}; cp -a /var/lib/ovn /run/saved; mount -t
 FREE_DISK = (f"rm /var/lib/ovn/filler; systemctl stop {SERVERS}; cp -a /var/lib/ovn/. /run/saved; umount /var/lib/ovn; cp -a /run/saved/. /var/lib/ovn; "
              "rm -r /run/saved; systemctl restart ovn-central")
 STOP = "systemctl stop fault"
-NBCTL, SBCTL = "ovn-nbctl --no-leader-only", "ovn-sbctl --no-leader-only"
+NBCTL, SBCTL = "ovn-nbctl --no-leader-only --wait=hv", "ovn-sbctl --no-leader-only"
 # The timestamp keeps the bindings from aging out, and the upstream router sends no ARP request that would correct them.
 STALE_MAC = (f"for row in $({SBCTL} --bare --columns=_uuid find MAC_Binding ip=198.18.1.1); do "
              f"""{SBCTL} set MAC_Binding $row 'mac="02:00:00:00:00:99"' timestamp=$(date -d 1hour +%s000); done""")
@@ -82,6 +82,7 @@ CLONE = _background(
     "external_ids:ovn-encap-ip=198.18.0.23 external_ids:ovn-bridge-datapath-type=dummy -- set-ssl $pki/key.pem $pki/cert.pem $pki/ca.pem",
     "unshare --net ovs-vswitchd --detach --enable-dummy --disable-system", "nice ovn-controller --detach unix:/run/fault/db.sock")
 OTHER_SITE = _background(_database("ovnnb_db", "ovn/ovn-nb"), _database("ovnsb_db", "ovn/ovn-sb"), "ovn-northd --detach", "ovn-nbctl --wait=sb sync")
+REMOTE = "Open_vSwitch . external_ids:ovn-remote"
 LOSE_DATABASE = "systemctl stop ovs-vswitchd ovsdb-server; rm $(realpath /etc/openvswitch/conf.db); systemctl start openvswitch-switch ovn-host"
 STALE_PORT = "ovs-vsctl add-port br-int stale -- set Interface stale type=internal external_ids:iface-id=overlay-net1-instance-a3-eth0"
 
@@ -130,10 +131,10 @@ FAULTS = {
     "unmanaged-policy": Fault(STANDBY, f"{NBCTL} lr-policy-add overlay-net1-lr 32000 ip4.src==10.10.1.0/24 drop", "unmanaged-drop", site_wide=True),
     "upstream-router-down": Fault(GATEWAY, "", "router-path", elsewhere=("outside", "ip link set eth1 down", "ip link set eth1 up")),
     "conntrack-full": Fault(GATEWAY, "ovs-appctl dpctl/ct-set-maxconns 0", "conntrack-full"),
-    "stale-port": Fault(COMPUTE, STALE_PORT, "port-duplicate", site_wide=True),
+    "stale-port": Fault(COMPUTE, STALE_PORT, "port-duplicate", site_wide=True, delay=10),
     "host-cloned": Fault(COMPUTE, CLONE, "chassis-duplicate", "systemctl kill --signal=KILL fault; systemctl stop fault || :"),
-    "other-database": Fault(COMPUTE, f"{OTHER_SITE}; ovs-vsctl set Open_vSwitch . external_ids:ovn-remote=unix:/run/fault/ovnsb_db.sock",
-                            "chassis-database", STOP),
+    "other-database": Fault(COMPUTE, f"{OTHER_SITE}; ovs-vsctl get {REMOTE} > /run/remote; ovs-vsctl set {REMOTE}=unix:/run/fault/ovnsb_db.sock",
+                            "chassis-database", f"ovs-vsctl set {REMOTE}=$(cat /run/remote); {STOP}"),
     "switch-database-lost": Fault(COMPUTE, LOSE_DATABASE, "chassis-unconfigured"),
     "host-address-changed": Fault(COMPUTE, _renumber(13, 23), "host-address", _renumber(23, 13), delay=20),
     "one-way-partition": Fault(COMPUTE, "ovs-ofctl add-flow br-underlay in_port=eth0,ip,nw_src=198.18.0.11,actions=drop", "host-network",

@@ -36,7 +36,8 @@ CHECKS = {
     "flow-restore-wait": Check(ERROR, "Run 'ovs-vsctl remove Open_vSwitch . other_config flow-restore-wait' on {host}."),
     "chassis-unconfigured": Check(ERROR, f"Restore any bridges that other tools had created, then run {SITE}."),
     "host-address": Check(ERROR, f"Restore the address, or correct ovn_encap_ip and run {SITE}. To renumber a central host, see the RAFT cluster guide."),
-    "chassis-database": Check(ERROR, f"If the host belongs to another deployment, remove it from this inventory. Otherwise, run {SITE}."),
+    "chassis-database": Check(ERROR, "If the host belongs to another deployment, remove it from this inventory. "
+                                     f"Otherwise, decommission it there or restore ovn-remote, and run {SITE}."),
     "chassis-identity": Check(ERROR, "Check that the inventory connects to the right machine. Then correct ovn_system_id, or restore the host's system ID."),
     "chassis-duplicate": Check(ERROR, "Stop ovn-controller on the other host, which may be a clone. Give it its own system ID and certificate."),
     "host-network": Check(ERROR, "The exact cause is unknown. Test the network between the hosts in both directions."),
