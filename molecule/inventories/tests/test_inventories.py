@@ -42,7 +42,8 @@ def summary(run):
 
 
 def plan(run):
-    return run.rc, sorted(line for line in summary(run) if not line.startswith("Plan ID"))
+    """Any member of the cluster can delete the southbound rows of a chassis."""
+    return run.rc, sorted(re.sub(r"^n\d(?=: [^(]*\(destroy Chassis )", "", line) for line in summary(run) if not line.startswith("Plan ID"))
 
 
 def connected():
