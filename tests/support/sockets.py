@@ -18,7 +18,9 @@ from itertools import count
 from threading import Thread
 
 KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
-RESEND = 0.3
+RESEND = 2
+# A packet for an unused port of a listen address bounces between the router and its gateway, which would overload the dummy datapath.
+HOPS = 6
 
 
 def _udp_server(port: int) -> socket.socket:
@@ -29,12 +31,12 @@ def _udp_server(port: int) -> socket.socket:
 
 
 class Agent:
-    def __init__(self, name: str):
+    def __init__(self, name: str, first_port: int):
         self.name, self.serial = name, count()
         self.servers: dict[int, list[socket.socket]] = {}
         self.streams: dict[str, socket.socket] = {}
         # No port is used twice, because connection tracking would take the new socket for the old one.
-        self.ports = count(20000)
+        self.ports = count(first_port)
 
     def serve(self, ports: list[int]) -> None:
         """Listen on exactly these ports."""
@@ -96,13 +98,14 @@ class Agent:
         if client is None:
             client = socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, KINDS[protocol])
             client.settimeout(seconds)
+            client.setsockopt(*((socket.IPPROTO_IPV6, socket.IPV6_UNICAST_HOPS) if ":" in address else (socket.IPPROTO_IP, socket.IP_TTL)), HOPS)
             client.bind(("", next(self.ports)))
             client.connect((address, port))
             if stream:
                 self.streams[stream] = client
-        while time.monotonic() < deadline:
+        while (left := deadline - time.monotonic()) > 0:
             client.send(f"{serial}\n".encode())
-            while select.select([client], [], [], RESEND)[0]:
+            while select.select([client], [], [], min(left, RESEND))[0]:
                 if not (data := client.recv(1 << 20)):
                     return None
                 for number, _blank, answer in (line.partition(" ") for line in data.decode().splitlines()):
@@ -128,6 +131,6 @@ class Agent:
 
 
 if __name__ == "__main__":
-    agent = Agent(sys.argv[1])
+    agent = Agent(sys.argv[1], int(sys.argv[2]))
     for command, *arguments in map(json.loads, sys.stdin):
         print(json.dumps(getattr(agent, command)(*arguments)), flush=True)

@@ -15,7 +15,7 @@ from .model import REMOTE, Model, Request
 # Routers must learn the gateway's MAC address, and some listen addresses are outside the uplink's subnet.
 UPLINK = {**WAN, "ipv4_gateway_hwaddr": None, "ipv6_gateway_hwaddr": None,
           "ipv4_routes": [*WAN["ipv4_routes"], "198.18.7.0/24"], "ipv6_routes": [*WAN["ipv6_routes"], "fd42:18:7::/64"]}
-FAST_CHECKS = {"healthcheck": True, "healthcheck_interval": 1, "healthcheck_timeout": 2, "healthcheck_success_count": 1, "healthcheck_failure_count": 3}
+FAST_CHECKS = {"healthcheck": True, "healthcheck_interval": 2, "healthcheck_timeout": 3, "healthcheck_success_count": 1, "healthcheck_failure_count": 2}
 # Only backends with a health check use this port, so that its service can be stopped.
 CHECKED_PORT = 9090
 PROTOCOLS = ("tcp", "udp")

@@ -41,7 +41,7 @@ def test_an_earlier_floating_ip_is_corrected_under_open_connections(world, datab
     assert bool(world.send([outbound], {outbound} if finding.is_met else set())[outbound]) == finding.is_met
     streams = [Request(sender, "tcp", ADDRESS, 80, "open") for sender in (OUTSIDE, "a1h10", "a1h11")]
     before = world.send(streams)
-    world.tell_all("flow", 0.02)
+    world.tell_all("flow", 0.2)
     assert world.apply(network_forwards=floating)["changed"]
     assert all(before.values()) and world.send(streams) == before
     assert world.answer(*outbound) == f"outside 80 {ADDRESS}"
@@ -56,12 +56,13 @@ def test_udp_streams_follow_the_target_and_the_source_address(world, flavor):
     assert receivers() == ("a1h10", "198.18.1.100")
     world.apply(flush=False, network_forwards=forward(target_instance="a1h11"))
     assert receivers() == ("a1h11", "198.18.1.100")
-    world.tell_all("flow", 0.005)
+    world.tell_all("flow", 0.1)
     world.apply(network_forwards=forward(target_instance="a1h11", ports=[{"protocol": "udp", "listen_port": "80", "target_instance": "a1h10"}]),
                 network_nics=[nic("a1", 11, ipv4_address_external=ADDRESS)])
     assert receivers() == ("a1h10", ADDRESS)
+    assert world.answer("a1h11", "udp", ADDRESS, 81, "hairpin")
     world.apply(network_forwards=forward(target_instance="a1h11"), network_nics=[nic("a1", 11)])
-    assert receivers() == ("a1h11", "198.18.1.100")
+    assert receivers() == ("a1h11", "198.18.1.100") and world.answer("a1h11", "udp", ADDRESS, 81, "hairpin")
 
 
 @pytest.mark.long
@@ -75,7 +76,7 @@ def test_the_role_and_its_undo_move_udp_streams(world, tmp_path):
         "ovn_network_forwards": forward(target_instance="a1h10", ports=[{"protocol": "udp", "listen_port": "80", "target_instance": "a1h11"}]),
     }
     assert world.answer(OUTSIDE, "udp", ADDRESS, 80, "open").startswith("a1h10")
-    world.tell_all("flow", 0.05)
+    world.tell_all("flow", 0.2)
     for tasks, receiver in (("main", "a1h11"), ("undo", "a1h10")):
         output = site.play([{"ansible.builtin.import_role": {"name": "overlay.ovn.network", "tasks_from": tasks}}])
         assert "ok: " in output.partition("UDP streams")[2].partition("TASK")[0], output

@@ -22,7 +22,7 @@ def broken_streams(world, site: RandomSite) -> list[str]:
     model = world.model
     streams = [each._replace(stream=str(each)) for each in site.requests(model, STREAMS) if model.answers(each)]
     before = {each: answer for each, answer in world.send(streams, set()).items() if answer}
-    world.tell_all("flow", 0.2)
+    world.tell_all("flow", 2)
     world.apply(**site.change())
     kept = {each for each, answer in before.items() if answer in model.answers(each)}
     moved = [each for each in before if each.protocol == "udp" and each not in kept]

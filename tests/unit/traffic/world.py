@@ -12,6 +12,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from ipaddress import ip_interface
+from itertools import cycle
 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.reasons import UNDECIDED
@@ -26,11 +27,12 @@ from ..acl.conftest import Site
 from .model import REMOTE, Model, Request
 
 PORTS = (22, 80, 81, 443, 5000, 5010, 5432, 8080, 9090)
-# Small enough for the queues of the dummy datapath.
-BATCH = 40
-# The seconds to wait in each attempt. Only a missing answer that is expected causes another one.
-ATTEMPTS = (0.6, 3, 10)
+# The timeout in seconds and the concurrent requests of each attempt. Only a missing answer that is expected causes another attempt.
+# On a busy machine, the dummy datapath forwards only dozens of packets per second.
+ATTEMPTS = ((1.5, 20), (6, 6), (20, 3))
 PATIENCE = 60
+# Machines behind one NAT address use different source ports, so that no connection meets the TIME_WAIT state of another.
+FIRST_PORTS = cycle(range(10000, 60000, 1000))
 
 
 class Machine(Guest):
@@ -38,7 +40,7 @@ class Machine(Guest):
 
     def __init__(self, fabric: Fabric, name: str, mac: str, stack: ExitStack):
         super().__init__(fabric.chassis_of(name), name, mac, stack)
-        self._agent, self._script = self.start(f"{sys.executable} -IS {sockets.__file__} {name}", subprocess.PIPE), ""
+        self._agent, self._script = self.start(f"{sys.executable} -IS {sockets.__file__} {name} {next(FIRST_PORTS)}", subprocess.PIPE), ""
         self._resolver = fabric.chassis_of(name).folder / f"{name}.resolv.conf"
 
     def call(self, *command: object):
@@ -150,10 +152,11 @@ class World:
         def ask(some: list[Request], seconds: float) -> None:
             answers.update(zip(some, self.machines[some[0].sender].call("ask", [[*each[1:], seconds] for each in some])))
 
+        requests = sorted(requests, key=lambda each: each in (expected or ()))  # those that time out wait together
         with ThreadPoolExecutor(len(self.machines)) as pool:
-            for seconds in ATTEMPTS:
-                for start in range(0, len(requests), BATCH):
-                    batch = requests[start:start + BATCH]
+            for seconds, size in ATTEMPTS:
+                for start in range(0, len(requests), size):
+                    batch = requests[start:start + size]
                     groups = [[each for each in batch if each.sender == name] for name in {each.sender for each in batch}]
                     list(pool.map(ask, groups, [seconds] * len(groups)))
                 requests = [each for each in requests if answers[each] is None and (expected is None or each in expected)]

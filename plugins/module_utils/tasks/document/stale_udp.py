@@ -45,7 +45,9 @@ def stale_streams(plan: Plan, document: Document) -> list[dict[str, str | int]]:
                 found.update(_of_nat(change, networks))
             elif "vips" in change.columns and not change.label.endswith("-tcp") and change.label.split()[-1].rpartition("-lb-")[0] in networks:
                 found.update(_of_load_balancer(change))
-    return [{key: value for key, value in each._asdict().items() if value} for each in sorted(found, key=str)]
+    # A NAT filter also matches the hairpin entry of an instance that sends to its own forward. Only a new connection restores that entry.
+    hairpins = {Stream(each.source, destination=each.nat_source) for each in found if each.nat_source}
+    return [{key: value for key, value in each._asdict().items() if value} for some in (found, hairpins) for each in sorted(some, key=str)]
 
 
 def flush_arguments(streams: Iterable[dict[str, str | int]], connection: Connection) -> dict[str, object]:
