@@ -84,7 +84,9 @@ CLONE = _background(
 OTHER_SITE = _background(_database("ovnnb_db", "ovn/ovn-nb"), _database("ovnsb_db", "ovn/ovn-sb"), "ovn-northd --detach", "ovn-nbctl --wait=sb sync")
 REMOTE = "Open_vSwitch . external_ids:ovn-remote"
 LOSE_DATABASE = "systemctl stop ovs-vswitchd ovsdb-server; rm $(realpath /etc/openvswitch/conf.db); systemctl start openvswitch-switch ovn-host"
-STALE_PORT = "ovs-vsctl add-port br-int stale -- set Interface stale type=internal external_ids:iface-id=overlay-net1-instance-a3-eth0"
+# ovn-controller picks one of the interfaces arbitrarily, so the stale one is recreated until it has the port.
+STALE_PORT = ("while ip netns exec a3 ping -qc1 -w3 10.10.1.1; do ovs-vsctl --if-exists del-port stale -- add-port br-int stale -- set Interface stale "
+              "type=internal external_ids:iface-id=overlay-net1-instance-a3-eth0; ovn-appctl -t ovn-controller recompute; sleep 2; done")
 
 FAULTS = {
     "controller-stopped": Fault(COMPUTE, "systemctl stop ovn-controller", "controller-down"),
@@ -131,7 +133,7 @@ FAULTS = {
     "unmanaged-policy": Fault(STANDBY, f"{NBCTL} lr-policy-add overlay-net1-lr 32000 ip4.src==10.10.1.0/24 drop", "unmanaged-drop", site_wide=True),
     "upstream-router-down": Fault(GATEWAY, "", "router-path", elsewhere=("outside", "ip link set eth1 down", "ip link set eth1 up")),
     "conntrack-full": Fault(GATEWAY, "ovs-appctl dpctl/ct-set-maxconns 0", "conntrack-full"),
-    "stale-port": Fault(COMPUTE, STALE_PORT, "port-duplicate", site_wide=True, delay=10),
+    "stale-port": Fault(COMPUTE, STALE_PORT, "port-duplicate", site_wide=True),
     "host-cloned": Fault(COMPUTE, CLONE, "chassis-duplicate", "systemctl kill --signal=KILL fault; systemctl stop fault || :"),
     "other-database": Fault(COMPUTE, f"{OTHER_SITE}; ovs-vsctl get {REMOTE} > /run/remote; ovs-vsctl set {REMOTE}=unix:/run/fault/ovnsb_db.sock",
                             "chassis-database", f"ovs-vsctl set {REMOTE}=$(cat /run/remote); {STOP}"),
