@@ -51,6 +51,8 @@
         module: gather_facts
         args:
           gather_subset: ["!all", min, network]
+      # The host to evacuate may be a central host that is down.
+      ignore_unreachable: true
 
 - name: Check the deployment of the hosts
   hosts: >-

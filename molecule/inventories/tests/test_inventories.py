@@ -111,7 +111,7 @@ def test_instances_and_the_reports_use_facts(play):
 def test_an_unreachable_host_keeps_its_chassis_name(play):
     with unreachable("host2"):
         addresses = ("-e", json.dumps({"ovn_central_address": "{{ ansible_host }}"}))
-        assert "host2 evacuated from" in play("facts", "evacuate", "--check", "-e", "ovn_hosts=n2", "-e", "ovn_central_group=ovn_dns", *addresses).text
+        assert "host2 evacuated from" in play("facts", "evacuate", "--check", "-e", "ovn_hosts=n2", *addresses).text
         run = play("facts", "site", "--check", *addresses, status=4)
         assert "Networks: No changes." in summary(run) and "ovn_plan_id=" not in run.text, run.text
         assert re.search("ovn_central_address.*n2", play("facts", "site", "--check", "--limit=n1", status=2).text)
