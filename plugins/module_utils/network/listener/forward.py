@@ -17,6 +17,7 @@ from ..base.reading import Reading
 from ..base.refs import Refs, refs_of
 from ..state.document import Document, Network
 from ..state.listener import Listener, identity
+from ..state.settings import DNAT_AND_SNAT
 from .addresses import is_internal, listen_address, read_addresses
 from .check import check_listener, check_targets
 from .peers import peer_switch_rows
@@ -153,7 +154,9 @@ def _default_rows(forward: Forward, default: Address, address: Address, document
     if not _by_translation(address, network):
         return [*rows, Row(refs.router, {"load_balancer": Members(add=frozenset([ref]))})]
     nat = row(nb.NAT, ("dnat", str(address), str(default)), {"options": Merge({"stateless": "false"}), "external_ids": mark}, parent=refs.router)
-    return [*rows, nat, Row(refs.router, {"load_balancer": Members(remove=frozenset([ref]))})]
+    # For replies, this rule ties with the stateless one that publishes the target's own address. A load balancer outranks both.
+    is_tied = network.settings.proxy == DNAT_AND_SNAT and not network.settings.sides[address.version].nat
+    return [*rows, nat, Row(refs.router, {"load_balancer": Members(add=frozenset([ref])) if is_tied else Members(remove=frozenset([ref]))})]
 
 
 def forward_scopes(forward: Forward, document: Document) -> list[Scope]:
