@@ -7,7 +7,7 @@ bugfixes:
   - awx playbook - an inventory file that cannot be parsed fails the synchronization, instead of making jobs delete its resources. Run the
     playbook again to update an existing inventory source.
   - awx playbook - credentials that were attached by hand stay attached, unless ``ovn_awx_credentials_exclusive`` is true.
-  - awx playbook - another inventory repository no longer replaces that of the existing site, unless ``ovn_awx_name`` names that site.
+  - awx playbook - warn if another inventory repository replaces that of the existing site.
   - AWX jobs warn about ``ovn_*`` variables of the group ``all``, which AWX keeps after they are deleted from the repository. The example
     inventory uses the parent group ``ovn``.
   - The execution environment can be built from a release tarball.

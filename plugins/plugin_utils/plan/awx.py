@@ -15,6 +15,7 @@ import yaml
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 
 from ..settings.variables import Variables
+from ..summary import journal
 from .step import Context, Result
 
 DEFAULT_NAME = "OVN"
@@ -51,9 +52,6 @@ class AwxSite:
             yield Fault("ovn_awx_name", f"{self.name!r} is empty, a number, or surrounded by spaces. Use a name such as 'OVN east'.")
         elif any(self.existing[each] and not self.find(each) for each in ("execution_environments", "inventories")):
             yield Fault("ovn_awx_name", f"another organization uses the name {self.name}, which must be unique in AWX. Choose another name for this site.")
-        elif not self.variables.is_set("ovn_awx_name") and self._has_other_inventory:
-            yield Fault("ovn_awx_name", (f"the site {self.name} in AWX has another inventory repository, branch or path. To add a site, set this variable "
-                                         f"to a new name. To move the inventory of the existing site, set it to {self.name}."))
         if not value("ovn_awx_playbooks_url") and _repository(self.find("projects", "playbooks").get("scm_url", "")) in ("", PLACEHOLDER_URL):
             yield Fault("ovn_awx_playbooks_url", ("the variable is required, because jobs run the playbooks from that repository with your credentials. "
                                                   f"Set it to your copy of this collection. Do not use {PLACEHOLDER_URL}, which is not ours."))
@@ -64,7 +62,7 @@ class AwxSite:
                         for name in self._credential_names(variable) if (count := len(self._credentials(name))) != 1)
 
     @property
-    def _has_other_inventory(self) -> bool:
+    def has_other_inventory(self) -> bool:
         value, project = self.variables.value, self.find("projects", "inventory")
         pairs = ((_repository(value("ovn_awx_inventory_url")), _repository(project.get("scm_url", ""))),
                  (value("ovn_awx_inventory_branch"), project.get("scm_branch")), (value("ovn_awx_inventory_path"), self._source.get("source_path")))
@@ -158,5 +156,8 @@ def objects(context: Context) -> Result:
     site = AwxSite(context.site.variables, context.options)
     if faults := list(site.faults()):
         raise InvalidInput(faults)
+    if site.has_other_inventory and not site.variables.is_set("ovn_awx_name"):
+        journal.warn(f"This run replaces the inventory repository, branch or path of the existing site {site.name} in AWX. To add a site instead, "
+                     "run the playbook with the previous values, and then with a new ovn_awx_name.")
     return {"templates": list(site.templates()), "source": site.inventory_source(), "workflow": site.workflow(),
             "has_environment": bool(site.find("execution_environments"))}

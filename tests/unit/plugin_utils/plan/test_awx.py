@@ -37,8 +37,7 @@ def site(variables, **existing):
     ({}, {"projects": [{"name": "OVN playbooks", "organization": 1, "scm_url": f"{PLACEHOLDER_URL}.git"}]}, ["playbooks_url"]),
     ({"playbooks_url": URL}, {"organizations": [{"id": 9}]}, ["name"]),
     ({}, {"organizations": []}, ["organization"]),
-    ({"inventory_url": "https://git.example/east.git"}, {}, ["name"]),
-    ({"inventory_path": "east"}, {}, ["name"]),
+    ({"inventory_url": "https://git.example/east.git"}, {}, []),
     ({"inventory_path": "east", "name": "OVN"}, {}, []),
     ({"approval_timeout": "1h", "credentials": ["new", "missing"]}, {}, ["approval_timeout", "credentials"]),
 ])
@@ -65,3 +64,7 @@ def test_only_awx_warns_and_only_about_the_group_all(monkeypatch):
     monkeypatch.setenv("AWX_PRIVATE_DATA_DIR", "/runner")
     (warning,) = awx_warnings(inventory.site().hostvars)
     assert "ovn_prune" in warning and "ovn_tls" not in warning and "ansible_become" not in warning
+
+
+def test_another_inventory_is_recognized():
+    assert [site(each).has_other_inventory for each in ({}, {"inventory_path": "east"}, {"inventory_url": "https://git.example/b"})] == [False, True, True]
