@@ -126,6 +126,7 @@ options:
           - To delete only what you reviewed, pass the values of RV(orphans[].label) from a run in check mode.
         type: list
         elements: str
+        version_added: 0.3.0
   max_deletes:
     description:
       - The maximum number of resources that O(purge) or O(prune) may delete, as a count such as V(10) or a percentage such as V(20%).

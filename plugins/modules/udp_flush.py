@@ -23,7 +23,8 @@ extends_documentation_fragment:
   - overlay.ovn.open_vswitch
 attributes:
   diff_mode:
-    support: none
+    support: N/A
+    details: The module changes no configuration.
 options:
   streams:
     description:

@@ -463,7 +463,8 @@ argument_specs:
                 C(ovn_ingress_mode=l2proxy).
               - V(dnat_and_snat) creates a NAT rule that maps each proxied address to itself. This is the default with C(flavor=lxd), and is
                 recommended for networks with several gateway chassis.
-              - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with C(flavor=incus).
+              - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with C(flavor=incus). For subnets
+                and IPv6, it requires OVN 23.06 or later.
             type: str
             choices: [dnat_and_snat, arp_proxy]
           security_acls:

@@ -18,6 +18,8 @@ import ansible_collections.overlay.ovn as collection
 ROOT = Path(next(iter(collection.__path__)))
 # They judge or draw what they read, and so are no _info modules.
 ONLY_READ = {"reachability", "survey", "topology_graph"}
+# They never report a change.
+NO_CONFIGURATION = {"udp_flush"}
 
 
 def test_ansible_doc_tells_what_each_module_supports(tmp_path):
@@ -36,4 +38,4 @@ def test_ansible_doc_tells_what_each_module_supports(tmp_path):
         assert attributes.get("action_group", {}).get("membership", []) == [f"overlay.ovn.{each}" for each in groups], f"{name} in meta/runtime.yml"
         assert ("action" in attributes) == (name in runtime["action_groups"]["northbound"]), f"{name} in meta/runtime.yml"
         assert attributes["check_mode"]["support"] == attributes["idempotent"]["support"] == "full", name
-        assert attributes["diff_mode"]["support"] == ("N/A" if name.endswith(("_info", "_facts")) or name in ONLY_READ else "full"), name
+        assert attributes["diff_mode"]["support"] == ("N/A" if name.endswith(("_info", "_facts")) or name in ONLY_READ | NO_CONFIGURATION else "full"), name
