@@ -38,9 +38,10 @@ class Resources:
 
     @property
     def extended(self) -> dict[str, dict[str, Any]]:
-        """The lists of the host common_host that ovn_extra may extend, or only common_list, in the form of hostvars."""
-        host, extra = self._variables["common_host"], str(self._variables.value("common_list") or self._variables["ovn_extra"])
-        return {host: {name: self._variables.hostvars[host].value(name) for name in LISTS if name in extra}}
+        """The lists that ovn_extra may extend, in the form of hostvars. The variables common_hosts and common_lists select them."""
+        variables = self._variables
+        names = variables.value("common_lists", [name for name in LISTS if name in str(variables["ovn_extra"])])
+        return {host: {name: variables.hostvars[host].value(name) for name in names} for host in variables["common_hosts"]}
 
     def canonical(self, variable: str) -> list[Resource]:
         """Return a list in canonical form, or raise InvalidInput."""

@@ -4,9 +4,9 @@
 # To be run by one host for all: to skip it would take each of them a turn, in every run.
 - name: Parse the additional resources defined in the variable ovn_extra
   ansible.builtin.set_fact:
-    __common_extra: "{{ lookup('overlay.ovn._settings', 'resources.extended') | overlay.ovn.extra_lists(common_host, ovn_extra) }}"
+    __common_extra: "{{ lookup('overlay.ovn._settings', 'resources.extended') | overlay.ovn.extra_lists(common_hosts[0], ovn_extra) }}"
   vars: &chassis
-    common_host: "{{ __common_hosts.some_chassis }}"
+    common_hosts: ["{{ __common_hosts.some_chassis }}"]
   # Uplinks can contain BGP passwords.
   no_log: "{{ 'ovn_uplinks' in ovn_extra | string }}"
 
@@ -20,21 +20,22 @@
   ansible.builtin.set_fact:
     __common_extra_only: "{{ __common_extra_only | default([]) + [item] }}"
   loop: "{{ __common_extra.lists | default([]) | list }}"
-  when: lookup('overlay.ovn._settings', 'resources.extended')[common_host][item] is none
+  when: lookup('overlay.ovn._settings', 'resources.extended')[common_hosts[0]][item] is none
   vars: *chassis
 
 # The names are those of the roles' lists: the filter lets no others through.
 - name: Merge the resources from the variable ovn_extra into the inventory variables
   ansible.builtin.set_fact:
-    "{{ item[1] }}": "{{ (lists | overlay.ovn.extra_lists(item[0], ovn_extra, item[1])).lists[item[1]] }}"  # noqa: var-naming[no-jinja]
-  loop: >-
-    {{ ansible_play_hosts_all | intersect(__common_hosts.certified + __common_hosts.dns)
-       | product(__common_extra.lists | default([]) | reject('eq', 'ovn_instances')) | list }}
+    "{{ item[1] }}": "{{ merged.lists[item[1]] }}"  # noqa: var-naming[no-jinja]
+  # The lists are read before the loop, because Ansible adds the fact of each item to the variables of the next.
+  loop: "{{ lookup('overlay.ovn._settings', 'resources.extended') | dict2items | product(common_lists) | list }}"
+  loop_control:
+    label: "{{ item[0].key }} {{ item[1] }}"
   vars:
-    common_host: "{{ item[0] }}"
-    common_list: "{{ item[1] }}"
-    lists: "{{ lookup('overlay.ovn._settings', 'resources.extended') }}"
-  delegate_to: "{{ item[0] }}"
+    common_hosts: "{{ ansible_play_hosts_all | intersect(__common_hosts.certified + __common_hosts.dns) }}"
+    common_lists: "{{ __common_extra.lists | default([]) | reject('eq', 'ovn_instances') | list }}"
+    merged: "{{ [item[0]] | items2dict | overlay.ovn.extra_lists(item[0].key, ovn_extra, item[1]) }}"
+  delegate_to: "{{ item[0].key }}"
   delegate_facts: true
   no_log: "{{ 'ovn_uplinks' in ovn_extra | string }}"
 

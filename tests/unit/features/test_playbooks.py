@@ -27,7 +27,7 @@ def cloud(tmp_path_factory: pytest.TempPathFactory, schema_root: Path) -> Iterat
 
 def test_central_remove_deletes_the_timer_of_removed_hosts_only(cloud: Cloud) -> None:
     play = yaml.safe_load((PLACE / "playbooks/central_remove.yml").read_text())[-2]
-    run = cloud.play([{**play, "hosts": "all", "tasks": play["tasks"][1:], "vars": {"__central_removal": {"answering": ["h1"]}}}])
+    run = cloud.play([{**play, "hosts": "all", "tasks": play["tasks"][-1:], "vars": {"__central_removal": {"answering": ["h1"]}}}])
     assert (run.status, run.on("backup_timer"), run.on("lineinfile")) == (0, ["h1"], ["h1"]), run.text
 
 

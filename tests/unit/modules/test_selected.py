@@ -39,7 +39,12 @@ def refused(cloud: Cloud, playbook: str, *arguments: str) -> str:
     return " ".join(run.text.split())
 
 
-@pytest.mark.parametrize("playbook", PLAYBOOKS)
+def sample(playbooks, *quick):
+    """All playbooks share their first tasks, so most of them run only in make test-long."""
+    return [pytest.param(name, marks=() if name in quick else pytest.mark.long) for name in playbooks]
+
+
+@pytest.mark.parametrize("playbook", sample(PLAYBOOKS, "site.yml", "status.yml"))
 def test_tags_that_select_nothing(cloud, playbook):
     assert "Unknown tag nonsense." in refused(cloud, playbook, "--tags", "nonsense", "--limit", "h1")
 
@@ -65,7 +70,7 @@ def test_tags_that_are_skipped(cloud):
     assert "--tags central,chassis,uplinks,ovn_" in told and "Nothing was changed." in told
 
 
-@pytest.mark.parametrize("playbook", [each for each in PLAYBOOKS if each != PARTIAL])
+@pytest.mark.parametrize("playbook", sample([each for each in PLAYBOOKS if each != PARTIAL], "instances.yml", "teardown.yml"))
 def test_a_limit_that_leaves_out_what_is_needed(cloud, playbook):
     assert "without --limit h1" in refused(cloud, playbook, "--limit", "h1")
 
@@ -102,7 +107,7 @@ def test_a_limit_while_the_first_central_host_is_down(cloud, monkeypatch):
     assert run.status == 0 and run.on("chassis") == ["h1"], run.text
 
 
-@pytest.mark.parametrize("playbook", [pytest.param(name, marks=() if name in ("site.yml", "dns.yml") else pytest.mark.long) for name in PLAYBOOKS])
+@pytest.mark.parametrize("playbook", sample(PLAYBOOKS, "site.yml", "dns.yml"))
 def test_groups_that_are_empty(cloud, playbook):
     told = refused(cloud, playbook, "-e", "ovn_central_group=nobody", "-e", "ovn_chassis_group=nobody", "-e", "ovn_dns_group=nobody")
     assert "nobody" in told
