@@ -156,7 +156,7 @@ def launch(template: dict, given: dict) -> Reply:
     questions = template["survey_spec"]["spec"] if template.get("survey_enabled") else []
     for each in questions:
         value = given.get(each["variable"])
-        valid = value in each["choices"] if "choices" in each else type(value) is (int if each["type"] == "integer" else str)
+        valid = value in each["choices"] if "choices" in each else isinstance(value, int if each["type"] == "integer" else str) and not isinstance(value, bool)
         if not valid and (each["variable"] in given or each["required"]):
             return 400, {"variables_needed_to_start": [each["variable"]]}
     defaults = {each["variable"]: each["default"] for each in questions if "default" in each}

@@ -41,7 +41,7 @@ def error(command: str, on: str = "host1") -> str:
 
 def eventually(command: str, on: str = "host1") -> str:
     """Return the output of a command once it has any."""
-    return comes_true(lambda: host(on).run(command).stdout.strip(), 90) or sh(command, on)
+    return comes_true(lambda: host(on).run(command).stdout.strip() or None, 90) or sh(command, on)
 
 
 def fetch(container: str, url: str, on: str = "host1") -> str:

@@ -132,6 +132,8 @@ class Ipsec(Feature):
                 *checks([{}], "ipsec_host", ovs_connection=host.ovs_connection)]
 
     def differences(self, results: Mapping[str, Result]) -> list[str]:
+        # pylint takes an exported property for a method.
+        # pylint: disable=using-constant-test
         if self.updates_database:
             return [f"tunnel encryption must be {'enabled' if self.wanted else 'disabled'} in the northbound database"]
         return [] if self.wanted else ["IPsec must be removed"]
