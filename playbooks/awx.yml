@@ -32,7 +32,8 @@
     - name: Validate the variables against the objects in AWX
       overlay.ovn._plan:
         step: plan.awx.objects
-        organizations: "{{ query(api, 'organizations', query_params={'id' if (organization | string).isdecimal() else 'name': organization}) }}"
+        organizations: >-
+          {{ query(api, 'organizations', query_params={'id' if (organization | string).isdecimal() else 'name': organization}) }}
         execution_environments: "{{ query(api, 'execution_environments', query_params={'name': __awx_name}) }}"
         inventories: "{{ query(api, 'inventories', query_params={'name': __awx_name}) }}"
         inventory_sources: "{{ query(api, 'inventory_sources', query_params={'name': __awx_name}) }}"

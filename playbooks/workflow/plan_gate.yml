@@ -12,5 +12,6 @@
     - name: Test whether the check job found changes
       ansible.builtin.assert:
         that: ovn_plan.changed == ovn_awx_expect_changes
-        fail_msg: "{{ 'The plan has changes. Start the workflow again.' if ovn_plan.changed else 'The plan is empty, so no approval is needed.' }}"
+        fail_msg: >-
+          {{ 'The plan has changes. Start the workflow again.' if ovn_plan.changed else 'The plan is empty, so no approval is needed.' }}
         quiet: true

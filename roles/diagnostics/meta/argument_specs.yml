@@ -28,7 +28,8 @@ argument_specs:
         default: ""
       ovn_status_skip:
         description:
-          - Names of instances and networks for which the C(status) playbook sends no test packets. Give a list, or a string separated by commas.
+          - Names of instances and networks for which the C(status) playbook sends no test packets. Give a list, or a string
+            separated by commas.
         type: raw
         default: ""
       ovn_status_probe_routers:

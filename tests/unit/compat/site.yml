@@ -131,7 +131,8 @@ format_4:
     uplinks:
       - {name: br1, type: bridge, managed: true, ipv4_address: 10.8.0.1/24, ipv4_ovn_ranges: [10.8.0.100-10.8.0.199]}
     networks:
-      - {<<: *red, name: secure, network: br1, ipv4_address: 10.7.0.1/24, ipv6_address: "fd42:7::1/64", ipv6_nat: false, port_security: true}
+      - {<<: *red, name: secure, network: br1, ipv4_address: 10.7.0.1/24, ipv6_address: "fd42:7::1/64", ipv6_nat: false,
+         port_security: true}
     network_nics:
       - {network: secure, instance: s1, shared_addresses: [10.7.0.100]}
       - {network: secure, instance: s2, shared_addresses: [10.7.0.100], ipv4_routes: [10.21.0.0/24]}
