@@ -10,7 +10,6 @@ minor_changes:
 bugfixes:
   - containers role - the first NIC with an uplink carries a container's outbound traffic, whatever its other networks are called and
     whichever containers are stopped. Restart containers that have several networks.
-  - containers role - the names in a container's own Docker networks take precedence over instance names. In such a container, images
-    with musl need the full name of an instance, such as ``db.ovn``.
+  - containers role - the names in a container's own Docker networks take precedence over instance names.
   - containers role - the Docker driver logs its errors, supports a daemon with its own mount namespace, and starts through Python, as
     the SELinux policy requires.

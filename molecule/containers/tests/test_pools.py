@@ -79,6 +79,8 @@ def test_example() -> None:
 
 
 def test_more_pools() -> None:
+    plan = play("site", "--check", "--diff", **variables()).text
+    assert "small (2 addresses) on host2" in plan and "small" not in sh("docker network ls && ip netns && ovn-nbctl show")
     play("site", **variables())
     sh(f"docker rm --force proxy && docker {RUN} --detach --restart always --name db --network 0-data --ip 10.173.1.203 --dns {DNS} app")
 

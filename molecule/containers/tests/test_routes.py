@@ -5,8 +5,11 @@
 
 from __future__ import annotations
 
+import subprocess
+
 import pytest
-from container_lab import EACH_HOST, HOSTS, RUN, compose, error, eventually, fetch, load, play, put, sh
+from container_lab import EACH_HOST, HOSTS, RUN, SCENARIO, compose, error, eventually, fetch, load, play, put, sh
+from lab import first_process
 
 # The default networks of these projects sort before and after net1.
 PROJECTS = ("blog", "shop")
@@ -48,6 +51,14 @@ def test_project_name_does_not_matter(on: str) -> None:
         compose(project, {on: {"networks": ["default", "net1"], **({"dns": "10.173.0.1"} if on == "host2" else {})}, "cache": {}},
                 {"net1": {"external": True}}, on)
     assert_projects_work(on)
+
+
+@EACH_HOST
+def test_short_names_with_musl(on: str) -> None:
+    subprocess.run(["musl-gcc", "-static", "-o", f"/proc/{first_process(on)}/root/srv/resolve", SCENARIO / "files/resolve.c"], check=True)
+    sh(f"docker cp /srv/resolve shop-{on}-1:/bin/", on)
+    assert eventually(f"docker exec shop-{on}-1 resolve cache", on).startswith("172.")
+    assert eventually(f"docker exec shop-{on}-1 resolve podman-host1", on).startswith("10.173.1.")
 
 
 @EACH_HOST

@@ -8,18 +8,23 @@ from __future__ import annotations
 import json
 import re
 import shlex
+import shutil
 import subprocess
 
 from conftest import HERE, comes_true, output, run
 
 INSTALL = HERE.parents[1] / "molecule/containers/files/install-runtimes"
-PACKAGES = {1: "busybox-static crun dnsmasq-base docker-cli docker.io nftables", 2: "busybox-static crun podman runc"}
-# The kernel has no iptables extensions, and no BPF for the control groups of a container.
-DOCKER_CONFIG = json.dumps({"storage-driver": "vfs", "iptables": False, "bridge": "none", "exec-opts": ["native.cgroupdriver=cgroupfs"],
+PACKAGES = {1: "busybox-static crun dnsmasq-base docker-cli docker-compose docker.io iptables nftables", 2: "busybox-static crun podman runc"}
+# The kernel has no BPF for the control groups of a container.
+DOCKER_CONFIG = json.dumps({"storage-driver": "vfs", "default-runtime": "crun", "exec-opts": ["native.cgroupdriver=cgroupfs"],
                             "runtimes": {"crun": {"path": "/usr/bin/crun", "runtimeArgs": ["--cgroup-manager=disabled"]}}})
 RUN = "run --detach --runtime crun --network net1"
-VARIABLES = {"ovn_docker_firewall": False, "ovn_container_pools": [
-    {"name": "apps", "host": "host1", "network": "net1", "ipv4_range": "10.173.1.64/26", "size": 2, "security_acls": ["web"]}]}
+VARIABLES = {"ovn_container_pools": [
+    {"name": "apps", "host": "host1", "network": "net1", "ipv4_range": "10.173.1.64/26", "size": 6, "security_acls": ["web"],
+     "fixed_addresses": [{"name": "proxy", "ipv4_address": "10.173.1.200"}]}]}
+DNS = "10.173.0.1"
+PROJECTS = ("blog", "shop")
+TRAEFIK = shutil.which("traefik")
 
 
 def play(name: str) -> str:
@@ -54,11 +59,51 @@ def test_packets_before_and_after_a_restart() -> None:
         assert "(7)" in run("host1", "ip netns exec c1 curl -sS -m 10 db:6379").stderr
 
 
-def test_pool() -> None:
-    # Docker's DNS server needs iptables extensions.
-    command = "docker run --rm --runtime crun --network 0-apps app sh -c 'echo nameserver 10.173.0.1 > /etc/resolv.conf; timeout 20 wget -qO- db.ovn:{}'"
-    assert output("host1", command.format(6379)).strip() == "client 10.173.1.65"
-    assert "refused" in run("host1", command.format(80)).stderr
+def compose(project: str, services: dict) -> None:
+    file = {"services": {name: {"image": "app", "restart": "always", **each} for name, each in services.items()},
+            "networks": {"apps": {"external": True, "name": "0-apps"}}}
+    done = run("host1", f"mkdir {project} && cd {project} && echo {shlex.quote(json.dumps(file))} > compose.yml && docker compose up --detach", 600)
+    assert done.returncode == 0, done.stderr
+
+
+def assert_stacks_work() -> None:
+    for project in PROJECTS:
+        requests = {"db:6379/project": project, "db.ovn:6379": "client 10.173.1."}
+        requests.update({f"--header 'Host: {project}.test' proxy.ovn/project": project} if TRAEFIK else {})
+        for request, reply in requests.items():
+            command = f"docker exec {project}-app-1 timeout 20 wget -qO- {request}"
+            assert comes_true(lambda command=command: run("host1", command).stdout, 180).startswith(reply), command
+        assert "refused" in run("host1", f"docker exec {project}-app-1 timeout 20 wget -qO- db.ovn:80").stderr
+
+
+def test_compose_stacks() -> None:
+    for project in PROJECTS:
+        server = {"command": ["sh", "-c", f"echo {project} > /www/project; exec serve"]}
+        labels = {"traefik.enable": "true", f"traefik.http.routers.{project}.rule": f"Host(`{project}.test`)",
+                  f"traefik.http.services.{project}.loadbalancer.server.port": "80"}
+        compose(project, {"app": {**server, "networks": ["default", "apps"], "dns": DNS, "labels": labels}, "db": server})
+    if TRAEFIK:
+        subprocess.run(["ansible", f"--inventory={HERE}/containers", "host1", "-m", "copy", "-a", f"src={TRAEFIK} dest=/srv/traefik mode=755"],
+                       stdin=subprocess.DEVNULL, capture_output=True, check=True)
+        compose("edge", {"traefik": {
+            "command": ["/traefik", "--providers.docker.network=0-apps", "--providers.docker.exposedByDefault=false", "--global.checkNewVersion=false"],
+            "volumes": ["/srv/traefik:/traefik:ro", "/run/docker.sock:/var/run/docker.sock", "/usr/lib:/lib:ro", "/usr/lib64:/lib64:ro"],
+            "networks": {"apps": {"ipv4_address": "10.173.1.200"}}, "dns": DNS}})
+    assert_stacks_work()
+
+
+def test_everyday_commands() -> None:
+    fetch = "timeout 20 wget -qO- db.ovn:6379"
+    for command in (f"docker run --rm --network 0-apps --dns {DNS} app", "cd shop && docker compose run --rm -T app",
+                    "cd shop && docker compose up --detach --no-recreate --scale app=2 && docker exec shop-app-2",
+                    f"docker run --detach --name old --dns {DNS} app && docker network connect 0-apps old && docker exec old"):
+        done = run("host1", f"{command} {fetch}", 300)
+        assert "client 10.173.1." in done.stdout, done.stderr
+
+
+def test_docker_restart() -> None:
+    assert run("host1", "systemctl restart docker", 600).returncode == 0
+    assert_stacks_work()
 
 
 def test_second_run_and_teardown() -> None:
