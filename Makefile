@@ -6,10 +6,9 @@
 #   LAB_BASE   where their image starts: an image reference, debootstrap, or auto
 #   LAB_NAME   name of the lab; two labs can run side by side
 #   LAB_CENTRALS  how many hosts of the demo have the databases: 3 or 1
-#   OVN_TEST_SUITES  suites whose Open vSwitch, OVN and ovsdbapp the unit tests use
+#   OVN_TEST_SUITES  suites whose Open vSwitch, OVN and ovsdbapp the unit tests use (default: bookworm trixie sid)
 LAB_SUITE ?= trixie
 LAB_BASE ?= auto
-OVN_TEST_SUITES ?= bookworm trixie sid
 export LAB_SUITE LAB_BASE OVN_TEST_SUITES
 ifdef LAB_NAME
 export LAB_NAME
@@ -18,10 +17,10 @@ endif
 T := tests/tools
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down test test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel bench bench-bgp bench-containers bench-engine bench-scale clean setup
+.PHONY: help demo demo-down test test-integration test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel bench bench-bgp bench-containers bench-engine bench-scale clean setup
 
 help: ## show this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 demo: ## build an OVN cluster on three containers and pass packets
 	@$(T)/demo up
@@ -29,69 +28,78 @@ demo: ## build an OVN cluster on three containers and pass packets
 demo-down: ## delete the demo's containers, networks and images
 	@$(T)/demo down
 
-test: ## run linters, unit tests and the short molecule scenarios (about an hour)
-	@$(T)/run-tests
+test: ## run Ruff, mypy and most unit tests, without root or containers (about ten minutes)
+	@$(T)/run-tests quick
 
-test-long: setup ## run the long scenarios and the extended property tests (several hours)
+test-integration: ## run the other linters and unit tests, and the short molecule scenarios, as root (about 40 minutes)
+	@$(T)/run-tests integration
+
+test-long: ## run the long scenarios and the extended property tests (several hours)
 	@$(T)/run-tests long
 
-lint: setup ## run ansible-lint, shellcheck, ruff, mypy and the documentation and changelog linters
+lint: ## run ansible-lint, shellcheck, ruff, mypy and the documentation and changelog linters
 	@$(T)/run-tests ansible-lint shellcheck ruff mypy docs changelog
 
-docs: setup ## build the HTML manual and test it in a browser
+docs: ## build the HTML manual and test it in a browser
 	@$(T)/run-tests docs docsite browser && echo 'The manual is at .cache/docs/build/html/index.html'
 
-unit: setup ## run unit tests against temporary OVSDB servers; select tests with SUITE=trixie ARGS="-k qos"
-	@$(if $(or $(SUITE),$(ARGS)),$(T)/unit $(or $(SUITE),$(lastword $(OVN_TEST_SUITES))) $(ARGS),$(T)/run-tests unit)
+unit: ## run unit tests against temporary OVSDB servers; select tests with SUITE=trixie ARGS="-k qos"
+	@$(if $(or $(SUITE),$(ARGS)),$(T)/unit $(or $(SUITE),$(lastword sid $(OVN_TEST_SUITES))) $(ARGS),$(T)/run-tests unit)
 
-table: setup ## print a table declaration generated from the northbound schema, for example NAME=QoS
-	@$(T)/table "$(lastword $(OVN_TEST_SUITES))" "$(NAME)"
+table: ## print a table declaration generated from the northbound schema, for example NAME=QoS
+	@$(T)/table "$(lastword sid $(OVN_TEST_SUITES))" "$(NAME)"
 
-unit-lab: setup ## run unit tests in a container, with the Python version of the lab hosts
+unit-lab: ## run unit tests in a container, with the Python version of the lab hosts
 	@$(T)/run-tests unit-lab
 
-oracle: setup ## compare the collection's database rows with rows recorded from LXD and Incus
+oracle: ## compare the collection's database rows with rows recorded from LXD and Incus
 	@$(T)/run-tests oracle
 
-sanity: setup ## run ansible-test sanity
+sanity: ## run ansible-test sanity
 	@$(T)/run-tests sanity
 
-cores: setup ## test the oldest and newest supported versions of ansible-core and Python
+cores: ## test the oldest and newest supported versions of ansible-core and Python
 	@$(T)/run-tests cores
 
-importer: setup ## build the collection tarball and check it with galaxy-importer
+importer: ## build the collection tarball and check it with galaxy-importer
 	@$(T)/run-tests importer
 
-controller: setup ## test the AWX job templates and the Event-Driven Ansible rulebooks (not part of make test)
+controller: ## test the AWX job templates and the Event-Driven Ansible rulebooks
 	@$(T)/run-tests controller
 
-release: setup ## prepare a release without uploading it, for example VERSION=1.0.0
+release: ## prepare a release without uploading it, for example VERSION=1.0.0
 	@$(T)/release "$(VERSION)"
 
-molecule: setup ## run the short molecule scenarios in containers
+molecule: ## run the short molecule scenarios in containers
 	@$(T)/run-tests molecule
 
-test-kernel: setup ## test the kernel datapath, bonds and VLANs on two User Mode Linux hosts (not part of make test)
+test-kernel: ## test the kernel datapath, bonds and VLANs on two User Mode Linux hosts
 	@$(T)/run-tests kernel
 
-bench: setup ## benchmark the modules, and the playbooks on lab hosts
+bench: ## benchmark the modules, and the playbooks on lab hosts
 	@$(T)/bench-engine
 	@$(T)/bench
 
-bench-bgp: setup ## time the announcement of 10 and 1,000 BGP prefixes on lab hosts (not part of make bench)
+bench-bgp: ## time the announcement of 10 and 1,000 BGP prefixes on lab hosts (not part of make bench)
 	@$(T)/bench-bgp
 
-bench-containers: setup ## compare container start times on OVN and on the runtime's bridge (not part of make bench)
+bench-containers: ## compare container start times on OVN and on the runtime's bridge (not part of make bench)
 	@$(T)/bench-containers
 
-bench-engine: setup ## benchmark the modules against ovn-nbctl and raw transactions, without containers
+bench-engine: ## benchmark the modules against ovn-nbctl and raw transactions, without containers
 	@$(T)/bench-engine
 
-bench-scale: setup ## measure controller time and memory for 100 simulated hosts and 1,000 instances (not part of make bench)
+bench-scale: ## measure controller time and memory for 100 simulated hosts and 1,000 instances (not part of make bench)
 	@$(T)/bench-scale
 
-setup:
-	@$(T)/setup test
+bench bench-bgp bench-containers: setup-lab
+bench-engine bench-scale table unit: setup-unit
+release: setup-lint
+
+setup: setup-lab setup-host setup-lint setup-docs
+
+setup-%:
+	@$(T)/setup $*
 
 clean: ## delete the virtual environment and caches; a running demo is kept
 	rm -rf .venv .cache .ansible .pytest_cache tests/output

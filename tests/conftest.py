@@ -19,6 +19,11 @@ CHECKOUT = Path(__file__).parents[1]
 os.environ["OVN_TEST_RAISE"] = "1"
 os.environ.setdefault("ANSIBLE_CONFIG", str(CHECKOUT / "molecule" / "lab" / "ansible.cfg"))
 
+# These fixtures create network namespaces.
+ROOT_FIXTURES = frozenset({"fabric", "namespaces"})
+# These start a RAFT cluster, or exist to run playbooks.
+SLOW_FIXTURES = frozenset({"cloud", "cluster"})
+
 
 def _make_importable() -> None:
     home = CHECKOUT / ".cache" / "collections"
@@ -49,6 +54,8 @@ def pytest_configure(config):
     config.addinivalue_line("markers", "once: it shows the same with any release and any Python, and runs with the newest release only")
     config.addinivalue_line("markers", "long: as once, and left to make test-long")
     config.addinivalue_line("markers", "each_release: releases differ in it, and it runs with each of them")
+    config.addinivalue_line("markers", "integration: it is slow or needs extra programs, and runs in make test-integration instead of make test")
+    config.addinivalue_line("markers", "root: as integration, and skipped for other users than root")
 
 
 def pytest_collection_modifyitems(config, items):
@@ -58,6 +65,11 @@ def pytest_collection_modifyitems(config, items):
             item.add_marker("any_release")
         if item.get_closest_marker("long"):
             item.add_marker("once")
+        needs_root = item.get_closest_marker("root") or ROOT_FIXTURES.intersection(item.fixturenames)
+        if needs_root or SLOW_FIXTURES.intersection(item.fixturenames):
+            item.add_marker("integration")
+        if needs_root and os.geteuid():
+            item.add_marker(pytest.mark.skip(reason="needs root"))
     turn, _slash, turns = os.environ.get("OVN_TEST_TURN", "").partition("/")
     if turns:
         others = [item for item in items if not item.get_closest_marker("each_release") and _turn(item, int(turns)) != int(turn)]

@@ -29,7 +29,7 @@ jobs:
           # The unit tests create network namespaces and mounts, and need an init process to reap the daemons that they stop.
           - target: unit
             options: --init --privileged
-    # The test tools require Debian and root.
+    # The test tools download OVN from Debian.
     container:
       image: debian:12
       options: ${{ matrix.options }}

@@ -28,6 +28,13 @@ die() {
     exit 1
 }
 
+# A step that exits with this status is reported as skipped, with the last line of its output.
+SKIPPED=77
+skip() {
+    echo "$*"
+    exit "$SKIPPED"
+}
+
 # How many tests run at once: they wait for servers and daemons as long as they compute.
 workers() { echo $((2 * $(nproc))); }
 
@@ -36,6 +43,10 @@ debian_mirror() { # the machine's own Debian mirror
     # shellcheck disable=SC2016
     uri=$(apt-get indextargets --format '$(REPO_URI) $(ORIGIN) $(LABEL)' 2>/dev/null |
         awk '$2 == "Debian" && $3 == "Debian" { print $1; exit }')
+    # Before the first "apt-get update", which needs root, apt knows only the configured sources.
+    # shellcheck disable=SC2016
+    [ -n "$uri" ] || uri=$(apt-get indextargets --no-release-info --format '$(REPO_URI) $(RELEASE)' 2>/dev/null |
+        awk '$1 ~ /\/debian\/$/ && $2 ~ /^(bookworm|trixie|sid|stable|testing|unstable)$/ { print $1; exit }')
     [ -n "$uri" ] || die "apt knows no Debian mirror. Add one to its sources, then run this again. Nothing was changed."
     echo "$uri"
 }
@@ -58,6 +69,20 @@ Acquire::Languages "none";
 EOF
 }
 
+make_venv() { # PYTHON DIRECTORY: also without Debian's python3-venv package, which only root can install
+    if "$1" -c 'import ensurepip' 2>/dev/null; then
+        "$1" -m venv --clear "$2"
+        return
+    fi
+    local apt=$CACHE/pip wheels=$CACHE/pip/usr/share/python-wheels
+    if [ ! -d "$wheels" ]; then
+        (debian_mirror) >/dev/null 2>&1 || die "$1 cannot create a virtual environment. Install the package python3-venv."
+        apt_root trixie "$apt"
+        env --chdir="$apt" APT_CONFIG="$apt/apt.conf" sh -ec 'apt-get -q update; apt-get -q download python3-pip-whl; dpkg-deb -x ./*.deb .' || return
+    fi
+    "$1" -m venv --clear --without-pip "$2" && "$2/bin/python" "$(echo "$wheels"/pip-*.whl)/pip" install --quiet --no-index "$wheels"/pip-*.whl
+}
+
 # step TITLE COMMAND...: run it quietly, show the seconds while it lasts, and the end of its output only when it fails;
 # then all of it stays in STEP_LOG.
 step() {
@@ -78,6 +103,8 @@ step() {
     if [ "$rc" -eq 0 ]; then
         printf ' %s s\n' $((SECONDS - started))
         rm -f "$STEP_LOG"
+    elif [ "$rc" -eq "$SKIPPED" ]; then
+        printf ' skipped\n'
     else
         printf ' failed after %s s\n' $((SECONDS - started))
         tail -n 100 "$STEP_LOG" >&2

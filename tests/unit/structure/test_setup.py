@@ -17,18 +17,18 @@ pytestmark = pytest.mark.once
 TOOLS = Path(__file__).parents[2] / "tools"
 
 
-@pytest.mark.long
-def test_packages_that_are_there_first_wait_for_the_virtual_environment(tmp_path):
-    """Else a second one is made in the same folder, and a newcomer's first command fails."""
-    tools = tmp_path / "tests/tools"
-    tools.mkdir(parents=True)
+def test_each_need_installs_only_its_own_packages_and_only_once(tmp_path):
+    tools, programs = tmp_path / "tests/tools", tmp_path / ".venv/bin"
+    for directory in (tools, programs):
+        directory.mkdir(parents=True)
     for name in ("setup", "common.sh"):
         shutil.copy(TOOLS / name, tools)
-    for name in ("preflight", "apt-get"):  # a package is missing, and is there at once
-        (tools / name).write_text("#!/bin/sh\necho podman\n")
-        (tools / name).chmod(0o755)
-    (tmp_path / "requirements-dev.txt").touch()
-    bare = {"PATH": f"{tools}:{os.environ['PATH']}"}
-    done = subprocess.run([tools / "setup"], env=bare, capture_output=True, text=True, check=True)
-    assert "waiting for the virtual environment" in done.stdout and "creating the virtual environment" not in done.stdout
-    assert (tmp_path / ".venv/bin/pip").exists()
+    shutil.copy(TOOLS.parents[1] / "requirements-dev.txt", tmp_path)
+    for path, script in ((tools / "preflight", ""), (programs / "python", ""), (programs / "pip", f'echo "$@" >> {tmp_path}/calls')):
+        path.write_text(f"#!/bin/sh\n{script}\n")
+        path.chmod(0o755)
+    for needs in (["unit"], ["unit", "lint"], ["lint"], ["unit"]):
+        subprocess.run([tools / "setup", *needs], env={"PATH": os.environ["PATH"]}, capture_output=True, check=True)
+    unit, lint = (tmp_path / "calls").read_text().splitlines()
+    assert "pytest==" in unit and "ansible-lint" not in unit
+    assert "ansible-lint==" in lint and "pytest==" not in lint and "molecule==" not in unit + lint
