@@ -85,7 +85,8 @@ class MissingLibrary(OvnError):
     def of(cls, library: str, purpose: str, cause: object) -> MissingLibrary:
         """C(library) is its name for pip, and for distributions after python3-."""
         return cls(f"{purpose} needs the Python library {library}, which {sys.executable} on {os.uname().nodename} cannot import ({cause}). "
-                   f"Install python3-{library}, or install {library} with that interpreter's pip.")
+                   f"Install python3-{library}, run the site playbook with ovn_pypi_libraries: true, or set ansible_python_interpreter to a "
+                   "Python that has the library.")
 
 
 class Unforeseen(OvnError):

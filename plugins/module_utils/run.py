@@ -8,11 +8,13 @@ from __future__ import annotations
 import gc
 import os
 import platform
+import sys
 import traceback
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import wraps
 
+from ansible.module_utils import basic
 from ansible.module_utils.ansible_release import __version__ as CORE_VERSION
 from ansible.module_utils.basic import AnsibleModule
 
@@ -21,6 +23,7 @@ from .errors import InvalidInput, OvnError, Unforeseen, shorten
 from .normalize import normalize
 from .report import limit, report
 from .sendable import refuse_unsendable
+from .system import interpreter
 
 # The version in galaxy.yml.
 VERSION = "0.2.0"
@@ -75,6 +78,7 @@ class Module(AnsibleModule):
 
 def run_module(task: Task) -> None:
     """Run a task as a module and end it: with its result, or with one clear error."""
+    _find_libraries()
     module = Module(task.argument_spec, supports_check_mode=True, **task.rules)
     try:
         result = perform(task, module.params, module.check_mode, module._diff)
@@ -85,6 +89,17 @@ def run_module(task: Task) -> None:
     for warning in result.pop("warnings", []):
         module.warn(warning)
     module.exit_json(**result)
+
+
+def _find_libraries() -> None:
+    """Make ovsdbapp and pyroute2 importable. If only the system Python has them, run the module with it and exit."""
+    archive = getattr(getattr(basic, "__loader__", None), "archive", None)
+    if not archive:  # Ansible did not start this process
+        return
+    interpreter.use_private_libraries()
+    if interpreter.needs_system_python() and (spec := sys.modules["__main__"].__spec__):
+        name = f"{spec.parent}._launcher" if "_ovn_sources" in basic._load_params() else spec.name
+        raise SystemExit(interpreter.run_with_system_python(archive, name, basic._ANSIBLE_ARGS))
 
 
 def perform(task: Task, params: dict, check_mode: bool, diff_mode: bool = False) -> dict:
