@@ -9,6 +9,7 @@ from typing import Any
 
 from ..module_utils.cluster.configuration import CUSTOM, TCP, TLS
 from ..module_utils.errors import first_few
+from .summary.failures import module_error
 
 PLAIN_TCP = (
     "The OVN databases use plain TCP, so anyone who can reach ports 6641 and 6642 controls the networks. To switch to TLS, set "
@@ -27,7 +28,8 @@ def detect_site(results: list[dict[str, Any]], new_site_tls: bool) -> dict[str, 
     tls = transport == TLS if transport else new_site_tls
     warning = PLAIN_TCP if transport == TCP or not (transport or tls) and inspected else ""
     if failed and tls and not transport:
-        warning = f"Cannot read the OVN configuration of {first_few(failed)}, so TLS is assumed. If the site uses plain TCP, set ovn_tls: false."
+        reason = next(module_error(each) for each in results if each["item"] == failed[0]).rstrip(".") or "no answer"
+        warning = f"Cannot read the OVN configuration of {first_few(failed)}: {reason}. TLS is assumed, because ovn_tls is not set."
     return {
         "tls": tls, "host": host, "reachable": bool(inspected), "warning": warning,
         **({"members": members} if host and (members := inspected[host].get("members")) else {}),

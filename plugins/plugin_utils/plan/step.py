@@ -10,8 +10,10 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ..settings.site import Site
+from ..summary.failures import module_error
 
 Result = dict[str, Any]
+ERROR_DETAILS = ("faults", "failures", "rc", "stdout", "stderr", "module_stdout", "module_stderr")
 
 
 class PlanError(Exception):
@@ -48,5 +50,5 @@ class Context:
 def succeeded(result: Result) -> Result:
     """Return a module result, or raise its error."""
     if result.get("failed"):
-        raise PlanError(result.get("msg", ""), **{key: result[key] for key in ("faults", "module_stdout", "module_stderr") if key in result})
+        raise PlanError(module_error(result), **{key: result[key] for key in ERROR_DETAILS if key in result})
     return result

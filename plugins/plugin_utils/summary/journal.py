@@ -49,6 +49,7 @@ class Journal:
     orphans: list[dict[str, Any]] = field(default_factory=list)
     orphan_lines: list[str] = field(default_factory=list)
     plan_id: str = ""
+    connection_errors: dict[str, str] = field(default_factory=dict)
 
 
 def read() -> Journal:
@@ -59,6 +60,7 @@ def read() -> Journal:
         warnings=run_state.items("run/journal.warnings"),
         failures=dict(run_state.items("run/journal.failures")),
         unreachable=sorted(set(run_state.items(run_state.UNREACHABLE))),
+        connection_errors=connection_errors(),
         networks_checked=run_state.load("run/journal.networks", False),
         plan_id=run_state.load("run/journal.id", ""),
         **run_state.load("run/journal.orphans", {}),
@@ -89,6 +91,16 @@ def warn(text: str) -> None:
 def warning(host: str, text: str) -> None:
     """Record the warning of a module."""
     run_state.append("run/journal.warnings", [host, text])
+
+
+def connection_failed(host: str, reason: str) -> None:
+    """Record why a host is unreachable."""
+    run_state.append("run/journal.connections", [host, reason])
+
+
+def connection_errors() -> dict[str, str]:
+    """Return why each unreachable host could not be reached."""
+    return dict(run_state.items("run/journal.connections"))
 
 
 def failure(host: str, text: str) -> None:

@@ -15,6 +15,7 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 
 from .. import run_state
 from . import journal
+from .failures import connection_error, module_error
 from .results import describe, phrase
 
 Result = dict[str, Any]
@@ -55,11 +56,11 @@ class Recorder:
         except AnsibleError as exc:
             task = self._task
             if isinstance(exc, AnsibleConnectionFailure) and self.active and task.delegate_to and task.ignore_errors and not task.ignore_unreachable:
-                return {"failed": True, "connection_failed": True, "msg": str(exc)}
-            self.failed(str(exc))
+                return {"failed": True, "connection_failed": True, "msg": connection_error(exc)}
+            self.failed(connection_error(exc))
             raise
         if result.get("failed"):
-            self.failed(result.get("msg", ""))
+            self.failed(module_error(result))
         return result
 
     @contextmanager
@@ -70,11 +71,14 @@ class Recorder:
             # The user's play may have started the host in the meantime.
             run_state.discard(run_state.UNREACHABLE)
         if remembers and self.host in run_state.items(run_state.UNREACHABLE):
-            raise AnsibleConnectionFailure(f"{self.host} was unreachable earlier in this run.")
+            raise AnsibleConnectionFailure(f"{self.host} was unreachable earlier in this run. {journal.connection_errors().get(self.host, '')}".strip())
         try:
             yield
-        except AnsibleConnectionFailure:
+        except AnsibleConnectionFailure as exc:
             if remembers:
+                reason = "The error is hidden by no_log." if self._task.no_log else connection_error(exc)
+                # SSH prints the reason last, after any banner or debug output.
+                journal.connection_failed(self.host, reason if len(reason) <= MAX_ERROR else f"... {reason[-MAX_ERROR:]}")
                 run_state.append(run_state.UNREACHABLE, self.host)
             raise
 

@@ -99,8 +99,8 @@ def _warning_lines(journal: Journal) -> Iterator[str]:
 
 
 def _failure_lines(journal: Journal, lost: Collection[str]) -> Iterator[str]:
-    if journal.unreachable:
-        yield f"Not updated: {', '.join(journal.unreachable)} (unreachable)."
+    for text, hosts in _by_text((host, journal.connection_errors.get(host, "")) for host in journal.unreachable).items():
+        yield f"Not updated: {', '.join(hosts)} (unreachable). {text}".strip()
     reasons = ((host, journal.failures.get(host, "See the error above.")) for host in sorted(set(lost).difference(journal.unreachable)))
     for text, hosts in _by_text(reasons).items():
         yield f"Failed: {', '.join(hosts)}. {text}"
