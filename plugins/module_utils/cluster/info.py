@@ -92,7 +92,7 @@ def _state(params: dict) -> dict:
         "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + ([UNGUARDED] if guarded is False else []),
         "checks": [check for each in found for check in each.pop("checks")] + (
             [_check(Finding("firewall-missing", UNGUARDED.rpartition(": ")[0]))] if guarded is False else []),
-        "warnings": firewalld_warnings(params["peers"], _required_ports(params)),
+        "warnings": firewalld_warnings(dict.fromkeys(params["peers"], _required_ports(params))),
     }
 
 
@@ -110,10 +110,9 @@ def _check(finding: Finding, database: str = "") -> dict:
 
 
 def _required_ports(params: dict) -> list[str]:
-    """Return the ports of this host that chassis and other RAFT members connect to."""
+    """Return the ports of this host that other RAFT members connect to."""
     admin = [ADMIN_PORT] if Path(params["certificate_folder"], "current").exists() else []
-    cluster = [*CLUSTER_PORTS.values(), *admin] if len(params["peers"]) > 1 else []
-    return [f"{port}/tcp" for port in (*PORTS.values(), *cluster)]
+    return [f"{port}/tcp" for port in (*PORTS.values(), *CLUSTER_PORTS.values(), *admin)]
 
 
 def _wait(check: Callable[[], object], deadline: float) -> None:

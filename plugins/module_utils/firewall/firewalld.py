@@ -8,13 +8,18 @@ from __future__ import annotations
 import json
 import re
 import socket
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
+from functools import cache, partial
+from ipaddress import ip_address, ip_network
 from pathlib import Path
 
-from ..system.commands import command_output
+from ..system.commands import PROBE_TIMEOUT, CommandError, CommandNotFound, command_output, run
+from .ports import blocked_warning, firewalld_command, source_address
 
 RUN_DIRECTORY = Path("/run/firewalld")
+# The source of clients whose addresses are unknown. A port counts as open for it if any source may reach the port.
+ANY_CLIENT = "CLIENT_ADDRESS"
 
 
 @dataclass(frozen=True)
@@ -28,53 +33,91 @@ class Zone:
         """Return the values of a setting, such as interfaces or services."""
         return " ".join(re.findall(rf"^ +{key}:(.*)$", self.text, re.MULTILINE)).split()
 
-    def blocked(self, ports: list[str]) -> list[str]:
-        """Return the ports that the zone does not open through its target, ports, rich rules or services."""
+    def blocked(self, source: str, ports: list[str], ask: Callable[[str], str]) -> list[str]:
+        """Return the ports that the zone does not open for a source through its target, ports, protocols, rich rules or services."""
         if self.values("target") == ["ACCEPT"]:
             return []
-        rules = re.findall(r"^\s+rule .* accept\b", self.text, re.MULTILINE)
+        rules = [rule for rule in re.findall(r"^\s+rule .* accept\b", self.text, re.MULTILINE) if _may_match(rule, source)]
         if any(not re.search(r"\b(port|service|protocol|icmp-type) ", rule) for rule in rules):
-            return []  # the rule accepts all traffic from some source
+            return []  # the rule accepts all traffic from the source
         accepted = "\n".join(rules)
+        protocols = self.values("protocols") + re.findall(r'protocol value="(\w+)"', accepted)
         by_rules = ["/".join(found) for found in re.findall(r' port port="([\d-]+)" protocol="(\w+)"', accepted)]
-        ports = _not_in(ports, self.values("ports") + by_rules)
+        ports = _not_in([port for port in ports if port.rpartition("/")[2] not in protocols], self.values("ports") + by_rules)
         for service in self.values("services") + re.findall(r'service name="([^"]+)"', accepted):
             if ports:
-                ports = _not_in(ports, command_output("firewall-cmd", f"--info-service={service}").split())
+                ports = _not_in(ports, ask(f"--info-service={service}").split())
         return ports
 
 
-def firewalld_warnings(addresses: Collection[str], ports: list[str]) -> list[str]:
-    """Return a warning for each zone that blocks some of `ports` (such as 6081/udp) on an interface that has one of `addresses`.
+def query(option: str) -> str:
+    """Return the output of firewall-cmd, or an empty string if firewalld is stopped. Raise CommandError if it does not answer."""
+    try:
+        return run("firewall-cmd", option, timeout=PROBE_TIMEOUT) if RUN_DIRECTORY.is_dir() else ""
+    except CommandError as exc:
+        if isinstance(exc, CommandNotFound) or "not running" in exc.output:
+            return ""
+        raise
 
-    A port counts as open if any source may reach it, because the addresses of the clients are not known here.
+
+def read_zones() -> list[Zone]:
+    """Return the zones of a running firewalld, or raise CommandError."""
+    return [Zone(text.split()[0], text) for text in re.split(r"\n(?=\S)", query("--list-all-zones")) if text.strip()]
+
+
+def unchecked_warning(traffic: str, error: CommandError) -> str:
+    """Return the warning for a firewalld that does not answer, and whose rules may still be loaded."""
+    return f"On {socket.gethostname()}, firewalld may block {traffic}, but could not be checked: {error.reason} See systemctl status firewalld."
+
+
+def firewalld_warnings(ports: Mapping[str, Collection[str]], address: str = "") -> list[str]:
+    """Return a warning for each zone that blocks some of the ports, which are listed by source address.
+
+    The host's own addresses are ignored. `address` is the local address to which ANY_CLIENT connects.
     """
-    if not addresses or not RUN_DIRECTORY.is_dir():
+    if not RUN_DIRECTORY.is_dir():
         return []
-    listing = command_output("firewall-cmd", "--list-all-zones")
-    zones = {text.split()[0]: Zone(text.split()[0], text) for text in re.split(r"\n(?=\S)", listing) if text.strip()}
-    if not zones:
-        return []
-    for zone in zones.values():
-        if zone.values("sources"):
-            ports = zone.blocked(ports)
-    assigned = {interface: zone.name for zone in zones.values() for interface in zone.values("interfaces")}
-    names = {assigned.get(each) or command_output("firewall-cmd", "--get-default-zone").strip() for each in _interfaces(addresses)}
-    return [_warning(name, blocked) for name in sorted(names & zones.keys()) if (blocked := zones[name].blocked(ports))]
+    local = {source: own for source in ports if (own := source_address(source) or address) and own != source}
+    try:
+        blocked = _blocked_by_zone(zones, ports, local) if local and (zones := read_zones()) else {}
+    except CommandError as exc:
+        return [unchecked_warning("the traffic of other OVN hosts", exc)]
+    return [blocked_warning("firewalld", closed, partial(firewalld_command, zone=zone)) for zone, closed in sorted(blocked.items())]
 
 
-def _warning(zone: str, ports: list[str]) -> str:
-    options = " ".join(f"--add-port={port}" for port in ports)
-    return (
-        f"firewalld on {socket.gethostname()} does not allow {', '.join(ports)} in zone {zone}, so other OVN hosts cannot connect. "
-        f"Allow this traffic from the OVN hosts, for example: firewall-cmd --permanent --zone={zone} {options} && firewall-cmd --reload"
-    )
+def _blocked_by_zone(zones: list[Zone], ports: Mapping[str, Collection[str]], local: Mapping[str, str]) -> dict[str, dict[str, list[str]]]:
+    """Return the blocked ports by zone and source. `local` has the destination address of each source."""
+    ask, interfaces = cache(query), _interfaces()
+    blocked: dict[str, dict[str, list[str]]] = {}
+    for source, address in local.items():
+        matches = [(zone, _contains(each, source)) for zone in zones for each in zone.values("sources")]
+        deciding = ([zone for zone, match in matches if match] or [zone for zone in zones if interfaces.get(address) in zone.values("interfaces")]
+                    or [zone for zone in zones if zone.name == ask("--get-default-zone").strip()])[0]
+        closed = list(ports[source])
+        for zone in (deciding, *(zone for zone, match in matches if match is None)):
+            closed = zone.blocked(source, closed, ask)
+        if closed:
+            blocked.setdefault(deciding.name, {})[source] = closed
+    return blocked
 
 
-def _interfaces(addresses: Collection[str]) -> set[str]:
-    """Return the names of the local interfaces that have one of the addresses."""
+def _contains(prefix: str, source: str) -> bool | None:
+    """Return whether a prefix contains a source, or None if that is unknown, as with an IP set."""
+    try:
+        return ip_address(source) in ip_network(prefix, strict=False)
+    except ValueError:
+        return None
+
+
+def _may_match(rule: str, source: str) -> bool:
+    found = re.search(r'source (NOT )?address="([^"]+)"', rule)
+    return not found or _contains(found[2], source) in (None, not found[1])
+
+
+def _interfaces() -> dict[str, str]:
+    """Return the interface of each local address."""
     links = json.loads(command_output("ip", "-json", "address", "show") or "[]")
-    return {link["ifname"] for link in links if any(each.get("local") in addresses for each in link.get("addr_info", ()))}
+    return {each.get("local"): link["ifname"] for link in links for each in link.get("addr_info", ())}
 
 
 def _not_in(ports: list[str], ranges: Iterable[str]) -> list[str]:

@@ -6,10 +6,13 @@
 from __future__ import annotations
 
 import socket
-from collections.abc import Collection
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from ipaddress import ip_address
 
+from ..errors import first_few
+
+MAX_SOURCES = 5
 TUNNEL_PORTS = {"geneve": "6081/udp", "vxlan": "4789/udp", "stt": "7471/tcp"}
 IKE_PORTS = ("500/udp", "4500/udp")
 
@@ -31,9 +34,24 @@ def ufw_command(source: str, ports: Collection[str]) -> str:
                        for protocol, each in numbers.items())
 
 
+def firewalld_command(ports: Mapping[str, Collection[str]], zone: str = "") -> str:
+    """Return the shell command that opens ports, which are listed by source address."""
+    options = [f"--zone={zone}"] if zone else []
+    for source, own in ports.items():
+        rule = f"rule family={'ipv6' if ':' in source else 'ipv4'} source address={source}"
+        matches = (f"port port={port.replace('/', ' protocol=')}" if "/" in port else f"protocol value={port}" for port in own)
+        options += [f"--add-rich-rule='{rule} {match} accept'" for match in matches]
+    return f"firewall-cmd --permanent {' '.join(options)} && firewall-cmd --reload"
+
+
 def opening_commands(source: str, ports: Collection[str]) -> str:
     """Return the commands for both ufw and firewalld, for a host whose firewall is unknown."""
-    rule = f"rule family={'ipv6' if ':' in source else 'ipv4'} source address={source}"
-    matches = (f"port port={port.replace('/', ' protocol=')}" if "/" in port else f"protocol value={port}" for port in ports)
-    rules = " ".join(f"--add-rich-rule='{rule} {match} accept'" for match in matches)
-    return f"`{ufw_command(source, ports)}` or `firewall-cmd --permanent {rules} && firewall-cmd --reload`"
+    return f"`{ufw_command(source, ports)}` or `{firewalld_command({source: ports})}`"
+
+
+def blocked_warning(firewall: str, blocked: Mapping[str, Collection[str]], command: Callable[[dict[str, Collection[str]]], str]) -> str:
+    """Return the warning for blocked ports, which are listed by source address. `command` returns the command that opens such ports."""
+    names = ", ".join(dict.fromkeys(port for closed in blocked.values() for port in closed))
+    scope = f" of the first {MAX_SOURCES} hosts" if len(blocked) > MAX_SOURCES else ""
+    return (f"On {socket.gethostname()}, {firewall} blocks {names} from {first_few(list(blocked))}. "
+            f"To allow the OVN traffic{scope}, run: {command(dict(list(blocked.items())[:MAX_SOURCES]))}")

@@ -6,17 +6,14 @@
 from __future__ import annotations
 
 import json
-import socket
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from ..errors import first_few
 from ..system.commands import command_output
-from .ports import ufw_command
+from .ports import blocked_warning, ufw_command
 from .rules import Table, read_iptables
 
 CHECK_ARGUMENTS = {"ports": {"type": "dict", "required": True}}
-MAX_SOURCES = 5
 
 
 def ufw_warnings(ports: Mapping[str, Collection[str]]) -> list[str]:
@@ -25,10 +22,7 @@ def ufw_warnings(ports: Mapping[str, Collection[str]]) -> list[str]:
     blocked = {source: closed for source, needed in ports.items() if (closed := _blocked(tables[_version(source)], source, needed))}
     if not blocked:
         return []
-    names = ", ".join(dict.fromkeys(port for closed in blocked.values() for port in closed))
-    commands = " && ".join(ufw_command(source, closed) for source, closed in list(blocked.items())[:MAX_SOURCES])
-    scope = f" of the first {MAX_SOURCES} hosts" if len(blocked) > MAX_SOURCES else ""
-    return [f"On {socket.gethostname()}, ufw blocks {names} from {first_few(list(blocked))}. To allow the OVN traffic{scope}, run: {commands}"]
+    return [blocked_warning("ufw", blocked, lambda some: " && ".join(ufw_command(*each) for each in some.items()))]
 
 
 def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:

@@ -26,7 +26,7 @@ from ..cluster.places import IC_CLUSTER_PORTS, IC_DATABASES, IC_PORTS, Places, p
 from ..cluster.schema import installed_version, served_version, version_findings
 from ..cluster.status import ask_status
 from ..errors import REST, Fault, InvalidInput, NotReached, Refused, Unreachable
-from ..firewall.firewalld import firewalld_warnings
+from ..firewall.firewalld import ANY_CLIENT, firewalld_warnings
 from ..host_integration import clean_up, exempt_from_needrestart
 from ..ovsdb.endpoint import Endpoint
 from ..ovsdb.session import Session
@@ -246,5 +246,5 @@ def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) ->
         "changed": False, "databases": databases, "findings": findings, **settings, **shared, "ca_cert": read(CA_FILE),
         "unmanaged": list(map(str, unmanaged_files(both))),
         "outdated": bool(host.diff), "installed": all(map(installed_version, both)) and bool(shutil.which("openssl")), "apt": bool(shutil.which("apt-get")),
-        "warnings": firewalld_warnings([settings["address"]], [f"{port}/tcp" for port in ports]) if settings["address"] else [],
+        "warnings": firewalld_warnings({ANY_CLIENT: [f"{port}/tcp" for port in ports]}, settings["address"]) if settings["address"] else [],
     }

@@ -87,7 +87,7 @@ def run_ipsec_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     address = spelt(params["address"] or "")
     if faults := [*switch_faults(switch), *_host_faults(address, peers)]:
         raise InvalidInput(faults)
-    return {"changed": False, "warnings": firewalld_warnings([address], [*IKE_PORTS]) + ufw_warnings(dict.fromkeys(peers, [*IKE_PORTS, "esp"]))}
+    return {"changed": False, "warnings": firewalld_warnings(dict.fromkeys(peers, IKE_PORTS)) + ufw_warnings(dict.fromkeys(peers, [*IKE_PORTS, "esp"]))}
 
 
 def _silent_peers(peers: list[str], receiving: bool, timeout: float) -> list[str]:

@@ -19,7 +19,7 @@ from ..arguments import OPEN_VSWITCH_CONNECTION
 from ..connect import Connection
 from ..errors import Refused
 from ..firewall.firewalld import firewalld_warnings
-from ..firewall.ports import IKE_PORTS, TUNNEL_PORTS, source_address
+from ..firewall.ports import IKE_PORTS, TUNNEL_PORTS
 from ..firewall.ufw import ufw_warnings
 from ..health.openflow import Bridge, open_bridge
 from ..health.path_mtu import SMALL, Probe, answered
@@ -114,10 +114,10 @@ def _diagnose(silent: list[Tunnel]) -> dict[str, dict[str, Any]]:
     replies = {probe.target for probe in answered([Probe("", each.remote_ip, SMALL) for each in silent])}
     reports = {}
     for each in sorted(silent, key=lambda tunnel: tunnel.remote_ip in replies):
-        ports, local = [each.port, *(IKE_PORTS if each.ipsec else ())], source_address(each.remote_ip)
+        ports = [each.port, *(IKE_PORTS if each.ipsec else ())]
         needed = [*ports, *(["esp"] if each.ipsec else [])]
         reports[each.chassis] = {
             "receiving": False, "remote_ip": each.remote_ip, "ports": needed, "answers_ping": each.remote_ip in replies,
-            "firewall": ufw_warnings({each.remote_ip: needed}) + firewalld_warnings([local] if local else [], ports),
+            "firewall": ufw_warnings({each.remote_ip: needed}) + firewalld_warnings({each.remote_ip: ports}),
         }
     return reports

@@ -29,18 +29,35 @@ trusted
 """
 
 
-@pytest.mark.parametrize(("trusted", "blocked"), [
-    ("interfaces: virbr0", ["16642/tcp"]), ("interfaces: eth0", []), ("sources: 198.18.0.0/24", []),
-])
-def test_firewalld(monkeypatch, tmp_path, trusted, blocked):
-    outputs = {
-        "--list-all-zones": f"{ZONES}  {trusted}\n", "--get-default-zone": "public\n", "--info-service=ssh": "ssh\n  ports: 22/tcp\n",
-        "-json": '[{"ifname": "eth0", "addr_info": [{"local": "198.18.0.11"}]}]',
-    }
+@pytest.fixture(name="firewall_cmd")
+def _firewall_cmd(monkeypatch, tmp_path):
+    """Return a function that sets the shell code of firewall-cmd on a host with the address 198.18.0.11."""
     monkeypatch.setattr(firewalld, "RUN_DIRECTORY", tmp_path)
-    monkeypatch.setattr(firewalld, "command_output", lambda *command: outputs[command[1]])
-    warnings = firewalld.firewalld_warnings(["198.18.0.11"], ["22/tcp", "6643/tcp", "16642/tcp", "6081/udp"])
-    assert re.findall(r"--add-port=(\S+)", " ".join(warnings)) == blocked
+    monkeypatch.setattr(firewalld, "source_address", lambda peer: None if peer == firewalld.ANY_CLIENT else "198.18.0.11")
+    monkeypatch.setattr(firewalld, "command_output", lambda *_command: '[{"ifname": "eth0", "addr_info": [{"local": "198.18.0.11"}]}]')
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    (program := tmp_path / "firewall-cmd").touch(0o755)
+    return lambda code: program.write_text(f"#!/bin/sh\n{code}\n")
+
+
+@pytest.mark.parametrize(("trusted", "source", "blocked"), [
+    ("interfaces: virbr0", "198.18.0.12", ["16642"]), ("interfaces: eth0", "198.18.0.12", []), ("sources: 198.18.0.0/24", "198.18.0.12", []),
+    ("sources: 198.18.0.0/24", "198.18.5.12", ["16642", "6081"]), ("sources: ipset:ovn", "198.18.5.12", []), ("sources:", "198.18.0.11", []),
+    ("sources:", firewalld.ANY_CLIENT, ["16642"]),
+])
+def test_firewalld_is_opened_only_for_other_hosts(firewall_cmd, trusted, source, blocked):
+    firewall_cmd(f"case $1 in --list-all-zones) echo '{ZONES}  {trusted}';; --get-default-zone) echo public;; *=ssh) echo 'ports: 22/tcp';; esac")
+    warnings = firewalld.firewalld_warnings({source: ["22/tcp", "6643/tcp", "16642/tcp", "6081/udp"]}, "198.18.0.11")
+    assert len(warnings) == bool(blocked) and re.findall(rf"source address={source} port port=(\d+)", " ".join(warnings)) == blocked
+
+
+@pytest.mark.parametrize(("code", "timeout", "warnings"), [
+    ("exec sleep 60", 0.1, 1), ("echo 'Error: DBUS_ERROR' >&2; exit 36", 60, 1), ("echo 'FirewallD is not running' >&2; exit 252", 60, 0),
+])
+def test_a_firewalld_that_does_not_answer_is_not_a_stopped_one(firewall_cmd, monkeypatch, code, timeout, warnings):
+    firewall_cmd(code)
+    monkeypatch.setattr(firewalld, "PROBE_TIMEOUT", timeout)
+    assert len(firewalld.firewalld_warnings({"198.18.0.12": ["6081/udp"]})) == warnings
 
 
 @pytest.mark.parametrize(("device", "profile", "warnings"), [

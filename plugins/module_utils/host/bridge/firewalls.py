@@ -16,7 +16,7 @@ from typing import Any
 
 from ...firewall import firewalld
 from ...firewall.rules import IPTABLES, Packet, Rule, Table, read_iptables
-from ...system.commands import command_output
+from ...system.commands import CommandError, command_output
 from .published import Publication
 from .spec import Bridge
 
@@ -33,8 +33,12 @@ def firewall_warnings(bridge: Bridge) -> list[str]:
     for table in tables.values() if bridge.docker_firewall else ():
         if "FORWARD" in table.policies:  # the bridge's own rules precede the policy
             table.policies["FORWARD"] = "accept"
-    found = dict.fromkeys([*_firewalld(bridge), *_iptables(bridge, tables), *_nftables(bridge, tables)])
-    return [f"On {socket.gethostname()}, {name} drops {effect} of the managed bridge {bridge.name}. {remedy}" for name, effect, remedy in found]
+    try:
+        by_firewalld, unchecked = list(_firewalld(bridge)), []
+    except CommandError as exc:
+        by_firewalld, unchecked = [], [firewalld.unchecked_warning(f"the traffic of the managed bridge {bridge.name}", exc)]
+    found = dict.fromkeys([*by_firewalld, *_iptables(bridge, tables), *_nftables(bridge, tables)])
+    return [f"On {socket.gethostname()}, {name} drops {effect} of the managed bridge {bridge.name}. {remedy}" for name, effect, remedy in found] + unchecked
 
 
 def published_port_warnings(publications: Collection[Publication]) -> list[str]:
@@ -79,8 +83,8 @@ def _packets(bridge: Bridge, version: int, traffic: str) -> list[Packet]:
 
 def _firewalld(bridge: Bridge) -> Iterator[tuple[str, str, str]]:
     # An administrator who assigned a zone to the bridge has decided what to allow.
-    running = firewalld.RUN_DIRECTORY.is_dir() and command_output("firewall-cmd", "--state")
-    if running and not command_output("firewall-cmd", f"--get-zone-of-interface={bridge.name}"):
+    zones = firewalld.read_zones()
+    if zones and not any(bridge.name in zone.values("interfaces") for zone in zones):
         yield "firewalld", "traffic", (
             f"To allow the traffic, run: firewall-cmd --permanent --zone=trusted --change-interface={bridge.name} && firewall-cmd --reload"
         )

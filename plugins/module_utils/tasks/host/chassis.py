@@ -115,7 +115,8 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
     warnings = unasked + release_warnings(params, version) + shadow_warnings(params, now, chassis.system_id) + restart
     warnings += host_warnings(chassis) + mapping_warnings(session) + chassis_keys.unknown_key_warnings(params, chassis.system_id)
     encap_types = Merge(chassis.external_ids).apply(now).get("ovn-encap-type", "")
-    warnings += firewalld_warnings(chassis.encap_ip, [port for name, port in TUNNEL_PORTS.items() if name in encap_types])
+    peers = sorted(address for each in known or () if each.name != chassis.system_id for address in each.ips)
+    warnings += firewalld_warnings(dict.fromkeys(peers, [port for name, port in TUNNEL_PORTS.items() if name in encap_types]))
     warnings += _underlay_warnings(session, connection, chassis, params["datapath_type"])
     told = {"system_id": chassis.system_id, "replaced": sorted(replaced), "ovn_version": version, "restart_needed": bool(restart)}
     return {**result, **told, "registered": registered, "stale": sorted(stale), "uplinks": _uplinks(now), "warnings": warnings}
