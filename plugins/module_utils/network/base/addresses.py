@@ -162,11 +162,6 @@ def stable_mac(name: str) -> str:
     return ":".join([MAC_PREFIX, digest[0:2], digest[2:4], digest[4:6]])
 
 
-def stable_number(name: str, below: int) -> int:
-    """A number that follows from a name, from 0 on."""
-    return int.from_bytes(hashlib.sha256(name.encode()).digest()[:8], "big") % below
-
-
 def address_and_port(text: str) -> tuple[Address, int | None]:
     """Parse ADDRESS, ADDRESS:PORT or [ADDRESS]:PORT and return the address and port (ovn-nb(5), Load_Balancer:vips)."""
     address, _colon, port = text.rpartition(":") if text.startswith("[") or text.count(":") == 1 else (text, "", "")

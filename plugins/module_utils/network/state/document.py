@@ -260,10 +260,6 @@ class Document:
                 found.append((peer, self.networks[other]))
         return found
 
-    def networks_on(self, uplink: str) -> list[Network]:
-        """The networks on an uplink."""
-        return [self.networks[name] for name, in self.using("networks", ("uplinks", (uplink,)))]
-
     def acls_of(self, nic: Nic) -> list[Acl]:
         """The ACLs of a NIC: its network's, then its own, each once."""
         network = self.networks.get(nic.network)
