@@ -7,9 +7,9 @@ releases:
     release_date: '2026-12-29'
     changes:
       release_summary: >-
-        Three commits have this version: ``7779d40`` (the oldest), ``1ff2070`` and ``f515c0d5``. The last provides deployment with RAFT and
-        TLS, networks modeled on LXD and Incus, low-level modules, managed bridges, BGP, IPsec, interconnection, upgrades, backups and
-        monitoring. The notes below apply only if you update from one of the first two.
+        This version exists in three builds. Build 1 has no ``undo`` playbook, and build 2 has ``undo`` but no ``upgrade`` playbook.
+        Build 3 provides deployment with RAFT and TLS, networks modeled on LXD and Incus, low-level modules, managed bridges, BGP, IPsec,
+        interconnection, upgrades, backups and monitoring. The notes below apply only if you update from build 1 or 2.
       security_fixes:
         - >-
           An ACL on one NIC could allow or block traffic to NICs in unrelated networks. Review your rules, because allow and drop rules can
@@ -20,82 +20,82 @@ releases:
           User-supplied names were not escaped in systemd units, shell commands and zone files.
       breaking_changes:
         - >-
-          Both commits - First run: Do not remove resources from the inventory before ``site`` has added the label that ``ovn_prune`` needs.
+          Builds 1, 2 - First run: Do not remove resources from the inventory before ``site`` has added the label that ``ovn_prune`` needs.
           That run also rewrites the ACL rows in one transaction, copies dynamic addresses into each port's ``addresses``, deletes empty DNS
           rows of networks with ``dns_mode: none``, normalizes the stored settings and copies the undo history to all central hosts. On RPM
           hosts, it restarts ``ovn-northd`` once. No switch, router or port is recreated, and NICs keep their addresses.
         - >-
-          Both commits - ACLs: An ACL name in a rule matches only NICs in the same or a peered network. Use an address set for other NICs.
+          Builds 1, 2 - ACLs: An ACL name in a rule matches only NICs in the same or a peered network. Use an address set for other NICs.
         - >-
-          Both commits - ACLs: An egress allow rule lets traffic into another network's NIC only if the networks are peered and that NIC has
+          Builds 1, 2 - ACLs: An egress allow rule lets traffic into another network's NIC only if the networks are peered and that NIC has
           the same ACL. Otherwise, add an ingress rule.
         - >-
-          Both commits - ACLs: The egress destination ``@internal`` no longer matches peered networks.
+          Builds 1, 2 - ACLs: The egress destination ``@internal`` no longer matches peered networks.
         - >-
-          Both commits - ACLs: A network with ACLs drops packets from the uplink that have a source address in its own subnet.
+          Builds 1, 2 - ACLs: A network with ACLs drops packets from the uplink that have a source address in its own subnet.
         - >-
-          Both commits - ACLs: With ``flavor: incus``, a drop rule wins over an allow rule that used to have the same priority.
+          Builds 1, 2 - ACLs: With ``flavor: incus``, a drop rule wins over an allow rule that used to have the same priority.
         - >-
-          Both commits - ACLs: Egress rules may not apply to a port that you added to an ACL's port group manually. Define the port as a NIC
+          Builds 1, 2 - ACLs: Egress rules may not apply to a port that you added to an ACL's port group manually. Define the port as a NIC
           with ``security_acls``.
         - >-
-          Both commits - External interfaces: ``site`` now sets up ``bridge_external_interfaces`` and ``tunnels`` on the hosts. Remove
+          Builds 1, 2 - External interfaces: ``site`` now sets up ``bridge_external_interfaces`` and ``tunnels`` on the hosts. Remove
           unwanted ones first.
         - >-
-          Both commits - Rebuilt sites: Automatic addresses are allocated in list order, so a site rebuilt on an empty database can get
+          Builds 1, 2 - Rebuilt sites: Automatic addresses are allocated in list order, so a site rebuilt on an empty database can get
           different ones. Use ``ipv4_address`` or ``target_instance`` wherever a resource refers to a NIC.
         - >-
-          Both commits - Names: Surrounding whitespace is trimmed, so rename affected resources first. Resources that exceed the new size
+          Builds 1, 2 - Names: Surrounding whitespace is trimmed, so rename affected resources first. Resources that exceed the new size
           limits can still be read and deleted.
         - >-
-          Both commits - DNS zones: Instances get records in a network's ``dns_zone_*`` zones even with ``dns_mode: none``.
+          Builds 1, 2 - DNS zones: Instances get records in a network's ``dns_zone_*`` zones even with ``dns_mode: none``.
         - >-
-          Both commits - Forwards and load balancers: Peered networks now reach internal listen addresses, and peered networks without NAT
+          Builds 1, 2 - Forwards and load balancers: Peered networks now reach internal listen addresses, and peered networks without NAT
           reach external ones. With ``flavor: incus``, instances reach the default target of a forward in their own network. Enabling a
           health check fails if a NIC has the source address of the probes.
         - >-
-          Both commits - Status: New checks can fail a deployment that passed before. ``ovn_status_ignore`` excludes a check.
+          Builds 1, 2 - Status: New checks can fail a deployment that passed before. ``ovn_status_ignore`` excludes a check.
         - >-
-          Both commits - Modules: ``enabled: "false"`` also disables a NIC on its host. Deleting an Open vSwitch fake bridge fails instead
+          Builds 1, 2 - Modules: ``enabled: "false"`` also disables a NIC on its host. Deleting an Open vSwitch fake bridge fails instead
           of reporting no change. Tasks prefer a database server to its relay.
         - >-
-          Both commits - Output: Task names and messages were reworded. Update ``--start-at-task`` arguments and scripts that match them.
+          Builds 1, 2 - Output: Task names and messages were reworded. Update ``--start-at-task`` arguments and scripts that match them.
         - >-
-          Only 1ff2070 - Reachability: ``reachable: false`` and ``only: true`` also detect paths through forwards, load balancers, NAT and
+          Only build 2 - Reachability: ``reachable: false`` and ``only: true`` also detect paths through forwards, load balancers, NAT and
           routed prefixes. Block the reported path, or set ``direct: true``.
         - >-
-          Only 1ff2070 - TLS: A plain TCP deployment is no longer converted to TLS while ``ovn_tls`` is unset.
+          Only build 2 - TLS: A plain TCP deployment is no longer converted to TLS while ``ovn_tls`` is unset.
         - >-
-          Only 1ff2070 - Modules: ``diff`` and ``commands`` are returned without ``--diff`` again. Some input that works in OVN now causes a
+          Only build 2 - Modules: ``diff`` and ``commands`` are returned without ``--diff`` again. Some input that works in OVN now causes a
           warning instead of an error, unless you set ``strict: true``.
         - >-
-          Only 1ff2070 - Status: A host that is unreachable at the start causes exit status 2 instead of 4. The text in ``ovn_faults``,
+          Only build 2 - Status: A host that is unreachable at the start causes exit status 2 instead of 4. The text in ``ovn_faults``,
           ``ovn_differences`` and ``ovn_drift`` was reworded.
         - >-
-          Only 1ff2070 - RHEL: The default packages are now RDO's, but installed ``ovn25.03-*`` packages are kept. List them in
+          Only build 2 - RHEL: The default packages are now RDO's, but installed ``ovn25.03-*`` packages are kept. List them in
           ``ovn_central_packages`` and ``ovn_chassis_packages``, so that new hosts get the same release and ``site`` can skip unchanged
           hosts.
         - >-
-          Only 1ff2070 - Umask 027: Non-root daemons could not read the certificates. Run ``chmod 755 /etc/ovn /etc/ovn/pki /etc/ovn/pki/*``
+          Only build 2 - Umask 027: Non-root daemons could not read the certificates. Run ``chmod 755 /etc/ovn /etc/ovn/pki /etc/ovn/pki/*``
           on such hosts, then run ``rotate``.
         - >-
-          Only 1ff2070 - AWX: Run the ``awx`` playbook again, because it failed with HTTP 404 before completing the workflow. AWX now pulls
+          Only build 2 - AWX: Run the ``awx`` playbook again, because it failed with HTTP 404 before completing the workflow. AWX now pulls
           the image before every job unless you set ``ovn_awx_image_pull: missing``.
         - >-
-          Only 7779d40 - TLS: An existing deployment keeps plain TCP, with a warning until you set ``ovn_tls``. With TLS, your own tasks and
+          Only build 1 - TLS: An existing deployment keeps plain TCP, with a warning until you set ``ovn_tls``. With TLS, your own tasks and
           ``ovn_northbound_host: localhost`` need ``ssl:`` endpoints and a client certificate.
         - >-
-          Only 7779d40 - Results: Diffs list resources before rows, and large results are truncated unless you set ``report_rows: -1``.
+          Only build 1 - Results: Diffs list resources before rows, and large results are truncated unless you set ``report_rows: -1``.
         - >-
-          Only 7779d40 - Empty runs: A playbook fails if ``--limit``, ``--tags`` or the inventory leaves it nothing to run.
+          Only build 1 - Empty runs: A playbook fails if ``--limit``, ``--tags`` or the inventory leaves it nothing to run.
         - >-
-          Only 7779d40 - Drift: Until ``site`` has run, ``drift`` reports the new boot units and interface aliases as missing.
+          Only build 1 - Drift: Until ``site`` has run, ``drift`` reports the new boot units and interface aliases as missing.
         - >-
-          Only 7779d40 - Database validation: Modules reject syntax that OVN cannot parse, an output or gateway port of another router, a
+          Only build 1 - Database validation: Modules reject syntax that OVN cannot parse, an output or gateway port of another router, a
           NIC in a full subnet, and BFD on a missing port or disabled router, which would crash ``ovn-northd``. Evacuating the last gateway,
           or excluding an address that is in use, requires ``force``.
         - >-
-          Only 7779d40 - Host validation: ``ovs_port`` and ``ovs_bond`` reject interfaces that have an IP address or belong to a Linux
+          Only build 1 - Host validation: ``ovs_port`` and ``ovs_bond`` reject interfaces that have an IP address or belong to a Linux
           bridge or bond. The integration bridge cannot change while NICs are attached. Zone files and the system ID file must not be
           symbolic links.
   0.2.0:
@@ -104,7 +104,7 @@ releases:
       release_summary: >-
         This release connects Docker and Podman containers, publishes ports on a host's own address, prepares live migrations and can apply
         only an approved plan. It closes several ways around ACLs, which takes effect when you run ``site``. Read the porting guide first,
-        and also that of 0.1.0 if you installed commit ``7779d40`` or ``1ff2070``. The update procedure is in
+        and also that of 0.1.0 if you installed build 1 or 2 of that version. The update procedure is in
         ``docs/docsite/rst/guide_installation.rst``.
       major_changes:
         - >-
@@ -158,8 +158,8 @@ releases:
         - >-
           BGP - if the ``bgp`` role installed FRR and nothing else uses it, run ``systemctl disable --now frr``.
         - >-
-          Booleans - ``y`` and ``t`` are now true, and an invalid value is an error. Roles read both as false, so check ``ovn_tls`` and
-          ``ovn_prune`` first.
+          Booleans - ``y`` and ``t`` are now true, and an invalid value is an error. Previously, roles read ``y`` and ``t`` as false,
+          so check ``ovn_tls`` and ``ovn_prune`` first.
         - >-
           Comma-separated options - spaces in values such as ``virtual-parents`` are removed, so every item takes effect.
         - >-
@@ -192,8 +192,8 @@ releases:
         - >-
           Routes - new conflicts between peers are errors. Existing ones cause a warning, and can capture traffic until you correct them.
         - >-
-          Wrapper roles - variables such as ``ovn_uplink_parents`` in a wrapper role's defaults, which ``f515c0d5`` overrode, apply again.
-          Preview the update with your own playbook.
+          Wrapper roles - variables such as ``ovn_uplink_parents`` in a wrapper role's defaults, which build 3 of 0.1.0 overrode, apply
+          again. Preview the update with your own playbook.
       security_fixes:
         - >-
           ACLs - an instance could avoid rules with link-local, routed or forged addresses. A host on the uplink could match ``@internal``,
