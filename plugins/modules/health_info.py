@@ -33,6 +33,13 @@ options:
     type: list
     elements: int
     default: []
+  peers:
+    description:
+      - The chassis whose tunnels are probed and returned. Up to 32 other tunnels are returned if they have an error or BFD is down.
+      - By default, all tunnels are probed and returned.
+    type: list
+    elements: str
+    version_added: 0.3.0
   pings:
     description:
       - Pings to send from named network namespaces.

@@ -54,7 +54,8 @@ class Switch:
                                              for each in rows[port]["interfaces"]] for bridge in bridges}
         self._port_of = {each: port for port in ports for each in port["interfaces"]}
         self._datapath = next((bridge["datapath_type"] for bridge in bridges if bridge["name"] == self.name), "")
-        self._tunnels = {row["ofport"]: row["options"]["remote_ip"] for _chassis, row in tunnel_interfaces(database) if (row["ofport"] or 0) > 0}
+        self._tunnels = {row["ofport"]: (chassis, row["options"]["remote_ip"]) for chassis, row in tunnel_interfaces(database) if (row["ofport"] or 0) > 0}
+        self._peers = params.get("peers")
 
     def integration_bridge(self) -> Row:
         with open_bridge(self._folder / f"{self.name}.mgmt", self._timeout) as bridge:
@@ -63,7 +64,8 @@ class Switch:
         vswitchd = find_daemon(str(self._folder), "ovs-vswitchd", self._timeout)
         return {"bridge": self.name, "has_flows": has_flows, "conntrack": _conntrack(vswitchd, self._datapath),
                 "flow_restore_wait": awaits_flow_restore(vswitchd, self._root["other_config"], self._root["external_ids"]),
-                "counters": {address: packets.get(port, 0) for port, address in self._tunnels.items()}}
+                "counters": {address: packets.get(port, 0) for port, (chassis, address) in self._tunnels.items()
+                             if self._peers is None or chassis in self._peers}}
 
     def nics_down(self) -> Iterator[tuple[str, Row]]:
         """Yield the logical ports that have no working interface. OVN keeps them up for as long as an interface has a port number."""

@@ -24,13 +24,14 @@ from .probes import is_local, send_pings
 from .rejections import read_rejections
 from .router_probe import probe_routers
 from .storage import newest_backup, read_disks
-from .tunnels import probe_paths, read_tunnels
+from .tunnels import probe_paths, read_tunnels, reported_tunnels, with_peers
 
 SUBSETS = ["northd", "controller", "vswitchd", "ovsdb", "disks", "backup", "switch", "forwarding"]
 ARGUMENTS = {
     **OPEN_VSWITCH_CONNECTION,
     "gather": {"type": "list", "elements": "str", "choices": SUBSETS, "required": True},
     "mtus": {"type": "list", "elements": "int", "default": []},
+    "peers": {"type": "list", "elements": "str"},
     "pings": {"type": "list", "elements": "dict", "default": [], "options": {
         "netns": {"type": "str", "required": True}, "address": {"type": "str", "required": True}}},
     "uplinks": {"type": "list", "elements": "dict", "default": [], "options": {
@@ -60,7 +61,7 @@ def run_health_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]
         "disks": lambda: read_disks(params[f"{name}_folder"] for name in ("database", "log", "backup")),
         "backup": lambda: _backup(params["backup_folder"]),
         "switch": lambda: _switch(params),
-        "paths": lambda: probe_paths(result["switch"]["tunnels"], params["mtus"]),
+        "paths": lambda: probe_paths(with_peers(result["switch"]["tunnels"], params["peers"]), params["mtus"]),
         "forwarding": lambda: _forwarding(params, result),
         "routers": lambda: _routers(params),
         "pings": lambda: send_pings(params["pings"]),
@@ -143,4 +144,5 @@ def _switch(params: dict[str, Any]) -> dict[str, Any]:
                 "unbridged": unbridged_addresses(session, settings.get("ovn-bridge", "br-int"), addresses),
                 "missing_files": sorted(path for path in files if not Path(path).exists()),
                 "foreign_addresses": [each for each in addresses if not is_local(each)],
-                "unfinished": _unfinished(Path(params["upgrade_progress_file"])), "tunnels": read_tunnels(session, params["wait_timeout"])}
+                "unfinished": _unfinished(Path(params["upgrade_progress_file"])),
+                "tunnels": reported_tunnels(read_tunnels(session, params["wait_timeout"]), params["peers"])}

@@ -17,6 +17,7 @@ from .path_mtu import SMALL, Probe, answered
 OVERHEAD = {"geneve": 58, "vxlan": 50, "stt": 72}
 # Without up to 3 bytes of padding.
 ESP_OVERHEAD = 34
+MAX_OTHER_BROKEN = 32
 Tunnel = dict[str, Any]
 
 
@@ -28,6 +29,18 @@ def read_tunnels(database: Database, settle_seconds: float) -> list[Tunnel]:
         if time.monotonic() >= deadline or all(each["bfd"] in (None, "up") for each in tunnels):
             return tunnels
         time.sleep(0.5)
+
+
+def with_peers(tunnels: list[Tunnel], peers: Collection[str] | None) -> list[Tunnel]:
+    """Return the tunnels to some chassis, or all tunnels if `peers` is None."""
+    names = set(peers or ())
+    return [each for each in tunnels if peers is None or each["chassis"] in names]
+
+
+def reported_tunnels(tunnels: list[Tunnel], peers: Collection[str] | None) -> list[Tunnel]:
+    """Return the tunnels to `peers`, and some other tunnels that are known to be broken without a test."""
+    broken = [each for each in tunnels if (each["error"] or each["bfd"] not in (None, "up")) and peers is not None and each["chassis"] not in peers]
+    return with_peers(tunnels, peers) + broken[:MAX_OTHER_BROKEN]
 
 
 def tunnel_interfaces(database: Database) -> list[tuple[str, dict[str, Any]]]:

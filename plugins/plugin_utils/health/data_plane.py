@@ -71,7 +71,7 @@ def tunnel_mtu(site: Site) -> Iterator[Finding]:
     unmeasured: dict[str, list[str]] = {}
     for host, paths in site.subsets("paths").items():
         own = site.system_ids[host]
-        shared = {peer: names & networks.get(own, set()) for peer, names in networks.items() if peer != own}
+        shared = {peer: networks[peer] & networks.get(own, set()) for peer in site.tunnel_sample.get(own, networks) if peer != own}
         measured = [path for path in paths if path["answers"]]
         for peer in {peer for peer, names in shared.items() if names} - {path["chassis"] for path in measured}:
             unmeasured.setdefault(peer, []).append(host)

@@ -12,7 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, UNKNOWN, WARNING, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status
 
-from . import control_plane, data_plane, forwarding, hosts, identity, pings, rules
+from . import control_plane, data_plane, forwarding, hosts, identity, pings, rules, tunnel_sample
 from .catalog import CHECKS, FEATURE
 from .causes import is_symptom, root_causes
 from .routers import Routers
@@ -44,7 +44,7 @@ def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float
         "problems": list(_problems(findings, roots)),
         "health": {"status": findings[0].severity if findings else "ok",
                    "findings": [_exported(each, findings[root]) for each, root in zip(findings, roots)],
-                   "ignored": [_exported(each, each) for each in ignored], "not_checked": not_checked,
+                   "ignored": [_exported(each, each) for each in ignored], "not_checked": not_checked, "tunnel_sample": site.tunnel_sample,
                    **{key: site.info.get(key) for key in ("allocations", "address_ranges")}},
     }
 
@@ -81,6 +81,7 @@ def _not_checked(site: Site) -> Iterator[str]:
     """Yield the checks that were left out, and why."""
     if not site.is_readable:
         yield "progress, versions, path MTU, networks, NICs and address ranges: the databases cannot be read"
+    yield from tunnel_sample.not_checked(site)
     certificates = site.results("certificates")
     inspected = {host: {*result, *result["errors"]} for host, result in site.health.items() if "errors" in result}
     expected = {**dict.fromkeys(site.in_service.values(), "controller"), **dict.fromkeys(site.central, "northd")}

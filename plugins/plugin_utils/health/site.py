@@ -31,6 +31,8 @@ class Site:
         self.sync = self.shared.get("sync", {})
         self.diagnostics: Result = self.sync.get("diagnostics", {})
         self.networks: dict[str, dict[str, Any]] = {each["name"]: each for each in info.get("networks", ())}
+        # The peers that each chassis tested. It is empty if all pairs were tested.
+        self.tunnel_sample: Mapping[str, list[str]] = self.shared.get("tunnel_sample", {})
         # Where to run ovn-nbctl and ovn-sbctl.
         self.database_host = info["host"] if info.get("host") in central else next(iter(central), "a central host")
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import math
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import PurePosixPath
@@ -21,7 +22,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status impor
 
 from .. import run_state
 from ..features import inspection
-from ..health import observations, router_plan
+from ..health import observations, router_plan, tunnel_sample
 from ..health.forwarding import required_uplinks
 from ..health.report import build_report
 from ..health.site import Site as Observed
@@ -63,13 +64,15 @@ def read_databases(context: Context) -> None:
     site.stored.save_networks(info)
     known, skip = Observed(info, {}, {}, site.hosts.system_ids, shared), settings.names("ovn_status_skip")
     known.shared["probes"] = list(router_plan.plan_probes(known, skip if site.variables.flag("ovn_status_probe_routers", True) else known.networks))
+    peers = math.ceil(settings.number("ovn_status_tunnel_peers"))
+    known.shared["tunnel_sample"] = sample = tunnel_sample.select_peers(known, peers)
     run_state.save(DATABASES, {"info": info, "shared": known.shared})
     tested = {**info, "nics": [nic for nic in info.get("nics", ()) if nic["instance"] not in skip and nic["network"] not in skip]}
     pings, uplinks = status_pings(tested, instances, settings.names("ovn_status_outside")), required_uplinks(info)
     mtus = sorted({each["mtu"] for each in info.get("networks", ()) if each["mtu"]})
     for host in _hosts(site):
         observations.reset(host, tests=host in in_service and {
-            "mtus": mtus, "pings": pings.get(host, []), "routers": router_plan.arguments(known, host),
+            "mtus": mtus, "peers": sample.get(in_service[host]), "pings": pings.get(host, []), "routers": router_plan.arguments(known, host),
             "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()]})
     inspection.select_for_status(site, _hosts(site), shared.get("sync", {}))
 
@@ -121,9 +124,12 @@ def _expected(site: Site) -> dict[str, list[str]]:
     return expected
 
 
-def _unproven_peers(health: Result) -> list[str]:
-    """Return the chassis to which a host has a tunnel that BFD does not show to be working."""
-    return sorted({each["chassis"] for each in health.get("switch", {}).get("tunnels", ()) if each["bfd"] != "up"}) if "forwarding" in health else []
+def _unproven_peers(host: str) -> list[str]:
+    """Return the sampled chassis to which a host has a tunnel that BFD does not show to be working."""
+    observed = observations.load(host)
+    tunnels = observed["health"].get("switch", {}).get("tunnels", ()) if "forwarding" in observed["health"] else ()
+    unproven = {each["chassis"] for each in tunnels if each["bfd"] != "up"}
+    return sorted(unproven.intersection((observed.get("tests") or {}).get("peers") or unproven))
 
 
 def send_frames(context: Context) -> None:
@@ -131,10 +137,10 @@ def send_frames(context: Context) -> None:
     host = context.site.host
     if "health" not in observations.load(host.name):
         inspect_host(context)
-    if peers := _unproven_peers(observations.load(host.name)["health"]):
+    if peers := _unproven_peers(host.name):
         result = attempt(context, "tunnel_info", {"peers": peers, "ovs_connection": host.ovs_connection, "wait_timeout": Diagnostics(context.site).wait})
         if result.get("running"):
-            run_state.append(SENDERS, host.system_id)
+            run_state.save(f"{SENDERS}-{host.system_id}", True)
         else:
             observations.save(host.name, frames=result)
 
@@ -143,7 +149,7 @@ def count_frames(context: Context) -> None:
     """Record from which of the sending hosts packets have arrived."""
     host = context.site.host
     health = observations.load(host.name)["health"]
-    if peers := sorted(set(_unproven_peers(health)) & set(run_state.items(SENDERS))):
+    if peers := [peer for peer in _unproven_peers(host.name) if run_state.load(f"{SENDERS}-{peer}")]:
         observations.save(host.name, frames=attempt(context, "tunnel_info", {
             "peers": peers, "since": health["forwarding"]["counters"], "ovs_connection": host.ovs_connection,
             "wait_timeout": Diagnostics(context.site).wait}))

@@ -14,6 +14,7 @@ ovn_status_ignore: ""  # noqa: var-naming[no-role-prefix]
 ovn_status_json: ""  # noqa: var-naming[no-role-prefix]
 ovn_status_probe_routers: true  # noqa: var-naming[no-role-prefix]
 ovn_status_skip: ""  # noqa: var-naming[no-role-prefix]
+ovn_status_tunnel_peers: 32  # noqa: var-naming[no-role-prefix]
 ovn_status_wait: 10  # noqa: var-naming[no-role-prefix]
 
 # The variables below stay undefined, so that the defaults of a wrapper role apply. Effective defaults:

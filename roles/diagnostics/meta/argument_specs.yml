@@ -32,6 +32,13 @@ argument_specs:
             separated by commas.
         type: raw
         default: ""
+      ovn_status_tunnel_peers:
+        description:
+          - The number of chassis, spread across the site, with which each chassis exchanges test frames and path MTU probes. Its active
+            gateways and two neighbors in each of its networks are added. V(0) tests all pairs.
+        type: int
+        default: 32
+        version_added: 0.3.0
       ovn_status_probe_routers:
         description:
           - Whether the C(status) playbook sends test packets through each network's router to the uplink's gateway. This adds temporary

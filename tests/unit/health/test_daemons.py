@@ -127,6 +127,9 @@ def test_cut_underlay_takes_bfd_down(site: Deployment) -> None:
         each.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
     site.chassis[0].vsctl("wait-until Interface ovn-hv1-0 bfd_status:state=up")
     expect(site)
+    for peers in (["hv1"], []):
+        sampled = inspect(site.chassis[0].folder, "switch", "forwarding", peers=peers)
+        assert [each["chassis"] for each in sampled["switch"]["tunnels"]] == peers and len(sampled["forwarding"]["counters"]) == len(peers)
     site.chassis[1].vsctl("del-port wire")
     expect(site, "error tunnel-down hv0")
 
