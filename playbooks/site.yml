@@ -39,26 +39,23 @@
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   tags: *stages
   gather_facts: false
-  pre_tasks:
-    - name: Gather facts
-      overlay.ovn._builtin:
-        module: gather_facts
-        args:
-          gather_subset: "{{ lookup('overlay.ovn._settings', 'host.fact_subsets') }}"
   roles:
     - role: overlay.ovn.survey
 
-# Each remaining play runs the roles that plugins/plugin_utils/plan/site.py assigned to it. A play without work has no hosts.
-# ansible-lint reads the merged keys as the first keys of a play, so its key-order rule is disabled for these plays.
+# Each remaining play runs those of its roles that plugins/plugin_utils/plan/site.py planned. A play without work has no hosts.
+# ansible-lint reads merged keys as the first keys, so its key-order rule is disabled for these plays and tasks.
 - name: Validate the changes on the hosts  # noqa: key-order[play]
   vars: {__common_play: validation}
   any_errors_fatal: true
-  <<: &planned
+  <<: &planned_hosts
     hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
     tags: *stages
     gather_facts: false
-    tasks:
-      - name: Run the planned roles
+  tasks:
+    - name: >-  # noqa: key-order[task]
+        Run the planned roles (external_ports, ipsec, interconnect, containers, lxd, published_ports, bgp, backup_schedule, metrics,
+        uplink, common, central)
+      <<: &planned_roles
         ansible.builtin.include_role:
           name: overlay.ovn.{{ __common_step.include.role }}
           tasks_from: "{{ __common_step.include.entry }}"
@@ -66,43 +63,73 @@
         loop_control:
           loop_var: __common_step
           label: "{{ __common_step.role }}/{{ __common_step.entry }}"
+        # The hosts with work come first, and this ends the task after the last of them.
+        run_once: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.is_last') }}"
 
 - name: Configure TLS certificates  # noqa: key-order[play]
   vars: {__common_play: certificates}
   any_errors_fatal: true
-  <<: *planned
+  <<: *planned_hosts
+  tasks:
+    - name: Run the planned roles (pki)  # noqa: key-order[task]
+      <<: *planned_roles
 
 - name: Configure the OVN databases and ovn-northd  # noqa: key-order[play]
   vars: {__common_play: databases}
   any_errors_fatal: true
-  <<: *planned
+  <<: *planned_hosts
+  tasks:
+    - name: Run the planned roles (central, common)  # noqa: key-order[task]
+      <<: *planned_roles
 
 - name: Configure Open vSwitch and ovn-controller  # noqa: key-order[play]
   vars: {__common_play: chassis}
   serial: "{{ ovn_serial | default('100%') }}"
-  <<: *planned
+  <<: *planned_hosts
+  tasks:
+    - name: Run the planned roles (chassis)  # noqa: key-order[task]
+      <<: *planned_roles
 
 - name: Configure optional features that networks depend on  # noqa: key-order[play]
   vars: {__common_play: early_features}
-  <<: *planned
+  <<: *planned_hosts
+  tasks:
+    - name: Run the planned roles (common, ipsec, lxd)  # noqa: key-order[task]
+      <<: *planned_roles
 
 - name: Configure uplinks on gateway hosts  # noqa: key-order[play]
   vars: {__common_play: uplinks}
   serial: "{{ ovn_serial | default('100%') }}"
-  <<: *planned
+  <<: *planned_hosts
+  tasks:
+    - name: Run the planned roles (uplink)  # noqa: key-order[task]
+      <<: *planned_roles
 
 - name: Configure networks and instance NICs  # noqa: key-order[play]
   vars: {__common_play: networks}
-  <<: *planned
+  <<: *planned_hosts
+  tasks:
+    - name: Run the planned roles (network, instance_nic, uplink)  # noqa: key-order[task]
+      <<: *planned_roles
 
 - name: Configure the other optional features  # noqa: key-order[play]
   vars: {__common_play: late_features}
-  <<: *planned
+  <<: *planned_hosts
+  tasks:
+    - name: >-  # noqa: key-order[task]
+        Run the planned roles (common, external_ports, interconnect, containers, published_ports, bgp, backup_schedule, metrics)
+      <<: *planned_roles
 
 - name: Remove obsolete gateways and uplinks  # noqa: key-order[play]
   vars: {__common_play: removal}
-  <<: *planned
+  <<: *planned_hosts
+  tasks:
+    - name: Run the planned roles (network, uplink, instance_nic)  # noqa: key-order[task]
+      <<: *planned_roles
 
 - name: Summarize the changes and verify reachability  # noqa: key-order[play]
   vars: {__common_play: summary}
-  <<: *planned
+  <<: *planned_hosts
+  tasks:
+    - name: Run the planned roles (common, network)  # noqa: key-order[task]
+      <<: *planned_roles

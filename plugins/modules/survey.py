@@ -126,6 +126,11 @@ checks:
     result:
       description: The return values of the check. C(failed) and C(msg) describe an error, and C(skipped) marks a check that did not run.
       type: dict
+ufw:
+  description: Whether ufw is installed and not known to be disabled.
+  returned: success
+  type: bool
+  version_added: 0.3.0
 optional_roles:
   description:
     - The names of the optional roles, such as V(bgp) or V(metrics), that the C(site) playbook has applied to the host.

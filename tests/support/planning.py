@@ -14,7 +14,7 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import port
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import NOTHING
 from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import control_plane, hosts, networks, site, survey, validation
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import control_plane, networks, site, survey
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
@@ -55,7 +55,7 @@ class Inventory:
     def site(self, host=None):
         """Return the settings as a task sees them on a host, by default on the first."""
         variables = {**self.hostvars.raw_get(host or self.hosts[0]), "hostvars": self.hostvars, "ansible_play_hosts": self.active,
-                     "ansible_play_hosts_all": self.hosts, **self.play}
+                     "ansible_play_hosts_all": self.hosts, "ansible_play_batch": self.active, **self.play}
         return Site(Variables(variables, template.Templar(self.loader, variables)))
 
 
@@ -72,12 +72,13 @@ class SurveyedSite(Inventory):
         self.play["__common_play"] = "survey"
         # The type of check that differs, by host, and the result of the networks module.
         self.differing, self.change, self.evacuated, self.task_tags = {}, {"plan": NOTHING}, [], []
+        self.ufw = []
 
     def plan(self):
         """Run the steps of the survey role, and return the plan."""
         run_state.start_playbook()
         once = self.active[:1]
-        for step, where in ((hosts.prepare, self.active), (validation.inventory, once), (control_plane.read, self.active), (networks.validate, once),
+        for step, where in ((survey.validate, once), (control_plane.read, once), (networks.validate, once),
                             (survey.select, once), (survey.compare, self.active), (site.create, once)):
             for host in where:
                 step(Context(self.site(host), lambda name, arguments, host=host: getattr(self, f"_{name}")(host, arguments), tags=self.task_tags))
@@ -95,4 +96,5 @@ class SurveyedSite(Inventory):
         return {**self.change, "network_nics": [{"lsp": name, "hwaddr": "00:16:3e:00:00:01", "mtu": 1442} for name in ports]}
 
     def _survey(self, host, arguments):
-        return {"checks": [{**check, "converged": check["type"] != self.differing.get(host), "result": CONVERGED} for check in arguments["checks"]]}
+        return {"ufw": host in self.ufw,
+                "checks": [{**check, "converged": check["type"] != self.differing.get(host), "result": CONVERGED} for check in arguments["checks"]]}

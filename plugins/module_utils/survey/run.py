@@ -14,6 +14,7 @@ from .registry import LOADERS
 
 # Written by roles/common/tasks/record_feature.yml.
 OPTIONAL_ROLES_FILE = Path("/etc/overlay-ovn/optional-roles")
+UFW_FILES = (Path("/etc/ufw/ufw.conf"), Path("/var/snap/ufw/current/etc/ufw/ufw.conf"))
 
 ARGUMENTS = {
     "checks": {
@@ -44,7 +45,7 @@ def run_survey(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         own_warnings = [] if params.get("keep_going") else result.pop("warnings", [])
         warnings += own_warnings if converged else []
         reports.append({"type": check["type"], "stage": check["stage"], "item": check["item"], "converged": converged, "result": result})
-    return {"changed": False, "checks": reports, "optional_roles": _optional_roles(), "warnings": warnings}
+    return {"changed": False, "checks": reports, "optional_roles": _optional_roles(), "ufw": any(map(_may_enable_ufw, UFW_FILES)), "warnings": warnings}
 
 
 def _optional_roles() -> list[str]:
@@ -52,6 +53,13 @@ def _optional_roles() -> list[str]:
         return OPTIONAL_ROLES_FILE.read_text(encoding="utf-8").split()
     except (FileNotFoundError, PermissionError):
         return []
+
+
+def _may_enable_ufw(file: Path) -> bool:
+    try:
+        return b"ENABLED=no" not in file.read_bytes().splitlines()
+    except OSError as exc:
+        return not isinstance(exc, FileNotFoundError)
 
 
 def _run_check(check: dict[str, Any], timeout: int) -> dict[str, Any]:

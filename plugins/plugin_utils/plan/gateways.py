@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks impo
 from .. import run_state
 from ..gateway_admission import tunnel_test_plan, tunnel_test_verdict
 from ..settings.networks import REJECTED_GATEWAYS, Networks
+from ..settings.work import Work
 from ..summary import journal
 from .step import Context, Result
 
@@ -25,7 +26,7 @@ def plan_tunnel_test(context: Context) -> Result:
         return {"test": {}}
     return {"test": tunnel_test_plan(site.hostvars, {
         "networks": network_entries(site.resources.networks, Networks(site).attached_gateways, {}), "membership": site.stored.membership,
-        "system_ids": site.hosts.system_ids, "hosts": list(site.variables["ansible_play_batch"]), "check_mode": site.run.check_mode,
+        "system_ids": site.hosts.system_ids, "hosts": Work(site).participants, "check_mode": site.run.check_mode,
         "returning": "network_returning" in site.variables,
     })}
 

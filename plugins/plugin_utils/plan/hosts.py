@@ -5,6 +5,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any
+
+from ansible.vars.clean import namespace_facts
+
 from .. import run_state
 from ..summary import journal
 from ..survey import checks
@@ -12,17 +17,33 @@ from .detection import require_root
 from .facts import address_facts
 from .step import Context, Result
 
+UNPRIVILEGED = "run/unprivileged"
+
+
+def gather(context: Context) -> Result:
+    """Return the facts that the site playbook needs, and record whether the host lacks root privileges."""
+    host = context.site.host
+    facts = context.module("_builtin", {"module": "gather_facts", "args": {"gather_subset": host.fact_subsets}}).get("ansible_facts", {})
+    if _lacks_root(context, {**host.facts, **namespace_facts(facts)["ansible_facts"]}):
+        run_state.append(UNPRIVILEGED, host.name)
+    return {"ansible_facts": {**facts, **_addresses(context)}, "_ansible_verbose_override": True}
+
 
 def prepare(context: Context) -> Result:
     """Require root on a chassis, and return the address facts of a host that skips Ansible's network facts."""
-    site = context.site
-    # Facts may come from a cache, so they only select the hosts to check.
-    if site.host.is_chassis and site.host.facts.get("effective_user_id"):
-        is_root = context.module("cluster_info", {"configuration_only": True})["configuration"]["root"]
-        require_root([] if is_root else [site.host.name])
-    if site.variables.flag("ovn_gather_network_facts", True):
-        return {}
-    return {"ansible_facts": address_facts(context)}
+    host = context.site.host
+    require_root([host.name] if _lacks_root(context, host.facts) else [])
+    return {"ansible_facts": facts} if (facts := _addresses(context)) else {}
+
+
+def _lacks_root(context: Context, facts: Mapping[str, Any]) -> bool:
+    """Facts may come from a cache, so they only select the chassis to check."""
+    suspect = context.site.host.is_chassis and facts.get("effective_user_id")
+    return bool(suspect) and not context.module("cluster_info", {"configuration_only": True})["configuration"]["root"]
+
+
+def _addresses(context: Context) -> Result:
+    return {} if context.site.variables.flag("ovn_gather_network_facts", True) else address_facts(context)
 
 
 def check_ports(context: Context) -> None:

@@ -8,7 +8,8 @@ Only this run's survey can exempt a host from a stage. A host that was not surve
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
@@ -35,6 +36,8 @@ from .step import Context, PlanError, Result
 from .survey import HostState, Scope
 
 MAX_REASONS = 20
+# After changes to these tables, every chassis may have to flush UDP connections or test its tunnel to a new gateway.
+SITE_WIDE_TABLES = frozenset({"NAT", "Load_Balancer", "HA_Chassis", "HA_Chassis_Group"})
 
 
 class Planner:
@@ -101,38 +104,78 @@ class Planner:
 
     def plan(self) -> SitePlan:
         hosts, work = self.site.hosts, self.work
-        central, chassis, everyone = [hosts.central_group], [hosts.chassis_group], hosts.selected
+        everyone = hosts.selected
         expects = self.site.variables.value("ovn_expectations") and self.tags & {"networks", "nics"}
         plays = {
-            "validation": Play(everyone, list(self._validation_steps())),
-            "certificates": Play(hosts.certified, [Step("pki")] if work["pki"] else []),
-            "databases": Play(central if work["central"] else chassis, list(self._database_steps())),
-            "chassis": Play(chassis, [Step("chassis", hosts=work["chassis"])] if work["chassis"] else [], skips_evacuated=True),
-            "early_features": Play(everyone, self.features.early),
-            "uplinks": Play(chassis, [Step("uplink", hosts=work["uplink"])] if work["uplink"] else [], skips_evacuated=True),
-            "networks": Play(chassis, list(self._network_steps()), skips_evacuated=True),
-            "late_features": Play(everyone, self.features.late),
-            "removal": Play(chassis, list(self._removal_steps()), skips_evacuated=True),
+            "validation": self._play(everyone, self._validation_steps()),
+            "certificates": self._play(hosts.certified, [Step("pki")] if work["pki"] else [], work["pki"]),
+            "databases": Play([hosts.central_group if work["central"] else hosts.chassis_group], list(self._database_steps())),
+            "chassis": self._chassis_play([Step("chassis", hosts=work["chassis"])] if work["chassis"] else []),
+            "early_features": self._play(everyone, self.features.early),
+            "uplinks": self._chassis_play([Step("uplink", hosts=work["uplink"])] if work["uplink"] else []),
+            "networks": self._chassis_play(self._network_steps(), self._affected(hosts.gateways if self.routing_changes else ())),
+            "late_features": self._play(everyone, self.features.late),
+            "removal": self._chassis_play(self._removal_steps(), None if self.removals or self.stray_uplinks else self._affected(work["uplink"])),
             # The expectations follow the summary, because a failed one ends the run although the changes were applied.
-            "summary": Play(everyone, [Step("common", "summary"), *([Step("network", "expect")] if expects else [])]),
+            "summary": self._play(everyone, [Step("common", "summary"), *([Step("network", "expect")] if expects else [])], ()),
         }
         return SitePlan({name: play for name, play in plays.items() if play.steps}, everyone, work, self.stored_is_valid and not work["chassis"])
+
+    def _play(self, members: list[str], steps: Iterable[Step], affected: Collection[str] | None = None) -> Play:
+        """Return a play of some hosts. `affected` are those that the steps without hosts of their own can change, by default all."""
+        steps, alive = list(steps), [host for host in members if host in self.states]
+        busy = {host for step in steps for host in (step.hosts if step.hosts is not None else alive if affected is None else affected)}
+        needed = {*alive[:1], *busy}
+        # If all busy hosts fail, another one must complete the tasks that run once.
+        if affected and needed == busy:
+            needed.update([host for host in alive if host not in busy][:1])
+        return Play(members, steps, participants=None if needed >= set(alive) else [host for host in alive if host in needed])
+
+    def _chassis_play(self, steps: Iterable[Step], affected: Collection[str] | None = None) -> Play:
+        in_service = [host for host in self.site.hosts.chassis if host not in self.site.stored.evacuated]
+        return replace(self._play(in_service, steps, affected), pattern=[self.site.hosts.chassis_group], skips_evacuated=True)
+
+    def _affected(self, others: Iterable[str]) -> list[str] | None:
+        """Return the chassis with NIC work and `others`, or None if the network change can concern every chassis."""
+        unknown = not self.stored_is_valid or self.prunes_nics or self.validation.prunes
+        moves = any(self.moves.get(key) for key in ("moving", "left", "blocked"))
+        new_gateways = set(self.work["uplink"]) & set(self.site.hosts.gateways) or self.networks.attached_gateways != self.networks.assumed_gateways
+        if unknown or moves or new_gateways or SITE_WIDE_TABLES.intersection(self.validation.plan["kinds"]):
+            return None
+        return [*self.work["instance_nic"], *others]
+
+    @property
+    def routing_changes(self) -> bool:
+        return self.hosts_change or not ROUTING_TABLES.isdisjoint(self.validation.plan.get("kinds", ROUTING_TABLES))
+
+    @property
+    def prunes_nics(self) -> bool:
+        return self.site.variables.flag("ovn_prune") and (not self.validation.plan or any("lsp" in each for each in self.validation.orphans))
+
+    @cached_property
+    def stray_uplinks(self) -> bool:
+        """Whether a host that is no gateway has uplinks."""
+        return any(self.networks.work.result("chassis", host).get("uplinks") for host in self.states.keys() - set(self.site.hosts.gateways))
 
     def _validation_steps(self) -> Iterator[Step]:
         yield from self.features.validate
         if bridges := [host for host in self.work["uplink"] if self.states[host].has_managed_bridges]:
             yield Step("uplink", "validate_bridges", bridges)
         if self.ports:
-            yield Step("common", "check_ports")
+            yield Step("common", "check_ports", list(self.ports))
         if self.work["central"]:
             yield Step("central", "preflight", [host for host in self.hosts["central"] if self.site.hostvars[host].flag("ovn_manage_services", True)])
 
     @cached_property
     def ports(self) -> dict[str, dict[str, list[str]]]:
-        """The ports that each host must open, if a host is added or changed."""
+        """The ports that each host with ufw must open, if a host is added or changed."""
         site = self.site
+        firewalled = [host for host, state in self.states.items() if state.uses_ufw]
+        if not (firewalled and (self.work["central"] or self.work["chassis"])):
+            return {}
         chassis = list(dict.fromkeys([*self.work["chassis"], *site.hosts.chassis]))
-        return required_ports(site.hostvars, chassis, site.db.central["addresses"], site.db.tls) if self.work["central"] or self.work["chassis"] else {}
+        required = required_ports(site.hostvars, chassis, site.db.central["addresses"], site.db.tls)
+        return {host: required[host] for host in firewalled if host in required}
 
     def _database_steps(self) -> Iterator[Step]:
         if self.work["central"]:
@@ -141,10 +184,8 @@ class Planner:
             yield Step("common", "find_evacuated")
 
     def _network_steps(self) -> Iterator[Step]:
-        validation = self.validation
         if "networks" in self.tags and self.runs_networks:
-            routing = self.hosts_change or ROUTING_TABLES.intersection(validation.plan.get("kinds", ROUTING_TABLES))
-            prunes = self.site.variables.flag("ovn_prune") and (not validation.plan or any("lsp" in each for each in validation.orphans))
+            routing, prunes = self.routing_changes, self.prunes_nics
             if routing and len(self.site.hosts.chassis) + len(self.site.stored.gateway_chassis) > 1:
                 yield Step("network", "admit_gateways")
             if prunes:
@@ -165,9 +206,7 @@ class Planner:
         return "nics" in self.tags and (self.nics_change or self.runs_networks and "networks" not in self.tags)
 
     def _removal_steps(self) -> Iterator[Step]:
-        others = self.states.keys() - set(self.site.hosts.gateways)
-        stray_uplinks = any(self.networks.work.result("chassis", host).get("uplinks") for host in others)
-        if {"uplinks", "networks"} <= self.tags and (self.hosts_change or self.removals or self.validation.prunes or stray_uplinks):
+        if {"uplinks", "networks"} <= self.tags and (self.hosts_change or self.removals or self.validation.prunes or self.stray_uplinks):
             yield Step("network", "cleanup")
         elif self.applies_nics:
             yield Step("instance_nic", "report_unserved")

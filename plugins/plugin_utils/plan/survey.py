@@ -17,7 +17,9 @@ from ..settings.pki import Pki
 from ..settings.uplinks import Uplinks
 from ..settings.work import REGISTERS
 from ..survey import host_state
-from . import approval, control_plane, deployment, features
+from . import approval, control_plane, deployment, features, validation
+from .detection import require_root
+from .hosts import UNPRIVILEGED
 from .networks import Validation
 from .step import Context
 
@@ -58,12 +60,20 @@ class HostState:
     reason: str = ""
     optional_roles: list[str] = field(default_factory=list)
     has_managed_bridges: bool = False
+    uses_ufw: bool = False
     # A digest of the host's variables and of the difference, for the plan ID.
     digest: str = ""
 
     @classmethod
     def load(cls, host: str) -> HostState:
         return cls(**run_state.load(f"run/state-{host}", {}))
+
+
+def validate(context: Context) -> None:
+    """Fail if a chassis lacks root privileges or the inventory is invalid. Then decide which hosts read the control plane."""
+    require_root(sorted(run_state.items(UNPRIVILEGED)))
+    validation.inventory(context)
+    control_plane.assign(context.site)
 
 
 def select(context: Context) -> None:
@@ -96,6 +106,7 @@ def compare(context: Context) -> None:
     """Run the checks of one host, and save its state and the results that later roles need."""
     site, scope = context.site, Scope.load()
     host = site.host.name
+    control_plane.require_read(host)
     stages = [stage for stage in scope.surveyed if host in scope.hosts[stage]]
     optional = features.survey_checks(site, scope.features) if "central" in scope.surveyed else {}
     checks = [{**check, "stage": stage} for stage in stages for check in STAGES[stage][0](site).checks()]
@@ -106,6 +117,7 @@ def compare(context: Context) -> None:
     for of_feature in (host_state(survey, [name]) for name in optional):
         state.update(converged=state["converged"] + of_feature["converged"], reason=state["reason"] or of_feature["reason"])
     results = state.pop("results")
+    state["uses_ufw"] = survey.get("ufw", False)
     run_state.save(f"run/surveyed-{host}", {
         REGISTERS["chassis"]: results.get("chassis", [{}])[0],
         REGISTERS["uplink"]: {"results": [each for each in results.get("uplink", ()) if "state" not in each["item"]]},

@@ -28,7 +28,7 @@ class Step:
 
     role: str
     entry: str = "main"
-    # None selects all hosts of the play.
+    # None selects all hosts that take part in the play.
     hosts: list[str] | None = None
     options: dict[str, Any] = field(default_factory=dict)
 
@@ -37,12 +37,16 @@ class Step:
 class Play:
     """The host pattern and the steps of one play.
 
-    The pattern names whole groups, because Ansible ends the playbook when all hosts of a play fail.
+    The pattern names whole groups, because Ansible ends the playbook when all hosts of a play fail, and because the steps must know which
+    hosts have failed. To spare the other hosts a process per task, the `participants` come first, and site.yml sets run_once on the last
+    of them, which ends Ansible's loop over the hosts.
     """
 
     pattern: list[str]
     steps: list[Step]
     skips_evacuated: bool = False
+    # None selects all hosts.
+    participants: list[str] | None = None
 
 
 @dataclass(frozen=True)
@@ -101,18 +105,36 @@ class Work(RoleSettings):
             return [self.site.hosts.central_group, self.site.hosts.chassis_group]
         if not (play := self.plan.plays.get(self.play_name)):
             return ["!all"]
-        return [*play.pattern, *(f"!{host}" for host in self.site.stored.evacuated if play.skips_evacuated)]
+        # Another order would change which hosts are interrupted together.
+        first = () if self.variables.is_set("ovn_serial") else play.participants or ()
+        return [*first, *play.pattern, *(f"!{host}" for host in self.site.stored.evacuated if play.skips_evacuated)]
+
+    @cached_property
+    def participants(self) -> list[str]:
+        """The hosts of the current batch that run the steps. The first host always does, because it runs the tasks that run once."""
+        batch = list(self.variables.get("ansible_play_batch", ()))
+        play = self.plan.plays.get(self.play_name) if self.plan else None
+        planned = {*batch[:1], *(play.participants if play and play.participants is not None else batch)}
+        return [host for host in batch if host in planned]
+
+    @property
+    def is_last(self) -> bool:
+        """Whether no later host of the batch has steps."""
+        return self.participants[-1:] == [self.site.host.name]
 
     @property
     def steps(self) -> list[dict[str, Any]]:
-        """The task files that the host includes in this play. Reading them records that the host has reached the play."""
-        steps = self.require_plan().plays[self.play_name].steps
-        host, first = self.site.host.name, "".join(self.variables.get("ansible_play_batch", ())[:1])
-        progress.start(self.play_name, first, host, self.site.hosts.lost if host == first else ())
+        """The task files that the host includes in this play. Reading them records that its batch has reached the play."""
+        steps, host = self.require_plan().plays[self.play_name].steps, self.site.host.name
+        if host not in self.participants:
+            return []
+        if host == self.participants[0]:
+            for each in self.variables["ansible_play_batch"]:
+                progress.start(self.play_name, host, each, self.site.hosts.lost if each == host else ())
         if len(steps) == 1:
-            return [self._include(step) for step in steps if step.hosts is None or self.site.host.name in step.hosts]
+            return [self._include(step) for step in steps if step.hosts is None or host in step.hosts]
         # Ansible keeps the order of included files only if all hosts include the same ones.
-        return [self._include(step) if step.hosts is None or set(self.site.hosts.active) <= set(step.hosts)
+        return [self._include(step) if step.hosts is None or set(self.participants) <= set(step.hosts)
                 else {**self._include(step), "include": {"role": "common", "entry": "step"}, "hosts": step.hosts} for step in steps]
 
     @staticmethod

@@ -2,20 +2,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Nothing here modifies a host or a database.
-- name: Check the privileges on the hosts
-  ansible.builtin.import_role:
-    name: overlay.ovn.common
-    tasks_from: require_root
-
-- name: Validate references between uplinks, networks, instances and hosts
+- name: Gather facts
   overlay.ovn._plan:
-    step: plan.validation.inventory
+    step: plan.hosts.gather
+
+- name: Validate privileges, and references between uplinks, networks, instances and hosts
+  overlay.ovn._plan:
+    step: plan.survey.validate
   run_once: true
 
 - name: Read the state of the database cluster and the CAs from the central hosts
   overlay.ovn._plan:
     step: plan.control_plane.read
   when: ansible_run_tags is not subset(['uplinks', 'networks', 'nics'])
+  delegate_to: "{{ lookup('overlay.ovn._settings', 'plan.control_plane:Reader.target') }}"
+  run_once: "{{ lookup('overlay.ovn._settings', 'plan.control_plane:Reader.is_last') }}"
 
 - name: Validate the network and NIC configuration
   ansible.builtin.import_role:

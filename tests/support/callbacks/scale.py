@@ -13,7 +13,8 @@ short_description: What each task of a playbook costs
 description:
   - Writes a line of JSON for each task into the file C(SCALE_LOG), and a line for each module that a host would run.
   - No module reaches a host. The answers are those of hosts where all is as it should be. What is left to the controller is done.
-  - Hosts that are not local are down.
+  - Hosts of the lab run their modules. Other hosts that are not local are down.
+  - If the variable C(scale_send) is set, each module is also packed and piped to a process that discards it.
 author: overlay.ovn contributors
 """
 
@@ -93,13 +94,29 @@ def survey(checks: list[dict], converged: bool) -> dict:
 _execute = ActionBase._execute_module
 
 
+def send(action, **call) -> int:
+    """Let Ansible pack a module and send it with pipelining, and return the number of bytes."""
+    sizes = []
+
+    def discard(_command, in_data=None, **_options):
+        sizes.append(len(in_data or b""))
+        return ActionBase._low_level_execute_command(action, "cat >/dev/null; echo {}", in_data=in_data)
+
+    action._low_level_execute_command, action._is_pipelining_enabled = discard, lambda *_arguments: True
+    _execute(action, **call)
+    return sum(sizes)
+
+
 def _execute_module(self, module_name=None, module_args=None, task_vars=None, **more) -> dict:
+    if self._connection.transport.endswith("lab"):
+        return _execute(self, module_name=module_name, module_args=module_args, task_vars=task_vars, **more)
     if self._connection.transport != "local":
         raise AnsibleConnectionFailure("no such host")
     name = module_name or self._task.action
     given = module_args if module_args is not None else self._task.args
+    sent = send(self, module_name=name, module_args=dict(given), task_vars=task_vars) if (task_vars or {}).get("scale_send") else 0
     write(module=name, host=(task_vars or {}).get("inventory_hostname"), within=self._task.get_name(), options=sorted(given),
-          args=given if name.startswith("overlay.ovn.") else {})
+          args=given if name.startswith("overlay.ovn.") else {}, sent=sent)
     if self._task.delegate_to == "localhost":
         return _execute(self, module_name=module_name, module_args=module_args, task_vars=task_vars, **more)
     if (task_vars or {}).get("scale_tls"):

@@ -64,7 +64,7 @@ def test_a_second_import_acts_only_on_its_own_hosts(cloud):
     assert [run.text.count(f"{host} evacuated from") for host in cloud.hosts] == [1, 1], run.text
 
 
-@pytest.mark.parametrize("task", ["Run the planned roles", pytest.param("Gather facts", marks=pytest.mark.long)])
+@pytest.mark.parametrize("task", ["Run the planned roles*", pytest.param("Gather facts", marks=pytest.mark.long)])
 def test_starting_at_a_task_is_an_error(cloud, task):
     run = cloud.play("site.yml", "--start-at-task", task)
     assert run.status == 2 and "--start-at-task" in run.text, run.text

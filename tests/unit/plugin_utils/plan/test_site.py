@@ -76,8 +76,8 @@ def test_a_difference_invalidates_the_later_stages_of_its_host_only(site):
 
 
 @pytest.mark.parametrize(("tags", "of_import", "roles"), [
-    (["chassis"], [], {"common", "chassis"}), (["nics"], [], {"instance_nic"}), (["nics", "mine"], [], {"instance_nic"}),
-    (["mine"], ["mine"], {"common", "chassis", "uplink", "network", "instance_nic"}),
+    (["chassis"], [], {"chassis"}), (["nics"], [], {"instance_nic"}), (["nics", "mine"], [], {"instance_nic"}),
+    (["mine"], ["mine"], {"chassis", "uplink", "network", "instance_nic"}),
 ])
 def test_tags_select_stages(site, tags, of_import, roles):
     site.differing, site.play["ansible_run_tags"], site.task_tags = {"h1": "chassis", "h2": "nics"}, tags, of_import
@@ -89,6 +89,35 @@ def test_an_evacuated_host_is_in_no_play_that_changes_chassis(site):
     assert site.plan().work["chassis"] == ["h2"]
     site.play["__common_play"] = "networks"
     assert Work(site.site()).pattern == ["ovn_chassis", "!h1"]
+
+
+def participants(site):
+    return {name: play.participants for name, play in site.plan().plays.items()}
+
+
+def test_a_new_host_involves_only_the_first_host_the_gateways_and_hosts_with_ufw():
+    site = SurveyedSite(8, 8)
+    site.differing, site.ufw = {"h6": "chassis"}, ["h4"]
+    assert participants(site) == {"validation": ["h0", "h4"], "chassis": ["h0", "h6"], "uplinks": ["h0", "h6"],
+                                  "networks": ["h0", "h1", "h2", "h3", "h6"], "removal": ["h0", "h6"], "summary": ["h0"]}
+    site.play["__common_play"] = "chassis"
+    assert Work(site.site()).pattern == ["h0", "h6", "ovn_chassis"]
+    site.variables["ovn_serial"] = 2
+    assert Work(site.site()).pattern == ["ovn_chassis"]
+
+
+@pytest.mark.parametrize("edit", [
+    lambda site: site.differing.update(h1="uplink"),
+    *(lambda site, table=table: site.change.update(plan=summary([("change", table, "row")])) for table in ("NAT", "Load_Balancer", "HA_Chassis")),
+    lambda site: site.change.update(plan={}),
+    lambda site: site.change.update(orphans=[{"type": "uplinks", "name": "old", "label": "uplink old", "status": "deleted"}]),
+])
+def test_all_chassis_take_part_in_changes_that_can_concern_them(edit):
+    site = SurveyedSite(8, 8)
+    site.change = dict(ACL_CHANGE)
+    assert participants(site)["networks"] == ["h0"]
+    edit(site)
+    assert participants(site)["networks"] is None
 
 
 def test_a_result_from_an_earlier_playbook_is_not_used(site):
