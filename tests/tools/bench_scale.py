@@ -70,7 +70,7 @@ def measured(report: kit.Report, hosts: int, instances: int) -> Run:
         if run.status:
             sys.exit(run.text[-4000:])
     report.head(f"{hosts} hosts, {instances} instances, {len(cloud.variables['ovn_networks'])} networks", "wall s", "CPU s", "turns", "modules", "MB sent")
-    for name, run in zip(("site.yml, creating the networks", "site.yml, unchanged", "instances.yml for one", "site.yml, adding a host"), (*whole, short, added)):
+    for name, run in zip(("site.yml, creating the networks", "site.yml, unchanged", "instances.yml for one", "site.yml, one new host"), (*whole, short, added)):
         report.line(name, run.wall, run.cpu, run.turns, len(run.modules), sum(each["sent"] for each in run.modules) / 1e6)
         report.line("  as many empty tasks", least.of(run), run.turns * least.cpu, run.turns, 0)
     report.line("again, for each host", whole[1].wall / hosts, whole[1].cpu / hosts, "", f"{len(whole[1].modules) / hosts:.1f}")

@@ -19,6 +19,7 @@ author: overlay.ovn contributors
 """
 
 import json
+import multiprocessing
 import os
 import resource
 import time
@@ -147,7 +148,9 @@ ActionBase._execute_module = _execute_module
 
 
 def processor() -> float:
-    """The seconds that this process and its children have computed."""
+    """The seconds that this process and its children have computed. A worker counts only after it has exited."""
+    for worker in multiprocessing.active_children():
+        worker.join(1)
     return sum(each.ru_utime + each.ru_stime for each in map(resource.getrusage, (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)))
 
 

@@ -59,7 +59,7 @@ def test_a_failed_task_that_runs_once_ends_the_playbook(cloud):
 
 @pytest.mark.long
 def test_a_central_host_with_a_bad_setting_fails_instead_of_the_host_that_reads_it(cloud):
-    cloud.centrals["central"]["ovn_rbac"] = "perhaps"
+    cloud.centrals["central"]["ovn_rbac"] = "{{ 'perhaps' }}"
     run = cloud.play("site.yml", "--tags", "central")
     assert run.status == 2 and re.findall(r"^fatal: \[(\w+)", run.text, re.MULTILINE) == ["central"] and "ovn_rbac" in run.text, run.text
 
