@@ -11,8 +11,11 @@ import sys
 import venv
 from pathlib import Path
 
+import pytest
+
 from . import test_versions
 
+pytestmark = pytest.mark.integration
 ROOT = Path(__file__).parents[2]
 
 

@@ -94,6 +94,11 @@ def command_output(*command: str) -> str:
         return ""
 
 
+def run_attached(*command: str, stdin: bytes) -> int:
+    """Run a command with the output and environment of this process, and return its exit status."""
+    return subprocess.run(command, input=stdin, check=False).returncode
+
+
 def spawn(*command: str, detached: bool = False) -> subprocess.Popen[bytes]:
     """Start a background process and discard its output. Its standard input ends when this process exits."""
     return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=detached)

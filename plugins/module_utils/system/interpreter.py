@@ -9,12 +9,11 @@ Ansible discovers the newest Python of a host, but distributions package librari
 from __future__ import annotations
 
 import os
-import subprocess
 import sys
 from importlib.util import find_spec
 from pathlib import Path
 
-from .commands import command_output
+from .commands import command_output, run_attached
 
 LIBRARIES = ("ovsdbapp", "pyroute2")
 # The installation from PyPI, which only this collection's modules use.
@@ -49,4 +48,4 @@ def run_with_system_python(archive: str, module: str, arguments: bytes) -> int:
 
     Ansible's respawn_module() blocks forever if the arguments exceed the capacity of a pipe, as those of the launcher do.
     """
-    return subprocess.run([SYSTEM_PYTHON, "-I", "-c", RUN_MODULE, module, archive], input=arguments, check=False).returncode
+    return run_attached(SYSTEM_PYTHON, "-I", "-c", RUN_MODULE, module, archive, stdin=arguments)
