@@ -64,7 +64,8 @@ class DummyChassis:
             self.appctl("ovs/route/add", "198.18.0.0/24", "br-phys")
         # ovn-controller 25.03 crashes if it connects before ovn-northd has populated the southbound database.
         subprocess.run(["ovn-sbctl", f"--db={southbound.endpoint}", f"--timeout={TIMEOUT}", "wait-until", "SB_Global", ".", "options!={}"], check=True)
-        stack.callback(Controller(self.server.endpoint, self.folder).stop)
+        self.controller = Controller(self.server.endpoint, self.folder)
+        stack.callback(self.controller.stop)
 
     def vsctl(self, *commands: str) -> None:
         """Run ovs-vsctl commands in one transaction."""

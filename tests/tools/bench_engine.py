@@ -13,7 +13,7 @@ from . import bench_kit as kit
 
 SECTIONS = ("topology", "growth", "single", "loop", "leader", "networks", "entries", "shared", "documents", "questions")
 # These start the OVN daemons, and run only when they are named.
-OF_OVN = ("sizing", "acl_flows", "recomputes", "metrics")
+OF_OVN = ("sizing", "acl_flows", "acl_updates", "expectations", "recomputes", "metrics")
 
 
 def main(names: list[str]) -> None:

@@ -55,6 +55,11 @@ def clock(work: Callable[[], object]) -> float:
     return time.perf_counter() - started
 
 
+def cpu_seconds(pid: int) -> float:
+    """Return the CPU time of a process and of the children that it has waited for."""
+    return sum(map(int, Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:15])) / os.sysconf("SC_CLK_TCK")
+
+
 def kilobytes() -> float:
     """What this process has held at its peak."""
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss

@@ -204,7 +204,7 @@ class Judge:
         if not (sender and receiver and acl and acl.stage.startswith("ls_out") and "inport == @" in acl.match):
             return None
         address = pair.as_sent.source.address
-        if f'"{sender.name}"' in acl.match or (address in sender.addresses and f"|| ip{address.version}.src == $" in acl.match):
+        if self.reasons.names_port(acl, sender.name) or (address in sender.addresses and f"|| ip{address.version}.src == $" in acl.match):
             return None  # the ACL also matches the sender by name or by address
         if trace.pipelines[1].port != receiver.name or self.placement.place(sender) == self.placement.place(receiver):
             return None

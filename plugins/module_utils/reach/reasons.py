@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import cached_property
@@ -17,6 +18,8 @@ from .wiring import LOCALNET, REMOTE, Wiring
 
 # ovn-northd adds this offset to an ACL's priority in logical flows (OVN_ACL_PRI_OFFSET).
 OFFSET = 1000
+# The comment that ends each row of a split rule.
+RULE_LABEL = re.compile(r"\) /\* \S+ \*/")
 REFUSED = {"drop": "drops", "reject": "rejects"}
 NOBODY = ("no port in the network has the destination address", "Check that the destination address is assigned to a NIC.")
 # The drop reason and remedy for each pipeline stage, by stage name suffix (ovn-northd(8), Logical Flow Table Structure).
@@ -53,7 +56,7 @@ OTHER_SITE = Obstacle("this site allows the connection, but the ACLs and ports o
 
 @dataclass(frozen=True)
 class Reasons:
-    """Derives obstacles from traces. C(read_acls) reads the ACL table, and is called only if an ACL blocks a packet."""
+    """Derives obstacles from traces. C(read_acls) reads the ACL table, and is called only when needed."""
 
     wiring: Wiring
     read_acls: Callable[[], list[dict]]
@@ -81,6 +84,12 @@ class Reasons:
         said, remedy = next((words for ends, words in STAGES.items() if trace.last.stage.endswith(ends)), ("the packet is dropped", UNFORESEEN))
         is_policy = trace.last.stage == "lr_in_policy"
         return Obstacle(f"{said} (in {trace.last.stage}, {trace.last.match})", remedy, is_policy, flow=trace.last if is_policy else None)
+
+    def names_port(self, flow: Flow, port: str) -> bool:
+        """Return whether the ACL of a flow lists a port by name, in this row or in another row of the same rule."""
+        label = RULE_LABEL.search(flow.match)
+        siblings = [row["match"] for row in self._acls.get(flow.priority, ()) if row["match"].endswith(label[0])] if label else []
+        return any(f'"{port}"' in match for match in (flow.match, *siblings))
 
     def _astray(self, outputs: Iterable[tuple[str, str]], target: Spot) -> Obstacle:
         left = [port for port, kind in outputs if kind == LOCALNET]

@@ -9,7 +9,7 @@ When a release changes the rows of existing resources, add the difference here; 
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from itertools import chain
 from typing import Any
@@ -31,6 +31,7 @@ from ..model.marks import (
     UPLINK_MARK,
     USES_MARK,
 )
+from ..network.acl.splitting import is_split, needs_splitting
 from ..network.acl.spoofing import ACL_POLICY_PRIORITIES
 from ..network.base.memory import Remembered
 from ..network.listener.shared_rows import SHARED_PRIORITY
@@ -120,15 +121,29 @@ class _Formats:
         # Earlier releases wrote an empty DNS row for each NIC with dns_mode none.
         self.empty_dns = {change.uuid for change in plan.changes if (change.table, change.action) == ("DNS", "delete")
                           and not self.rows[change.uuid].get("records") and self._ids(change.uuid).get(NIC_NETWORK_MARK) in self.networks}
+        self.split_rules = self._split_rules(plan)
 
     def manual_part(self, change: RowChange) -> RowChange | None:
         """Return C(change) without its format updates, or None if nothing else remains."""
+        if change.uuid in self.split_rules:
+            return None
         if change.action != "update":
             is_update = self._is_new_row(change) if change.action == "create" else change.uuid in self.empty_dns or self._is_obsolete_row(change)
             return None if is_update else change
         columns = {name: replace(each, old=self._updated(change, name, each)) for name, each in change.columns.items()}
         columns = {name: each for name, each in columns.items() if each.old != each.new}
         return replace(change, columns=columns) if columns else None
+
+    def _split_rules(self, plan: Plan) -> set[str]:
+        """Return the ACL rows with long lists, and the rows that replace them."""
+        def rules(action: str, accepts: Callable[[str], bool]) -> dict[str, tuple[object, ...]]:
+            rows = {change.uuid: self.rows[change.uuid] for change in plan.changes if (change.table, change.action) == ("ACL", action)}
+            return {uuid: (*map(self._ids(uuid).get, (ACL_MARK, ACL_NETWORK_MARK)), *map(row.get, ("direction", "priority", "action")))
+                    for uuid, row in rows.items() if accepts(row["match"])}
+
+        old, new = rules("delete", needs_splitting), rules("create", is_split)
+        replaced = set(old.values()) & set(new.values())
+        return {uuid for uuid, key in {**old, **new}.items() if key in replaced}
 
     def _ids(self, uuid: str) -> dict[str, str]:
         return self.rows.get(uuid, {}).get("external_ids", {})

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl import splitting
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from ...support.fabric import Fabric
@@ -32,7 +33,9 @@ RECORDING = json.loads(Path(__file__).with_name("written_by_1ff2070.json").read_
 
 @pytest.mark.parametrize("seed", range(rounds(1, 6)))
 @pytest.mark.parametrize("flavors", [("lxd",), ("incus",), pytest.param(("lxd", "incus"), marks=pytest.mark.long)], ids="+".join)
-def test_random_sites_follow_the_model_after_single_resource_tasks(site, fabric, flavors, seed):
+@pytest.mark.parametrize("bucket_size", [splitting.BUCKET_SIZE, 1], ids=["whole", "split"])
+def test_random_sites_follow_the_model_after_single_resource_tasks(site, fabric, monkeypatch, flavors, seed, bucket_size):
+    monkeypatch.setattr(splitting, "BUCKET_SIZE", bucket_size)
     random_site = RandomSite(seed, flavors)
     config = random_site.config
     site.document(**config)

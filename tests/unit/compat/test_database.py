@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl import splitting
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import KINDS
 
 from ...support.northd import Northd
@@ -52,6 +53,15 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
     info = site.info()
     assert info["drift"] == info["format_updates"] == []
     assert_as_recorded(release, run)
+
+
+def test_splitting_long_lists_is_a_format_update(release, site, database, monkeypatch):
+    monkeypatch.setattr(splitting, "BUCKET_SIZE", 0)
+    assert site.info()["drift"] == []
+    site.apply(release.facts["document"])
+    matches = [row["match"] for row in database.rows("ACL") if "overlay_acl_" in row["match"]]
+    assert any(map(splitting.is_split, matches)) and not any(map(splitting.needs_splitting, matches))
+    assert not site.apply(release.facts["document"])["changed"]
 
 
 def test_manual_changes_are_drift_before_the_update(site, database):

@@ -20,6 +20,7 @@ from .log_meter import meter_columns
 from .members import networks_using, peer_networks
 from .rule import ICMP
 from .selectors import FROM_PORT, TO_PORT, Selectors, nobody, within
+from .splitting import Condition, any_of, fixed, split_matches
 
 # Rules look at packets that leave the switch, for only there it is known through which port.
 STAGE = TO_PORT
@@ -91,7 +92,8 @@ def _matches(acl: Acl, rule: Rule, variant: Variant, selectors: Selectors) -> It
     if network and rule.direction == "egress" and (from_peers := _from_peers(acl, rule, variant, selectors)):
         rows.append((member_group(acl.everybody, network.names), from_peers))
     for group, parts in rows:
-        yield Ref(nb.PORT_GROUP, (group,)), " && ".join(f"({part})" for part in parts)
+        for match in split_matches(parts, rule_log_name(variant, rule), acl.network_rule_count):
+            yield Ref(nb.PORT_GROUP, (group,)), match
 
 
 def _home(acl: Acl, rule: Rule, variant: Variant, network: Network | None) -> str:
@@ -103,7 +105,7 @@ def _home(acl: Acl, rule: Rule, variant: Variant, network: Network | None) -> st
     return member_group(acl.everybody if rule.named_acls or rule.direction == "ingress" else variant.group, network.names)
 
 
-def _from_peers(acl: Acl, rule: Rule, variant: Variant, selectors: Selectors) -> list[str]:
+def _from_peers(acl: Acl, rule: Rule, variant: Variant, selectors: Selectors) -> list[Condition]:
     """Return the conditions under which an egress rule applies to packets from a peer network: sender and receiver both have the ACL.
 
     @internal and @external describe the sender's network, so neither matches here, unless the rule lists both and thus means everywhere.
@@ -116,20 +118,20 @@ def _from_peers(acl: Acl, rule: Rule, variant: Variant, selectors: Selectors) ->
     return [selectors.group("dst", acl, acl.everybody), selectors.routed_members("src", acl, variant.group, peers), *_conditions(rule, selectors, ignored)]
 
 
-def _conditions(rule: Rule, selectors: Selectors, ignored: Subject | None = None) -> list[str]:
+def _conditions(rule: Rule, selectors: Selectors, ignored: Subject | None = None) -> list[Condition]:
     parts = []
     for option, end in FIELDS.items():
         subjects = getattr(rule, option)
         if subjects:
-            parts.append(" || ".join(nobody(each.kind) if each == ignored else selectors.subject(end, each) for each in subjects))
+            parts.append(any_of([fixed(nobody(each.kind)) if each == ignored else selectors.subject(end, each) for each in subjects]))
     if rule.protocol:
-        parts.append(rule.protocol)
+        parts.append(fixed(rule.protocol))
     for ports, end in ((rule.source_ports, "src"), (rule.destination_ports, "dst")):
         if ports:
-            parts.append(" || ".join(within(f"{rule.protocol}.{selectors.field(end)}", *each.split("-")) for each in ports))
+            parts.append(any_of([fixed(within(f"{rule.protocol}.{selectors.field(end)}", *each.split("-"))) for each in ports]))
     if rule.protocol in ICMP:
         icmp_type = rule.icmp_type
         if selectors.reverse and icmp_type is not None:
             icmp_type = ECHO_TYPES[rule.protocol].get(icmp_type, icmp_type)
-        parts += [f"{rule.protocol}.{name} == {value}" for name, value in (("type", icmp_type), ("code", rule.icmp_code)) if value is not None]
+        parts += [fixed(f"{rule.protocol}.{name} == {value}") for name, value in (("type", icmp_type), ("code", rule.icmp_code)) if value is not None]
     return parts

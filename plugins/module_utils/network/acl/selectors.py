@@ -24,6 +24,7 @@ from ..state.nic import Nic
 from ..state.nic_addresses import extra_prefixes
 from .address_set import set_name
 from .members import member_nics, networks_using, own_prefixes, peer_networks
+from .splitting import Condition, Term, any_of, fixed, value_set
 
 TO_PORT, FROM_PORT = "to-lport", "from-lport"
 PORT = {"src": "inport", "dst": "outport"}
@@ -31,11 +32,6 @@ OPPOSITE = {"src": "dst", "dst": "src"}
 VERSIONS = (4, 6)
 # True for every frame, because OVN drops multicast source addresses. It keeps a list of ports in an AND, with half the flows of "ip".
 ANY_FRAME = "!eth.src[40]"
-
-
-def value_set(values: Iterable[object]) -> str:
-    """Return a set in OVN's match syntax."""
-    return f"{{{', '.join(map(str, values))}}}"
 
 
 def nobody(label: str) -> str:
@@ -70,52 +66,59 @@ class Selectors:
         settings = sure(self.network).settings
         return f"eth.dst == {settings.mac}" if self._lacks_port(end) else f'{PORT[self.field(end)]} == "{settings.names.internal_switch_port}"'
 
-    def group(self, end: str, acl: Acl, group: str) -> str:
+    def group(self, end: str, acl: Acl, group: str) -> Condition:
         """Match the ports of one of the ACL's own groups."""
-        if self.stage == TO_PORT and self.field(end) == "dst":
-            return f"outport == @{group}"
-        listed = self._list(end, member_nics(acl, group, sure(self.network), self.document))
+        if self._is_output(end):
+            return fixed(f"outport == @{group}")
+        field, values = self._list(end, member_nics(acl, group, sure(self.network), self.document))
         if self._lacks_port(end):
-            return f"({ANY_FRAME} && {listed[0]})" if listed else nobody(group)
-        ports = " || ".join([f"inport == @{group}", *(listed if self.stage == TO_PORT else ())])
-        return f"({ANY_FRAME if self.rule.allows or acl.flavor.blocks_all_frames else 'ip'} && ({ports}))"
+            return _listing(f"{ANY_FRAME} && {field}", values) if values else fixed(nobody(group))
+        frames = ANY_FRAME if self.rule.allows or acl.flavor.blocks_all_frames else "ip"
+        local = fixed(f"({frames} && (inport == @{group}))")
+        if self.stage == FROM_PORT or not values:
+            return local
+        return Condition(f"({frames} && (inport == @{group} || inport == {value_set(values)}))",
+                         (*local.terms, Term(f"{frames} && inport", values, for_remote_senders=True)), len(values))
 
-    def sender(self, acl: Acl, group: str) -> str:
+    def sender(self, acl: Acl, group: str) -> Condition:
         """Match the senders of an egress rule. An allow rule also matches their packets that the router sends back into the network."""
         network = sure(self.network)
         if self.rule.only_leaves_network:  # the router's port is on the sender's chassis
-            return self.group("src", acl, group) if self.reverse else f"inport == @{group}"
+            return self.group("src", acl, group) if self.reverse else fixed(f"inport == @{group}")
         direct, settings = self.group("src", acl, group), network.settings
         if not self.rule.allows:
             return direct
         nics = member_nics(acl, group, network, self.document)
         if acl.name in settings.acls and not settings.host_ports() and len(nics) == len(self.document.nics_of(network.name)):
-            return f"{direct} || ({self.router('src')} && {self._in_network('src', network)})"  # saves two flows per address
-        return f"{direct} || {self.routed_members('src', acl, group, [network])}"
+            return any_of([direct, self._routed("src", self._in_network("src", network))])  # saves two flows per address
+        return any_of([direct, self.routed_members("src", acl, group, [network])])
 
-    def routed_members(self, end: str, acl: Acl, group: str, networks: Sequence[Network]) -> str:
+    def routed_members(self, end: str, acl: Acl, group: str, networks: Sequence[Network]) -> Condition:
         """Match routed packets by the addresses of a group's NICs in these networks."""
         extras = {prefix for network in networks for nic in member_nics(acl, group, network, self.document)
                   for prefix in extra_prefixes(nic, network.settings)}
-        alternatives = []
+        alternatives, to_router = [], self._is_output(end)
         for version in VERSIONS:
+            field = f"{self.router(end)} && ip{version}.{self.field(end)}"
             assigned = [f"${member_group(group, network.names)}_ip{version}" for network in networks]
-            values = value_set([*assigned, *sorted(str(prefix) for prefix in extras if prefix.version == version)])
-            alternatives.append(f"({self.router(end)} && ip{version}.{self.field(end)} == {values})")
-        return " || ".join(alternatives)
+            listed = tuple(sorted(str(prefix) for prefix in extras if prefix.version == version))
+            terms = (Term(f"({field} == {value_set(assigned)})", is_unbounded=True, to_router=to_router),
+                     *([Term(field, listed, to_router=to_router)] if listed else []))
+            alternatives.append(Condition(f"({field} == {value_set([*assigned, *listed])})", terms, len(listed)))
+        return any_of(alternatives)
 
-    def subject(self, end: str, subject: Subject) -> str:
+    def subject(self, end: str, subject: Subject) -> Condition:
         """Match one source or destination of a rule."""
         field, document = self.field(end), self.document
         if subject.version:
-            return within(f"ip{subject.version}.{field}", *subject.words)
+            return fixed(within(f"ip{subject.version}.{field}", *subject.words))
         self._require_stored(subject)
         if subject.kind == "set":
             base = document.address_sets[subject.words[0]].base
-            return f"ip6.{field} == ${set_name(base, 6)} || ip4.{field} == ${set_name(base, 4)}"
+            return fixed(f"ip6.{field} == ${set_name(base, 6)} || ip4.{field} == ${set_name(base, 4)}", is_unbounded=True)
         if subject.kind == "peer":
             local, peer = (document.networks[name] for name in subject.words)
-            return f"({replace(self, network=local).router(end)} && {self._in_network(end, peer)})"
+            return replace(self, network=local)._routed(end, self._in_network(end, peer))
         if subject.kind == "acl":
             return self._named(end, document.acls[subject.words[0]])
         return self._internal(end) if subject.kind == "internal" else self._external(end)
@@ -136,40 +139,60 @@ class Selectors:
                 f"read. Apply that {title} again, or remove the rule."
             ))])
 
-    def _named(self, end: str, acl: Acl) -> str:
-        """Match the NICs of an ACL. Its port group is not used, because OVN ignores a rule whose group has no port on the switch."""
+    def _named(self, end: str, acl: Acl) -> Condition:
+        """Match the NICs of an ACL. They are listed, because OVN ignores a row whose port group has no port on the switch."""
         network, document = sure(self.network), self.document
         nearby = networks_using(acl, [network, *peer_networks(network, document)], document)
         if not nearby:
-            return nobody(acl.everybody)
-        direct = self._ports(end, member_nics(acl, acl.everybody, network, document))
-        return " || ".join([self.routed_members(end, acl, acl.everybody, nearby), *direct])
+            return fixed(nobody(acl.everybody))
+        direct = self._ports(end, member_group(acl.everybody, network.names), member_nics(acl, acl.everybody, network, document))
+        return any_of([self.routed_members(end, acl, acl.everybody, nearby), *direct])
 
-    def _internal(self, end: str) -> str:
+    def _internal(self, end: str) -> Condition:
         network = sure(self.network)
-        return " || ".join([self._in_network(end, network), *self._ports(end, self.document.nics_of(network.name), network.settings.host_ports())])
+        direct = self._ports(end, network.names.port_group, self.document.nics_of(network.name), network.settings.host_ports())
+        return any_of([fixed(self._in_network(end, network)), *direct])
 
-    def _external(self, end: str) -> str:
+    def _external(self, end: str) -> Condition:
         own = own_prefixes(sure(self.network), self.document)
-        return " || ".join(f"({self.router(end)} && ({' || '.join(_outside(version, self.field(end), own)) or '0'}))" for version in VERSIONS)
+        return any_of([self._routed(end, f"({' || '.join(_outside(version, self.field(end), own)) or '0'})") for version in VERSIONS])
+
+    def _routed(self, end: str, addresses: str) -> Condition:
+        return fixed(f"({self.router(end)} && {addresses})", to_router=self._is_output(end))
 
     def _in_network(self, end: str, network: Network) -> str:
         return f"(ip4.{self.field(end)} == ${network.names.routes(4)} || ip6.{self.field(end)} == ${network.names.routes(6)})"
 
-    def _ports(self, end: str, nics: Sequence[Nic], other_ports: Sequence[str] = ()) -> list[str]:
-        """Return the alternative that selects these ports, if there are any. A selector never blocks ARP."""
-        return [f"({ANY_FRAME if self.rule.allows else 'ip'} && {listed})" for listed in self._list(end, nics, other_ports)]
+    def _ports(self, end: str, group: str, nics: Sequence[Nic], other_ports: Sequence[str] = ()) -> list[Condition]:
+        """Return the alternative that selects these ports, if there are any. A selector never blocks ARP.
 
-    def _list(self, end: str, nics: Sequence[Nic], other_ports: Sequence[str] = ()) -> list[str]:
+        `group` holds the enabled ones of the NICs. A split rule uses it for the end whose chassis evaluates the rule.
+        """
+        field, values = self._list(end, nics, other_ports)
+        field = f"{ANY_FRAME if self.rule.allows else 'ip'} && {field}"
+        condition = _listing(field, values)
+        if nics and (self.stage == TO_PORT) == (self.field(end) == "dst"):
+            others = [Term(f"({field} == {value_set(self._list(end, (), other_ports)[1])})")] if other_ports else []
+            condition = condition._replace(terms=(Term(f"{field} == @{group}", needs_own_row=True), *others))
+        return [condition] if values else []
+
+    def _list(self, end: str, nics: Sequence[Nic], other_ports: Sequence[str] = ()) -> tuple[str, tuple[str, ...]]:
+        """Return the field and the values that identify these ports."""
         if self._lacks_port(end):
-            field, values = "eth.dst", [nic.mac for nic in nics]
-        else:
-            field, values = PORT[self.field(end)], [f'"{port}"' for port in (*(nic.port for nic in nics), *other_ports)]
-        return [f"{field} == {value_set(sorted(values))}"] if values else []
+            return "eth.dst", tuple(sorted(nic.mac for nic in nics))
+        return PORT[self.field(end)], tuple(sorted(f'"{port}"' for port in (*(nic.port for nic in nics), *other_ports)))
+
+    def _is_output(self, end: str) -> bool:
+        """Return whether the end is the output port, after the switch has looked it up."""
+        return self.stage == TO_PORT and self.field(end) == "dst"
 
     def _lacks_port(self, end: str) -> bool:
         """Return whether the end is the output port, before the switch has looked it up."""
         return self.stage == FROM_PORT and self.field(end) == "dst"
+
+
+def _listing(field: str, values: tuple[str, ...]) -> Condition:
+    return Condition(f"({field} == {value_set(values)})", (Term(field, values),), len(values))
 
 
 def _outside(version: int, end: str, prefixes: Iterable[Prefix]) -> Iterator[str]:

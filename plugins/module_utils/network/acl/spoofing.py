@@ -12,7 +12,7 @@ from ...model.rows import Row, row
 from ..base.addresses import Prefix
 from ..base.refs import derived_marks, refs_of
 from ..state.document import Network
-from .selectors import value_set
+from .splitting import value_set
 
 SPOOFING_PRIORITY = 510
 # Two policies need two flows, whereas one with != needs a flow for each host bit.

@@ -129,6 +129,11 @@ class Acl:
         return [rule for rule in self.rules if rule.state != "disabled"]
 
     @cached_property
+    def network_rule_count(self) -> int:
+        """Return how many rules have separate rows in each network."""
+        return sum(rule.is_per_network for rule in self.enabled_rules)
+
+    @cached_property
     def matched_acls(self) -> set[str]:
         """Return the ACLs whose members the rules list: the named ones, and this one if it has egress or stateless rules."""
         own = {self.name for rule in self.enabled_rules if rule.direction == "egress" or rule.is_stateless}

@@ -1,0 +1,85 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Rules with long lists of NICs have several rows. test_isolation.py compares such rows with the model."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl import splitting
+
+from ...support.frames import ACK, SYN
+from ...support.probes import misdelivered, probe
+from ...support.tenants import network, nic, syn
+from ..document.conftest import Site
+from .comparison import snapshot
+from .conftest import ALLOW
+
+FROM_WEB, TO_WEB = {"ingress": [{**ALLOW, "source": ["web"]}]}, {"egress": [{**ALLOW, "destination": ["web"]}]}
+
+
+def config(rules, **options):
+    return {"networks": [network("a1", **options)], "network_acls": [{"name": "web", **rules}],
+            "network_nics": [nic("a1", host, "web") for host in range(10, 70)]}
+
+
+def rule_matches(site):
+    return {row["match"] for row in site.rows("ACL") if row["priority"] == 300}
+
+
+@pytest.mark.parametrize("rules, options, lists", [
+    (FROM_WEB, {}, 1), (TO_WEB, {}, 1), ({"egress": [ALLOW]}, {}, 1), (FROM_WEB, {"ipv6_dhcp_stateful": False}, 2),
+])
+def test_a_new_nic_changes_one_bucket_of_each_list(site, rules, options, lists):
+    site.document(**config(rules, **options))
+    before, added = rule_matches(site), [nic("a1", 99, "web")]
+    site.document(network_nics=added)
+    changed = before ^ rule_matches(site)
+    assert len(changed) == 2 * lists and all("$" not in match and match.count(",") < splitting.BUCKET_SIZE for match in changed)
+    site.document(network_nics=added, state="absent")
+    assert rule_matches(site) == before
+
+
+def test_buckets_are_limited_and_do_not_repeat_address_sets():
+    values = tuple(map(str, range(1000)))
+    ports = splitting.Condition("", (splitting.Term("inport", values),), len(values))
+    assert [len(list(splitting.split_matches([ports], "rule", rules))) for rules in (1, 100, 1000)] == [32, 4, 1]
+    assert len(list(splitting.split_matches([ports, splitting.fixed("ip4.dst == $blocked", is_unbounded=True)], "rule", 1))) == 1
+
+
+def test_a_named_acl_whose_instances_are_stopped_does_not_disable_the_rule(site, fabric):
+    given = config({"egress": [ALLOW, {"action": "drop", "destination": ["stopped", "10.0.1.11"]}]})
+    sender, blocked, _local, allowed = given["network_nics"][:4]
+    given["network_acls"].append({"name": "stopped"})
+    given["network_nics"].append(nic("a1", 99, "stopped", enabled=False))
+    site.document(**given)
+    fabric.attach([sender, blocked, allowed])
+    assert misdelivered(fabric, [probe(sender, blocked, False), probe(sender, allowed, True)]) == []
+
+
+@pytest.mark.parametrize("rules", [FROM_WEB, TO_WEB])
+def test_splitting_existing_rows_is_a_format_update_that_keeps_connections(site, fabric, database, monkeypatch, rules):
+    given = config({direction: [{**rule, "protocol": "tcp", "destination_port": "80"}] for direction, (rule,) in rules.items()})
+    client, server = given["network_nics"][:2]
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(splitting, "BUCKET_SIZE", 1000)
+        site.document(**given)
+    fabric.attach([client, server])
+    number = fabric.connect(client["instance"], syn(client, server, 4, 80))
+    assert fabric.wait(lambda: fabric.seen(number, SYN))
+    info = Site(site.server).info()
+    assert info["format_updates"] and not info["drift"]
+
+    assert site.document(**given)["changed"] and not site.document(**given)["changed"]
+    fabric.attach([client, server])
+    fabric.send(server["instance"], fabric.seen(number, SYN)[0][1].accepted())
+    assert fabric.wait(lambda: fabric.seen(number, SYN | ACK)), "only connection tracking allows the reply"
+    expected = [{"from": [client["instance"]], "to": [server["instance"]], "port": 80}]
+    assert snapshot(fabric).judge(expected)[0].is_met
+
+    bucket = next(row for row in site.rows("ACL") if row["priority"] == 300 and client["instance"] in row["match"])
+    database.nbctl("--wait=sb", "remove", "Port_Group", "overlay_acl_web__overlay_a1", "acls", bucket["_uuid"])
+    info = Site(site.server).info()
+    assert len(info["drift"]) == 1 and not info["format_updates"]
+    assert not snapshot(fabric).judge(expected)[0].is_met
