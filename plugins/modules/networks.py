@@ -257,6 +257,13 @@ options:
       - fail
       - warn
     default: fail
+  verify_unchanged:
+    description:
+      - Whether to run the connectivity checks in O(expectations) even if the task changes nothing. They then use the live databases.
+      - With V(false), such a task only validates O(expectations), and does not return RV(expectations) unless O(graph) is set.
+    type: bool
+    default: true
+    version_added: 0.3.0
 seealso:
   - module: overlay.ovn.networks_info
   - module: overlay.ovn.reachability

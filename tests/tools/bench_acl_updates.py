@@ -19,15 +19,21 @@ from . import bench_kit as kit
 
 NICS, LOCAL, ADDED, MAX_MESSAGES = 1000, 50, 3, 500
 DATABASE = {"action": "allow", "protocol": "tcp", "destination_port": "5432"}
-ACLS = {"ingress from an ACL": {"ingress": [{**DATABASE, "source": ["web"]}]}, "egress to an ACL": {"egress": [{**DATABASE, "destination": ["web"]}]}}
+# Every fifth NIC has the ACL db, and the others, including the new ones, have web. The messages grow with the rule's local receivers.
+RULES = {
+    "db: ingress from web": {"db": {"ingress": [{**DATABASE, "source": ["web"]}]}},
+    "web: egress to db": {"web": {"egress": [{**DATABASE, "destination": ["db"]}]}},
+    "web: ingress from web": {"web": {"ingress": [{**DATABASE, "source": ["web"]}]}},
+}
 
 
 def run(report: kit.Report) -> None:
     """Report the messages and the CPU time of ovn-controller for each rule."""
     report.head(f"One new NIC among {NICS:,}, chassis with {LOCAL} of them (most of {ADDED})", "messages", "CPU seconds")
-    nics = ({"network": "n0", "instance": f"c{number}"} for number in count())
+    nics = ({"network": "n0", "instance": f"c{number}", "security_acls": ["web" if number % 5 or number >= NICS else "db"]} for number in count())
     with cloud.server() as northbound, TemporaryDirectory(prefix="b") as folder, ExitStack() as stack:
-        cloud.apply(northbound, {**cloud.document(0), "networks": [{**cloud.network(0), "ipv4_address": "10.0.0.1/20"}],
+        cloud.apply(northbound, {"uplinks": [cloud.UPLINK], "network_acls": [{"name": "web"}, {"name": "db"}],
+                                 "networks": [{**cloud.network(0, ()), "ipv4_address": "10.0.0.1/20"}],
                                  "network_nics": [next(nics) for _number in range(NICS)]})
         northd = Northd(northbound, Path(folder), schema_roots()[0])
         stack.callback(northd.stop)
@@ -43,8 +49,8 @@ def run(report: kit.Report) -> None:
                 wait_for_chassis(northbound)
             return _messages(chassis) - messages, kit.cpu_seconds(chassis.controller.process.pid) - seconds
 
-        for title, rules in ACLS.items():
-            cost({"network_acls": [{"name": "web", **rules}]})
+        for title, rules in RULES.items():
+            cost({"network_acls": [{"name": name, **rules.get(name, {})} for name in ("web", "db")]})
             messages, seconds = map(max, zip(*(cost({"network_nics": [next(nics)]}) for _number in range(ADDED))))
             report.line(title, messages, seconds)
             report.target(f"new NIC among {NICS:,}: {title}", messages, MAX_MESSAGES, "messages")

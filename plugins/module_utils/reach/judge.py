@@ -18,7 +18,7 @@ from .reasons import NO_WAY, ONE_WAY, OTHER_SITE, OUTAGE, UNDECIDED, Obstacle, R
 from .replies import ReplyCheck
 from .trace import Flow, Question, Trace
 from .tracer import ANSWER, FIRST
-from .tracers import Tracers
+from .tracers import TraceLog, Tracers
 from .wiring import LOCALNET, NORMAL, Door, Listener, Port, Wiring, address_and_port
 
 NOT_DELIVERED = Obstacle("the packet is not delivered to the target", NO_WAY)
@@ -95,6 +95,7 @@ class Judge:
     placement: Placement
     ignore_down: bool
     has_stateless_acls: bool
+    log: TraceLog
 
     def judge(self, pairs: Iterable[Pair], tracers: Callable[[], Tracers]) -> list[Verdict]:
         """Return a verdict for each pair. First packets and replies need separate daemons, so all first packets are traced first."""
@@ -206,6 +207,8 @@ class Judge:
         address = pair.as_sent.source.address
         if self.reasons.names_port(acl, sender.name) or (address in sender.addresses and f"|| ip{address.version}.src == $" in acl.match):
             return None  # the ACL also matches the sender by name or by address
+        if sender.switch == receiver.switch and trace.pipelines[1].port not in self.wiring.router_macs:
+            self.log.located.update((sender.name, receiver.name))
         if trace.pipelines[1].port != receiver.name or self.placement.place(sender) == self.placement.place(receiver):
             return None
         return Obstacle(f"the deciding ACL does not recognize a sender on another chassis ({acl.match})",
@@ -239,6 +242,7 @@ class Judge:
             door = next((door for door in self.wiring.doors if f'is_chassis_resident("{door.name}")' in match), None)
             if door is None or door in stops or not door.has_inside(pair.target.address):
                 continue
+            self.log.located.update(stop.name for stop in stops)
             gateway = self.placement.host(door)
             if gateway is None or any(self.placement.place(stop) != gateway.name for stop in stops):
                 return Obstacle(f"router {door.router.name} translates this address only on its gateway chassis, which the packet does not cross",

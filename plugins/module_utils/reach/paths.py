@@ -62,7 +62,7 @@ def other_addresses(end: Spot, ports: list[Port | None], wiring: Wiring) -> dict
     """Return a label for each shared or SLAAC address of a NIC and for samples of its routed prefixes, chosen with the ACLs of C(ports)."""
     if not end.port:
         return {}
-    labels = {address: f"routed prefix {prefix}" for prefix in _routed_prefixes(end, wiring) for address in _samples(prefix, ports, wiring)}
+    labels = {address: f"routed prefix {prefix}" for prefix in _routed_prefixes(end, wiring) for address in prefix_samples(prefix, ports, wiring)}
     labels.update({address: f"shared address {address}" for address in end.port.shared})
     labels.update({address: f"SLAAC address {address}" for address in wiring.slaac(end.port)})
     return {address: label for address, label in labels.items() if address.version == end.address.version and address != end.address}
@@ -87,7 +87,7 @@ def _routed_prefixes(target: Spot, wiring: Wiring) -> list[Prefix]:
     return [prefix for prefix in wiring.routed.get(target.address, ()) if target.port and prefix != own and prefix.version == own.version]
 
 
-def _samples(prefix: Prefix, ports: list[Port | None], wiring: Wiring) -> list[Address]:
+def prefix_samples(prefix: Prefix, ports: list[Port | None], wiring: Wiring) -> list[Address]:
     """Return the addresses that represent a prefix: its first and last host, and those that the ports' ACLs mention."""
     if not prefix.prefixlen:
         return [ANYWHERE[prefix.version]]

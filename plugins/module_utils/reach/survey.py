@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
@@ -16,19 +16,24 @@ from ..connect import Connection, current_endpoints
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
 from ..progress import PROGRESS
-from .expectations import Finding, finding, read_expectations
+from .equivalence import COLUMNS as FLOWS
+from .equivalence import Equivalence
+from .evaluation import Evaluation, Finding
+from .expectations import Expectation, read_expectations
 from .judge import Judge, Pair, Verdict
 from .placement import COLUMNS as SOUTHBOUND
 from .placement import Placement, placement
 from .places import Places
 from .reasons import Reasons
-from .tracers import Tracers
+from .tracers import TraceLog, Tracers
 from .wiring import COLUMNS as NORTHBOUND
 from .wiring import Wiring, wiring
 
 ACLS = {"ACL": ["priority", "match", "action", "name", "external_ids"]}
 # Each ovn-trace process loads all flows. The number of connections that justifies another process, and the process limit.
 SHARE, MOST_TRACERS = 2000, 4
+# Up to this many combinations of sources and targets in an expectation, tracing all of them is cheaper than finding equivalent ports.
+MAX_EXHAUSTIVE = 400
 # Serializes reads, because all threads of a process share one session per database.
 READING = Lock()
 
@@ -47,21 +52,54 @@ class Survey:
         wires = wiring(_read(connection.northbound, NORTHBOUND))
         return cls(connection, wires, placement(_read(connection.southbound, SOUTHBOUND)) if connection.sb else Placement())
 
-    def judge(self, given: list[dict], *, ignore_down: bool = False, partly: bool = False) -> list[Finding]:
-        """Evaluate expectations. Raises InvalidInput for unknown names, unless C(partly) is set."""
-        if not given:
-            return []
-        expectations = read_expectations(given, Places(self.wiring), partly=partly)
-        verdicts = self.verdicts(list(dict.fromkeys(pair for each in expectations for pair in each.pairs)), ignore_down=ignore_down)
-        return [finding(each, verdicts) for each in expectations]
+    def resolve(self, given: list[dict], *, partly: bool = False) -> list[Expectation]:
+        """Resolve the names in expectations. Raises InvalidInput for unknown ones, unless C(partly) is set."""
+        return read_expectations(given, Places(self.wiring), partly=partly) if given else []
 
-    def verdicts(self, pairs: list[Pair], *, ignore_down: bool = False) -> dict[Pair, Verdict]:
+    def judge(self, given: list[dict], *, ignore_down: bool = False, partly: bool = False, before: Sequence[Finding] = ()) -> list[Finding]:
+        """Resolve and evaluate expectations. C(before) has earlier results to compare with.
+
+        Equivalent ports share their traces. If the traces depend on something that the classes ignored, the classes are divided further.
+        """
+        expectations, log = self.resolve(given, partly=partly), TraceLog()
+        equivalence, scope = self._equivalence(expectations)
+        classes = equivalence.classes(scope) if equivalence else {}
+        verdicts: dict[Pair, Verdict] = {}
+
+        def trace(pairs: Iterable[Pair]) -> None:
+            if missing := [pair for pair in dict.fromkeys(pairs) if pair not in verdicts]:
+                verdicts.update(self.verdicts(missing, ignore_down=ignore_down, log=log))
+
+        while True:
+            evaluations = [Evaluation(each, self.wiring, classes, verdicts, before[index].outcomes if before else None)
+                           for index, each in enumerate(expectations)]
+            trace(pair for each in evaluations for pair in each.representatives())
+            trace(pair for each in evaluations for pair in each.examples())
+            if equivalence and (entered := equivalence.scope(log.inports) - scope):
+                scope |= entered
+                classes = equivalence.classes(scope)
+            elif doubtful := {classes[port] for port in log.located.union(*(each.misclassified() for each in evaluations)) if port in classes}:
+                classes = {port: number for port, number in classes.items() if number not in doubtful}
+            else:
+                return [each.finding() for each in evaluations]
+
+    def _equivalence(self, expectations: list[Expectation]) -> tuple[Equivalence | None, set[str]]:
+        """Read the logical flows if an expectation has many connections, and return them with the datapaths of all endpoints."""
+        groups = [group for each in expectations for group in (each.wanted, each.others)]
+        if all(len(group.sources) * len(group.targets) <= MAX_EXHAUSTIVE for group in groups):
+            return None, set()
+        PROGRESS.begin("finding equivalent ports")
+        found = Equivalence(_read(self.connection.southbound, FLOWS), _read(self.connection.northbound, ACLS)["ACL"], self.wiring, self.placement)
+        return found, found.scope(end.port.name for group in groups for end in (*group.sources, *group.targets) if end.port)
+
+    def verdicts(self, pairs: list[Pair], *, ignore_down: bool = False, log: TraceLog | None = None) -> dict[Pair, Verdict]:
         """Trace the connections, using several ovn-trace processes if there are many."""
         with READING, self.connection.northbound() as session:
             (stateless,) = session.read([op.select("ACL", [["action", "==", "allow-stateless"]], ["action"])])
         reasons = Reasons(self.wiring, lambda: _read(self.connection.northbound, ACLS)["ACL"])
-        judge = Judge(self.wiring, reasons, self.placement, ignore_down, bool(stateless))
-        tracers = partial(Tracers, current_endpoints(self.connection.southbound()), self.connection.tls, self.wiring)
+        log = log or TraceLog()
+        judge = Judge(self.wiring, reasons, self.placement, ignore_down, bool(stateless), log)
+        tracers = partial(Tracers, current_endpoints(self.connection.southbound()), self.connection.tls, self.wiring, log)
         parts = min(1 + len(pairs) // SHARE, os.cpu_count() or 1, MOST_TRACERS)
         PROGRESS.begin("tracing connections", len(pairs))
         with ThreadPoolExecutor(parts) as several:

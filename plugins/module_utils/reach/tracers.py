@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from contextlib import ExitStack
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
 
 from ..ovsdb import operations as op
@@ -23,12 +23,20 @@ CACHED_PACKETS = 256
 INPUT_CHECK, OUTPUT_CHECK = "ls_in_apply_port_sec", "ls_out_apply_port_sec"
 
 
+@dataclass(frozen=True)
+class TraceLog:
+    """What verdicts depended on: the ports at which packets entered, and the ports whose chassis mattered."""
+
+    inports: set[str] = field(default_factory=set)
+    located: set[str] = field(default_factory=set)
+
+
 class Tracers(ExitStack):
     """A context manager for the ovn-trace daemons of one thread. Each starts when it is first needed."""
 
-    def __init__(self, endpoints: list[Endpoint], tls: Tls, wiring: Wiring) -> None:
+    def __init__(self, endpoints: list[Endpoint], tls: Tls, wiring: Wiring, log: TraceLog) -> None:
         super().__init__()
-        self._endpoints, self._tls, self._wiring = endpoints, tls, wiring
+        self._endpoints, self._tls, self._wiring, self._log = endpoints, tls, wiring, log
         self._running: dict[tuple[str, bool], Tracer] = {}
         self.follow = lru_cache(CACHED_PACKETS)(self._follow)
 
@@ -39,6 +47,7 @@ class Tracers(ExitStack):
         in a copy of the southbound database that has no port security. So are those of a sender that is its own backend: ovn-trace 25.03
         crashes on them unless the Load_Balancer table has no VIPs, which the logical flows do not need.
         """
+        self._log.inports.add(packet.inport)
         if not self._may_hairpin(packet):
             traces = self._tracer(state, secured=True).follow(str(packet))
             if not any(self._is_wrongly_dropped(packet, trace) for trace in traces):

@@ -50,6 +50,7 @@ ARGUMENTS = merge(
         }},
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
+        "verify_unchanged": {"type": "bool", "default": True},
         "return_bgp_routes": {"type": "bool", "default": False},
         "return_stale_udp": {"type": "bool", "default": False},
         "return_published_ports": {"type": "bool", "default": False},
@@ -79,12 +80,13 @@ def run_networks(params: dict, check_mode: bool) -> dict:
     whole = bool(params.get("return_bgp_routes") or params.get("return_published_ports"))
     run = partial(run_change, change=_change(params), adopt=params["adopt"], whole=whole)
     options = TaskOptions.of(params, check_mode)
-    foreseen = {}
-    if params["expectations"] or params["graph"]:
-        foreseen = rehearsed(options, lambda copies: run(copies)[0], params["expectations"] or [], params["unmet"], params["graph"])
     # A teardown remains possible during an upgrade.
-    check_pinning = bool(options.connection.sb) and params["state"] == "present"
-    result, compiled = run(replace(options, check_pinning=check_pinning), landed=landed)
+    live = replace(options, check_pinning=bool(options.connection.sb) and params["state"] == "present")
+    simulates = bool(params["expectations"] or params["graph"])
+    result, compiled = run(replace(options, check_mode=True) if simulates and not check_mode else live, landed=landed)
+    foreseen = rehearsed(options, lambda copies: run(copies)[0], result, params) if simulates else {}
+    if simulates and not check_mode:
+        result, compiled = run(live, landed=landed)
     warnings = [*result.get("warnings", ()), *foreseen.get("warnings", ())]
     if params.get("return_bgp_routes"):
         result["bgp_routes"] = announcements(compiled.document)

@@ -10,11 +10,13 @@ from dataclasses import asdict
 
 from ..arguments import CONNECTION, endpoints, merge
 from ..connect import Connection, read_only
-from ..reach.expectations import Finding, in_words
+from ..reach.evaluation import Finding
+from ..reach.expectations import in_words
 from ..reach.judge import Verdict
 from ..reach.packet import PROTOCOLS
 from ..reach.survey import Survey
 from ..reach.wiring import Door, Port
+from ..run import uncollected
 
 ENDS = {"type": "list", "elements": "str", "required": True}
 EXPECTATION = {
@@ -36,10 +38,9 @@ ARGUMENTS = merge(
     },
     CONNECTION,
 )
-# The maximum number of connections reported per expectation.
-MOST_TOLD = 20
 
 
+@uncollected
 @read_only
 def run_reachability(params: dict, connection: Connection) -> dict:
     """Evaluate the expectations and return the module result."""
@@ -54,20 +55,20 @@ def run_reachability(params: dict, connection: Connection) -> dict:
 
 def told(found: Finding, survey: Survey, *, details: bool = False) -> dict:
     """Return the module's result for one expectation."""
-    shown = (*found.broken, *found.kept)[:MOST_TOLD]
+    shown = (*found.broken, *found.kept)
     return {
         "expectation": found.expectation.text,
         "met": found.is_met,
-        "checked": len(found.broken) + len(found.kept),
-        "broken": [*filter(None, [found.expectation.lack]), *sentences(list(found.broken))],
+        "checked": found.checked_count,
+        "broken": [*filter(None, [found.expectation.lack]), *sentences(found.broken, found.broken_count)],
         "connections": [{**_connection(each, survey), **(_details(each, survey) if details else {})} for each in shown],
     }
 
 
-def sentences(verdicts: list[Verdict], *, with_service: bool = False) -> list[str]:
-    """Describe the first MOST_TOLD verdicts and count the rest."""
-    left = len(verdicts) - MOST_TOLD
-    return [*(in_words(each, with_service=with_service) for each in verdicts[:MOST_TOLD]), *([f"and {left} more"] if left > 0 else [])]
+def sentences(verdicts: tuple[Verdict, ...], total: int, *, with_service: bool = False) -> list[str]:
+    """Describe the first verdicts and count the rest."""
+    left = total - len(verdicts)
+    return [*(in_words(each, with_service=with_service) for each in verdicts), *([f"and {left} more"] if left > 0 else [])]
 
 
 def _connection(verdict: Verdict, survey: Survey) -> dict:

@@ -11,11 +11,12 @@ from dataclasses import replace
 from ..apply import TaskOptions, Waiting
 from ..connect import Connection, current_endpoints
 from ..errors import Fault, HalfDone, InvalidInput, NotReached, Refused
+from ..ovsdb import operations as op
 from ..picture.changes import compared
 from ..picture.formats import drawn
 from ..picture.views import logical
 from ..progress import PROGRESS
-from ..reach.expectations import Finding, turned
+from ..reach.evaluation import Finding
 from ..reach.shadow import Shadow
 from ..reach.survey import Survey
 from .reachability import sentences, told
@@ -25,28 +26,44 @@ FAIL, WARN = "fail", "warn"
 SOUTHBOUND = "unix:/var/run/ovn/ovnsb_db.sock"
 
 
-def rehearsed(options: TaskOptions, make: Callable[[TaskOptions], dict], expectations: list[dict], unmet: str, graph: str | None) -> dict:
-    """Simulate the change and return the result keys for the expectations and for a diagram in the format C(graph).
+def rehearsed(options: TaskOptions, make: Callable[[TaskOptions], dict], planned: dict, params: dict) -> dict:
+    """Return the result keys for the options C(expectations) and C(graph). The databases are copied only if their flows would change.
 
-    C(make) applies the change with the given options and returns its result. Raises InvalidInput.
+    C(make) applies the change with the given options, and C(planned) is its result in check mode. Raises InvalidInput.
     """
+    expectations, unmet, graph = params["expectations"] or [], params["unmet"], params["graph"]
     here = replace(options.connection, sb=options.connection.sb or (SOUTHBOUND,))
-    with Shadow(current_endpoints(here.northbound()), current_endpoints(here.southbound()), here.tls) as shadow:
-        there = Connection(nb=(shadow.endpoint,), sb=(shadow.endpoint,), timeout=here.timeout)
-        now = Survey.of(here)
-        made = _make(make, options, there)
-        then = Survey.of(there)
-        after = then.judge(expectations, ignore_down=True)
-    before = now.judge(expectations, ignore_down=True, partly=True) if made["changed"] else after
-    results = [{**told(new, then), "changes": sentences(turned(old, new), with_service=True)} for old, new in zip(before, after)]
+    if not (planned["changed"] or graph or params["verify_unchanged"]):
+        Survey.of(replace(here, sb=())).resolve(expectations)
+        return {}
+    if planned["changed"] or _is_northd_behind(here):
+        with Shadow(current_endpoints(here.northbound()), current_endpoints(here.southbound()), here.tls) as shadow:
+            there = Connection(nb=(shadow.endpoint,), sb=(shadow.endpoint,), timeout=here.timeout)
+            now = Survey.of(here)
+            _make(make, options, there)
+            then = Survey.of(there)
+            then.resolve(expectations)
+            before = now.judge(expectations, ignore_down=True, partly=True) if planned["changed"] else []
+            after = then.judge(expectations, ignore_down=True, before=before)
+    else:
+        now = then = Survey.of(here)
+        before, after = [], now.judge(expectations, ignore_down=True)
+    before = before or after
+    results = [{**told(each, then), "changes": sentences(each.changed, each.changed_count, with_service=True)} for each in after]
     faults = [Fault(f"expectations[{index}]", f"{each['expectation']}: {'; '.join(each['broken'])}. {_without(before[index])}")
               for index, each in enumerate(results) if not each["met"]]
     if faults and unmet == FAIL:
         raise InvalidInput(faults)
-    picture = graph and drawn(graph, made["plan"].get("entries", made["plan"])["text"], [compared(logical(now), logical(then))], results)
+    picture = graph and drawn(graph, planned["plan"].get("entries", planned["plan"])["text"], [compared(logical(now), logical(then))], results)
     warnings = [*(each.warning for each in after if each.warning), *(f"Expectation not met after this change: {each.message}" for each in faults)]
     found = {"expectations": results, "graph": picture, "warnings": warnings}
     return {name: value for name, value in found.items() if value}
+
+
+def _is_northd_behind(connection: Connection) -> bool:
+    """Return whether the southbound database is known to lack an earlier change."""
+    with connection.northbound() as session:
+        return any(row["sb_cfg"] < row["nb_cfg"] for row in session.read([op.select("NB_Global", [], ["nb_cfg", "sb_cfg"])])[0])
 
 
 def _make(make: Callable[[TaskOptions], dict], options: TaskOptions, copies: Connection) -> dict:

@@ -64,8 +64,10 @@ def validate(context: Context) -> None:
     networks, available = Networks(site), "document" in read
     # A dry run simulates later, when the gateways are known.
     simulates = site.run.simulation != "never" and available and not site.run.check_mode
+    # The end of the run verifies the expectations, so unchanged networks are traced here only if that can prevent changes to hosts.
+    simulation = {**networks.simulation_arguments, "verify_unchanged": site.run.simulation == "required"} if simulates else {}
     result = context.try_module("networks", {
-        **networks.site_arguments, **(networks.simulation_arguments if simulates else {}), **hooks.network_options(site),
+        **networks.site_arguments, **simulation, **hooks.network_options(site),
         "timeout": None if available else 1, "report_rows": -1 if approval.is_wanted(site) else 0,
     })
     # Errors of a database that is missing or busy are reported when the networks are applied.

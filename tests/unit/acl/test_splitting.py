@@ -19,24 +19,25 @@ from .conftest import ALLOW
 FROM_WEB, TO_WEB = {"ingress": [{**ALLOW, "source": ["web"]}]}, {"egress": [{**ALLOW, "destination": ["web"]}]}
 
 
-def config(rules, **options):
-    return {"networks": [network("a1", **options)], "network_acls": [{"name": "web", **rules}],
-            "network_nics": [nic("a1", host, "web") for host in range(10, 70)]}
+def member(host, routed=False):
+    return nic("a1", host, "web", ipv4_routes=[f"10.77.{host}.0/24"] if routed else [])
+
+
+def config(rules, routed=False):
+    return {"networks": [network("a1")], "network_acls": [{"name": "web", **rules}], "network_nics": [member(host, routed) for host in range(10, 70)]}
 
 
 def rule_matches(site):
     return {row["match"] for row in site.rows("ACL") if row["priority"] == 300}
 
 
-@pytest.mark.parametrize("rules, options, lists", [
-    (FROM_WEB, {}, 1), (TO_WEB, {}, 1), ({"egress": [ALLOW]}, {}, 1), (FROM_WEB, {"ipv6_dhcp_stateful": False}, 2),
-])
-def test_a_new_nic_changes_one_bucket_of_each_list(site, rules, options, lists):
-    site.document(**config(rules, **options))
-    before, added = rule_matches(site), [nic("a1", 99, "web")]
+@pytest.mark.parametrize("rules, routed", [(FROM_WEB, False), (TO_WEB, False), ({"egress": [ALLOW]}, False), (FROM_WEB, True)])
+def test_a_new_nic_changes_one_bucket_of_each_list(site, rules, routed):
+    site.document(**config(rules, routed))
+    before, added = rule_matches(site), [member(99, routed)]
     site.document(network_nics=added)
     changed = before ^ rule_matches(site)
-    assert len(changed) == 2 * lists and all("$" not in match and match.count(",") < splitting.BUCKET_SIZE for match in changed)
+    assert len(changed) == (4 if routed else 2) and all("$" not in match and match.count(",") < splitting.BUCKET_SIZE for match in changed)
     site.document(network_nics=added, state="absent")
     assert rule_matches(site) == before
 

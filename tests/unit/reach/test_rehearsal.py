@@ -18,6 +18,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.progress import PROGRESS
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import tracer
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import rehearsal
 
 from .conftest import SITE
 
@@ -34,7 +35,7 @@ MIXED = {
 def test_a_change_that_breaks_an_expectation_is_refused(site):
     before = site.dump()
     with pytest.raises(InvalidInput) as caught:
-        site.networks(**CLOSED, expectations=[SERVED])
+        site.networks(**CLOSED, expectations=[SERVED], verify_unchanged=False)
     text = str(caught.value)
     assert "expectations[0]: c1 reaches www (tcp port 443): c1 eth0 (10.10.1.10) does not reach www eth0 (10.10.1.20)" in text
     assert text.endswith("The planned change would break this reachability expectation. Nothing was changed.")
@@ -63,13 +64,31 @@ def test_a_check_run_says_that_it_writes_to_copies(site, monkeypatch):
     monkeypatch.setattr(PROGRESS, "begin", lambda *doing: (begin(*doing), lines.append(str(PROGRESS))))
     site.networks(check=True, **CLOSED, expectations=[SERVED], unmet="warn")
     assert {line.partition("writing")[0] for line in lines if "writing" in line} == {"on copies of the databases: "}
-    assert lines[-1].startswith("comparing")
+    assert any(line.startswith("comparing") for line in lines)
+
+
+def test_a_task_without_changes_copies_nothing_and_traces_only_on_request(site, monkeypatch):
+    monkeypatch.delattr(rehearsal, "Shadow")
+    unmet = {**SERVED, "port": 22}
+    assert [each["met"] for each in site.networks(**SITE, expectations=[SERVED, unmet], unmet="warn")["expectations"]] == [True, False]
+    monkeypatch.delattr(tracer.Tracer, "follow")
+    assert "expectations" not in site.networks(**SITE, expectations=[unmet], verify_unchanged=False)
+    with pytest.raises(InvalidInput) as caught:
+        site.networks(**SITE, expectations=[{**SERVED, "to": ["ww"]}], verify_unchanged=False)
+    assert [fault.path for fault in caught.value.faults] == ["expectations[0].to"]
+
+
+def test_a_change_that_northd_has_not_processed_is_simulated(site, database, short_path):
+    subprocess.run(["ovs-appctl", "-t", f"{short_path}/northd.ctl", "pause"], check=True)
+    site.networks(**CLOSED)
+    database.nbctl("set", "NB_Global", ".", "nb_cfg=100")
+    assert not site.networks(**CLOSED, expectations=[SERVED], unmet="warn")["expectations"][0]["met"]
 
 
 def test_nothing_of_the_shadow_remains(site, tmp_path_factory, monkeypatch):
     folder = tmp_path_factory.mktemp("r")
     monkeypatch.setattr(tempfile, "tempdir", str(folder))
-    site.networks(check=True, expectations=[SERVED])
+    site.networks(check=True, **CLOSED, expectations=[SERVED], unmet="warn")
     assert not list(folder.iterdir())
     assert subprocess.run(["pgrep", "--full", f"{folder}/"], check=False).returncode == 1
 
@@ -78,7 +97,7 @@ def test_nothing_remains_of_a_task_that_is_killed(site, tmp_path_factory, monkey
     folder = tmp_path_factory.mktemp("r")
     monkeypatch.setattr(tempfile, "tempdir", str(folder))
     monkeypatch.setattr(tracer, "read_trace", lambda _text: os.kill(os.getpid(), signal.SIGKILL))
-    task = multiprocessing.get_context("fork").Process(target=lambda: site.networks(check=True, expectations=[SERVED]))
+    task = multiprocessing.get_context("fork").Process(target=lambda: site.networks(check=True, **CLOSED, expectations=[SERVED]))
     task.start()
     task.join()
     deadline = time.monotonic() + 20
