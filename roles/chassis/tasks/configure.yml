@@ -2,11 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Start Open vSwitch and ovn-controller
-  ansible.builtin.import_role:
-    name: overlay.ovn.common
-    tasks_from: services
-  vars:
-    common_services: "{{ __chassis_settings.services }}"
+  overlay.ovn._host_config:
+    config:
+      units: "{{ __chassis_settings.services }}"
   when: __common_host.manages_services
 
 # Certificates come before the packages that make this user. Later keys get the owner of the one before.

@@ -9,8 +9,14 @@
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 
-- name: Collect diagnostics from the hosts at both ends of the traced connection
-  ansible.builtin.include_tasks: explain_host.yml
+# An unreachable host is named in the report.
+- name: Read the interfaces, tunnels and bridge mappings of the chassis
+  overlay.ovn.chassis_info:
+    ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
+    timeout: 5
+  register: __diagnostics_host_seen
+  failed_when: false
+  ignore_unreachable: true
   when: inventory_hostname in __diagnostics_trace.hosts
 
 - name: Read the most recent entries in the history of network changes

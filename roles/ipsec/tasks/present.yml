@@ -2,9 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Read whether the site encrypts its tunnels
-  ansible.builtin.include_role:
-    name: overlay.ovn.common
-    tasks_from: membership
+  overlay.ovn._plan:
+    step: plan.stored.membership
+  run_once: true
+  delegate_to: "{{ __common_db.host or inventory_hostname }}"
+  environment: "{{ __common_db.credentials }}"
   when:
     - __common_play is not defined or 'chassis' not in lookup('overlay.ovn._settings', 'stored.membership')
     - not __common_db.missing
