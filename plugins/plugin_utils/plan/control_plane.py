@@ -12,6 +12,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from jinja2 import UndefinedError
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import ABSENT
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 
 from .. import run_state
@@ -93,6 +94,13 @@ def _read(context: Context, site: Site) -> None:
         **{report["type"]: report["result"] for report in reports if report["converged"]},
         "cluster": central.plan_arguments, "pki": pki.plan_arguments, "ca_hosts": pki.ca_hosts, "firewall": central.uses_firewall,
     }))
+
+
+def has_no_databases(site: Site) -> bool:
+    """Return whether the survey read all central hosts and found no database, and the inventory names no other endpoints."""
+    members = _results(site.hosts.central, "cluster_info") if site.variables.value("__common_play") == "survey" else []
+    external = any(site.variables.is_set(f"ovn_{name}_connection") for name in ("northbound", "southbound"))
+    return bool(members) and not external and all(each["model"] == ABSENT and not each["running"] for member in members for each in member["databases"])
 
 
 def compare(site: Site) -> ControlPlane:

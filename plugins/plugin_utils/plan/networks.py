@@ -25,6 +25,7 @@ from ..settings.work import Work
 from ..summary import journal
 from ..summary.results import describe
 from . import approval, orphans, stored
+from .control_plane import has_no_databases
 from .step import Context, Result, succeeded
 
 PREDICTED_INPUT = "run/predicted-input"
@@ -60,7 +61,7 @@ def validate(context: Context) -> None:
     site = context.site
     site.db = site.db.current
     is_new = site.db.detected.get("reachable") and not site.db.detected["host"] and not site.variables.is_set("ovn_northbound_connection")
-    read = stored.read_all(context, timeout=2 if is_new else 5)
+    read = {} if is_new and has_no_databases(site) else stored.read_all(context, timeout=2 if is_new else 5)
     networks, available = Networks(site), "document" in read
     # A dry run simulates later, when the gateways are known.
     simulates = site.run.simulation != "never" and available and not site.run.check_mode

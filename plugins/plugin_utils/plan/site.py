@@ -29,7 +29,7 @@ from ..summary import journal
 from ..summary.progress import Planned, provisional_artifact
 from ..summary.results import resource_phrases
 from . import approval, deployment, features, gateways, orphans, stored
-from .control_plane import ControlPlane
+from .control_plane import ControlPlane, has_no_databases
 from .networks import Validation, save_deletions
 from .nics import require_registered
 from .step import Context, PlanError, Result
@@ -102,6 +102,11 @@ class Planner:
     def stored_is_valid(self) -> bool:
         return self.scope.northbound_read and not self.work["central"]
 
+    @cached_property
+    def creates_databases(self) -> bool:
+        """New databases have neither listeners to lose nor evacuated chassis."""
+        return bool(self.work["central"]) and has_no_databases(self.site)
+
     def plan(self) -> SitePlan:
         hosts, work = self.site.hosts, self.work
         everyone = hosts.selected
@@ -139,14 +144,18 @@ class Planner:
         """Return the chassis with NIC work and `others`, or None if the network change can concern every chassis."""
         unknown = not self.stored_is_valid or self.prunes_nics or self.validation.prunes
         moves = any(self.moves.get(key) for key in ("moving", "left", "blocked"))
-        new_gateways = set(self.work["uplink"]) & set(self.site.hosts.gateways) or self.networks.attached_gateways != self.networks.assumed_gateways
-        if unknown or moves or new_gateways or SITE_WIDE_TABLES.intersection(self.validation.plan["kinds"]):
+        if unknown or moves or self.gateways_change or SITE_WIDE_TABLES.intersection(self.validation.plan["kinds"]):
             return None
         return [*self.work["instance_nic"], *others]
 
+    @cached_property
+    def gateways_change(self) -> bool:
+        busy = {*self.work["chassis"], *self.work["uplink"]}
+        return not busy.isdisjoint(self.site.hosts.gateways) or self.networks.attached_gateways != self.networks.assumed_gateways
+
     @property
     def routing_changes(self) -> bool:
-        return self.hosts_change or not ROUTING_TABLES.isdisjoint(self.validation.plan.get("kinds", ROUTING_TABLES))
+        return bool(self.work["central"]) or self.gateways_change or not ROUTING_TABLES.isdisjoint(self.validation.plan.get("kinds", ROUTING_TABLES))
 
     @property
     def prunes_nics(self) -> bool:
@@ -163,7 +172,7 @@ class Planner:
             yield Step("uplink", "validate_bridges", bridges)
         if self.ports:
             yield Step("common", "check_ports", list(self.ports))
-        if self.work["central"]:
+        if self.work["central"] and not self.creates_databases:
             yield Step("central", "preflight", [host for host in self.hosts["central"] if self.site.hostvars[host].flag("ovn_manage_services", True)])
 
     @cached_property
@@ -180,7 +189,7 @@ class Planner:
     def _database_steps(self) -> Iterator[Step]:
         if self.work["central"]:
             yield Step("central")
-        if not self.stored_is_valid and any(self.hosts[stage] for stage in ("chassis", "uplink", "instance_nic")):
+        if not (self.stored_is_valid or self.creates_databases) and any(self.hosts[stage] for stage in ("chassis", "uplink", "instance_nic")):
             yield Step("common", "find_evacuated")
 
     def _network_steps(self) -> Iterator[Step]:

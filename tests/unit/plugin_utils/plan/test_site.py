@@ -95,11 +95,11 @@ def participants(site):
     return {name: play.participants for name, play in site.plan().plays.items()}
 
 
-def test_a_new_host_involves_only_the_first_host_the_gateways_and_hosts_with_ufw():
+def test_a_new_host_involves_only_the_first_host_and_hosts_with_ufw():
     site = SurveyedSite(8, 8)
     site.differing, site.ufw = {"h6": "chassis"}, ["h4"]
     assert participants(site) == {"validation": ["h0", "h4"], "chassis": ["h0", "h6"], "uplinks": ["h0", "h6"],
-                                  "networks": ["h0", "h1", "h2", "h3", "h6"], "removal": ["h0", "h6"], "summary": ["h0"]}
+                                  "networks": ["h0", "h6"], "removal": ["h0", "h6"], "summary": ["h0"]}
     site.play["__common_play"] = "chassis"
     assert Work(site.site()).pattern == ["h0", "h6", "ovn_chassis"]
     site.variables["ovn_serial"] = 2
@@ -118,6 +118,12 @@ def test_all_chassis_take_part_in_changes_that_can_concern_them(edit):
     assert participants(site)["networks"] == ["h0"]
     edit(site)
     assert participants(site)["networks"] is None
+
+
+def test_the_gateways_take_part_in_a_routing_change():
+    site = SurveyedSite(8, 8)
+    site.change = {"plan": summary([("change", "Logical_Router_Port", "row")])}
+    assert participants(site)["networks"] == ["h0", "h1", "h2", "h3"] and "uplink/ping_routers" in steps(site)
 
 
 def test_a_result_from_an_earlier_playbook_is_not_used(site):
