@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import re
+from difflib import unified_diff
 
 import pytest
 import yaml
@@ -17,16 +18,21 @@ from ...support.filter_calls import RESULTS, ROOT, results_of
 pytestmark = pytest.mark.once
 
 RECORDED = {call: each["result"] for call, each in json.loads(RESULTS.read_text()).items()}
-# Deliberate corrections, as (filter, recorded JSON text, current JSON text, reason). Any other difference breaks a user's playbook.
+# Deliberate corrections and additions, as (filter, recorded JSON text, current JSON text, reason). Any other difference breaks a user's playbook.
 CORRECTIONS = [
     ("chassis_faults", "the central host, because its ansible_host is not an IP address and no facts were gathered",
      "a central host, because its ansible_host is not an IP address and no default IPv4 address is known from facts",
      "The message named the wrong cause for a host that has facts but no default route."),
+    ("status", '"not_checked":', '"tunnel_sample": {}, "not_checked":', "A new key reports which tunnels were tested on a large site."),
 ]
 
 
 def filter_of(call):
     return re.findall(r"overlay\.ovn\.(\w+)", call)[-1]
+
+
+def lines(result):
+    return json.dumps(result, indent=1, sort_keys=True).splitlines()
 
 
 def test_each_released_filter_has_a_recorded_result():
@@ -45,4 +51,7 @@ def test_filters_return_the_recorded_results(tmp_path):
         expected.update({call: json.loads(text.replace(old, new)) for call, text in affected.items()})
     (tmp_path / "ansible_collections/overlay").mkdir(parents=True)
     (tmp_path / "ansible_collections/overlay/ovn").symlink_to(ROOT)
-    assert results_of(tmp_path) == expected
+    actual = results_of(tmp_path)
+    assert actual.keys() == expected.keys(), "Record new calls with tests/tools/record_filters.py, and keep the old ones."
+    differences = [line for call in expected for line in unified_diff(lines(expected[call]), lines(actual[call]), call, "now", lineterm="")]
+    assert not differences, "\n".join(differences)
