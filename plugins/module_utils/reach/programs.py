@@ -5,12 +5,16 @@
 
 from __future__ import annotations
 
+import os
+from pathlib import Path
+
 from ..errors import Refused
 from ..ovsdb.endpoint import Endpoint, Tls
 from ..system.commands import find_program, spawn
 
 # The Debian package that provides each program.
-PACKAGES = {"ovn-trace": "ovn-common", "ovn-northd": "ovn-central", "ovsdb-server": "openvswitch-common", "ovsdb-client": "openvswitch-common"}
+PACKAGES = {"ovn-trace": "ovn-common", "ovn-northd": "ovn-central", "ovsdb-server": "openvswitch-common", "ovsdb-client": "openvswitch-common",
+            "ovsdb-tool": "openvswitch-common", "ovn-nbctl": "ovn-common"}
 PATIENCE = 120
 
 
@@ -20,6 +24,15 @@ def program(name: str) -> str:
     if not found:
         raise Refused(f"{name} is not installed on this host. Run the task on a central host, or install the package {PACKAGES[name]}.")
     return found
+
+
+def schemas() -> list[Path]:
+    """Return the northbound and southbound schemas of the installed ovn-northd. Like OVN, this honors OVN_PKGDATADIR."""
+    directory = Path(os.environ.get("OVN_PKGDATADIR") or Path(program("ovn-northd")).resolve().parents[1] / "share/ovn")
+    files = [directory / f"ovn-{name}.ovsschema" for name in ("nb", "sb")]
+    if not all(map(Path.is_file, files)):
+        raise Refused(f"OVN's database schemas are not in {directory}. Install the package ovn-central, or set OVN_PKGDATADIR.")
+    return files
 
 
 class Sweeper:

@@ -15,7 +15,7 @@ from ..errors import UNTOUCHED, Refused
 from ..ovsdb.endpoint import Endpoint, Tls
 from ..ovsdb.transport import Transport
 from ..system.commands import run, spawn
-from .programs import PATIENCE, Sweeper, credentials, program, remote
+from .programs import PATIENCE, Sweeper, credentials, program, remote, schemas
 
 DATABASES = ("OVN_Northbound", "OVN_Southbound")
 LOOK = 0.02
@@ -35,6 +35,13 @@ class Shadow:
         self._sweeper: Sweeper
         self._processes: list[subprocess.Popen] = []
 
+    @classmethod
+    def empty(cls) -> Shadow:
+        """Return a context manager for new databases instead of copies."""
+        shadow = cls([], [], Tls())
+        shadow._sources = {database: [] for database in DATABASES}
+        return shadow
+
     @property
     def endpoint(self) -> str:
         """The socket that serves both database copies."""
@@ -46,6 +53,9 @@ class Shadow:
         self._sweeper = Sweeper("rm", "-rf", str(self._folder))
         try:
             for database, source in self._sources.items():
+                if not source:
+                    run(program("ovsdb-tool"), "create", self._folder / database, schemas()[DATABASES.index(database)], timeout=PATIENCE)
+                    continue
                 copied = [programs["ovsdb-client"], "--no-leader-only", *credentials(source, self._tls), "backup", remote(source), database]
                 run(*copied, stdout=self._folder / database, timeout=PATIENCE, left=UNTOUCHED)
             self._start(programs["ovsdb-server"], f"--remote=p{self.endpoint}", f"--unixctl={self._folder}/db.ctl",

@@ -14,11 +14,12 @@ from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
 from ..model.purge import PURGE, read_purge_limits
 from ..network.document.announcements import announcements
-from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compiled, DocumentChange, Entry
+from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compiled, DocumentChange, Entry, compile_change
 from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
 from ..network.gateway.turnover import turned_back_twice
 from ..network.listener.published import published_ports
+from ..network.state.document import Observed
 from ..normalize import normalize
 from ..picture.formats import FORMATS
 from ..run import uncollected
@@ -101,6 +102,13 @@ def run_networks(params: dict, check_mode: bool) -> dict:
         result["orphans"] = [orphan.result() for orphan in compiled.orphans]
     return {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),
             "networks": _networks(params, compiled), nic.KIND: _nics(params, compiled)}
+
+
+def compile_networks(params: dict, _check_mode: bool) -> dict:
+    """Compile the resources for an empty database without connecting to one. Return the NICs and the warnings, or raise InvalidInput."""
+    params = {**params, **normalize(DOCUMENT, {kind: params[kind] for kind in DOCUMENT})}
+    compiled = compile_change(_change(params), [], Observed())
+    return {"changed": False, nic.KIND: _nics(params, compiled), "warnings": list(map(str, compiled.want.warnings))}
 
 
 def _taking_back(params: dict) -> dict:

@@ -38,7 +38,7 @@ def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
         timer.remove()
     else:
         schedule = " ".join(params["schedule"].split())
-        _validate(params, schedule)
+        validate(params, schedule)
         findings += timer.findings()
         if backup_deadline(params["folder"], schedule) < time.time():
             findings.append(Finding("backup-age", f"the scheduled backup ({schedule}) in {params['folder']} is overdue", timer.remedy, ERROR))
@@ -50,7 +50,7 @@ def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
     return {**host.result(), "findings": [each._asdict() for each in findings]}
 
 
-def _validate(params: dict[str, Any], schedule: str) -> None:
+def validate(params: dict[str, Any], schedule: str) -> None:
     faults = folder_faults(params)
     try:
         next_elapse(schedule, time.time())

@@ -47,7 +47,7 @@ def run_metrics_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any
         timer.remove()
         _delete_textfile(host, previous)
     else:
-        _validate(params)
+        validate(params)
         folder, interval = Path(params["folder"]), params["interval"]
         findings += timer.findings()
         if not (file := folder / TEXTFILE).exists() or time.time() - file.stat().st_mtime > STALE_INTERVALS * interval:
@@ -63,7 +63,7 @@ def run_metrics_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any
     return {**host.result(), "findings": [each._asdict() for each in findings]}
 
 
-def _validate(params: dict[str, Any]) -> None:
+def validate(params: dict[str, Any]) -> None:
     faults = folder_faults(params)
     if params["interval"] < SHORTEST_INTERVAL:
         faults.append(Fault("interval", f"{params['interval']} is too short an interval for metrics. Use {SHORTEST_INTERVAL} seconds or more."))

@@ -22,6 +22,7 @@ class BackupSchedule(Feature):
     name = "backup_schedule"
     switch = "ovn_central_backup_schedule"
     while_evacuated = True
+    checks_offline = True
     central_keeps_in = ("decommission", "teardown")
     events = {Event.CENTRAL_REMOVED: "central_removed"}
 

@@ -62,6 +62,9 @@ class ExternalPorts(Feature):
                     f"{each['name']} is the parent of an uplink on this host. Use another interface, or a VLAN (options parent and vlan)."
                 ))])
 
+    def validate_offline(self) -> None:
+        self.reject_uplink_parents()
+
     def checks(self) -> list[Check]:
         self.reject_uplink_parents()
         return checks([self.arguments], self.name)

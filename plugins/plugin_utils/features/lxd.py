@@ -57,6 +57,13 @@ class Lxd(Feature):
             return [host for host in among if lines_of(self.name, recorded(self.site, host))]
         return [host for host in among if host in self.northbound_clients()]
 
+    def validate_offline(self) -> None:
+        host, hosts = self.site.host, self.site.hosts
+        if not (host.is_chassis and host.name in hosts.group(GROUP)):
+            group = hosts.group_name(GROUP)
+            raise InvalidInput([Fault(group, "LXD and Incus need a local ovn-controller and a client certificate. "
+                                             f"Put {host.name} in both of the groups {hosts.chassis_group} and {group}.")])
+
     def checks(self) -> list[Check] | None:
         return checks([self.arguments], "lxd_connection") if self.site.host.is_chassis else None
 
@@ -93,9 +100,7 @@ def require_cluster(context: Context) -> None:
     """Fail unless the host is a chassis, and the hosts of the play form one complete cluster."""
     site = context.site
     group, members = site.hosts.group_name(GROUP), site.hosts.group(GROUP)
-    if not (site.host.is_chassis and site.host.name in members):
-        raise InvalidInput([Fault(group, "LXD and Incus need a local ovn-controller and a client certificate. "
-                                         f"Put {site.host.name} in both of the groups {site.hosts.chassis_group} and {group}.")])
+    Lxd(site).validate_offline()
     results = {host: site.hostvars[host].value("__lxd_prepared", {}) for host in site.hosts.active if host in members}
     if error := cluster_error(results, site.host.name, site.variables.flag("ovn_lxd_force")):
         raise PlanError(f"{group}: {error} The daemon's configuration was not changed.")

@@ -21,6 +21,7 @@ class Metrics(Feature):
     name = "metrics"
     switch = "ovn_metrics"
     while_evacuated = True
+    checks_offline = True
     central_keeps_in = ("decommission", "teardown")
     events = {Event.CENTRAL_REMOVED: "central_removed"}
 

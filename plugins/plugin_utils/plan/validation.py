@@ -78,16 +78,21 @@ def require_started(site: Site) -> None:
 def inventory(context: Context) -> None:
     """Validate the resource lists and their references to each other and to hosts, regardless of --limit."""
     site = context.site
-    hosts, resources = site.hosts, site.resources
     _warn(variable_warnings(site.hostvars.raw_get(site.host.name), site.variables))
     _require_host_settings(site)
-    resources.validate()
-    _reject(host_faults([] if site.run.removing else resources.pools, hosts.chassis))
-    lists = {"ovn_uplinks": resources.uplinks, "ovn_networks": resources.networks, "ovn_instances": resources.instances,
+    site.resources.validate()
+    _reject(inventory_errors(site))
+
+
+def inventory_errors(site: Site) -> list[Fault]:
+    """Return the errors in the references between resources and hosts. Raises InvalidInput for a malformed list."""
+    hosts, resources = site.hosts, site.resources
+    misplaced = host_faults([] if site.run.removing else resources.pools, hosts.chassis)
+    instances = resources.canonical("ovn_instances") if misplaced else resources.instances
+    lists = {"ovn_uplinks": resources.uplinks, "ovn_networks": resources.networks, "ovn_instances": instances,
              "ovn_network_forwards": resources.canonical("ovn_network_forwards"), "ovn_state": site.variables.value("ovn_state")}
-    _reject([*faults.inventory_faults(lists, hosts.chassis, hosts.gateways, hosts.identities, bool(site.db.southbound)),
-             *tls_faults(_tls_settings(site) if site.db.tls else {})])
-    _reject(distribution_faults(site.hostvars, hosts.active, hosts.central, DISTRIBUTIONS))
+    return [*misplaced, *faults.inventory_faults(lists, hosts.chassis, hosts.gateways, hosts.identities, bool(site.db.southbound)),
+            *tls_faults(_tls_settings(site) if site.db.tls else {}), *distribution_faults(site.hostvars, hosts.active, hosts.central, DISTRIBUTIONS)]
 
 
 def chassis(context: Context) -> None:

@@ -127,6 +127,10 @@ class Interconnect(Feature):
             return self.hosts(among)
         return list(among) if self.switched_on else []
 
+    def validate_offline(self) -> None:
+        self.databases = [{"item": host, "unreachable": True} for host in self.database_hosts]
+        self.validate()
+
     def validate(self) -> None:
         """Raise InvalidInput if the settings are invalid, or conflict with what the other sites have published."""
         site = self.site
