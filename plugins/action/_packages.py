@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -14,8 +15,11 @@ from ansible.vars.clean import namespace_facts
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import PACKAGES
+from ansible_collections.overlay.ovn.plugins.module_utils.system import pypi
 from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import packages
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import PlanError, Result, succeeded
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings import redhat
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.host import Host
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain
@@ -23,11 +27,11 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_sub
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder
 
 # Other tasks read from the facts whether these are installed.
-ALWAYS_QUERIED = ("*ovn*-central", "ovn25.03-host", "openssl", "nftables")
+ALWAYS_QUERIED = (*redhat.PATTERNS, "rdo-openvswitch", *pypi.PACKAGES, "openssl", "nftables")
 
 
 class ActionModule(ActionBase):
-    """Runs the modules setup, package_facts, and apt or package, each only if it is needed."""
+    """Runs the modules setup, package_facts, apt or package, and _pypi_libraries, each only if it is needed."""
 
     _VALID_ARGS = frozenset({"names", "install", "start"})
 
@@ -42,7 +46,10 @@ class ActionModule(ActionBase):
         facts: dict[str, Any] = {}
 
         def module(name: str, /, **arguments: Any) -> Result:
-            result = succeeded(run_subtask(self, subtask(self, name, arguments), task_vars))
+            task = subtask(self, name, arguments)
+            # This task records all changes and errors itself.
+            task.changed_when, task.ignore_errors, task.ignore_unreachable = [False], True, True
+            result = succeeded(run_subtask(self, task, task_vars))
             facts.update(result.get("ansible_facts", {}))
             task_vars["ansible_facts"] = {**task_vars.get("ansible_facts", {}), **namespace_facts(facts)["ansible_facts"]}
             return result
@@ -56,23 +63,41 @@ class ActionModule(ActionBase):
 
     def _ensure(self, module: Callable[..., Result], settings: Callable[[], Host]) -> Result:
         """`settings` returns the settings of the host, according to the facts gathered so far."""
-        before = settings()
-        if "os_family" not in before.facts:
-            module("ansible.builtin.setup", gather_subset=["!all", "min"])
         host, names, install = settings(), plain(self._task.args.get("names", [])), self._task.args.get("install", True)
+        central, chassis = host.central_packages, host.chassis_packages
+        for_central, for_chassis = (bool(own) and names[:len(own)] == own for own in (central, chassis))
+        if "os_family" not in host.facts:
+            module("ansible.builtin.setup", gather_subset=["!all", "min"])
+            host = settings()
+        # A chassis needs both libraries until its own packages are installed.
+        unwanted = set(host.unwanted_packages if for_chassis or for_central and not host.is_chassis else ())
         # Unlike the fact, the saved list cannot come from the fact cache.
         key = f"run/packages-{host.name}"
-        if not host.manages_packages or install and set(names) <= set(run_state.load(key, ())) and PACKAGES in host.facts:
+        saved = set(run_state.load(key, ()))
+        if not host.manages_packages or install and set(names) <= saved and not unwanted & saved and PACKAGES in host.facts:
             return {"changed": False}
+        if install and (for_central or for_chassis):
+            defaults = {**subtask(self, "ansible.builtin.dnf", {}).args, **subtask(self, "ansible.builtin.package", {}).args}
+            packages.read_releases(host, lambda wanted: module("overlay.ovn.survey", checks=wanted), plain(defaults.get("enablerepo", [])))
+            host = settings()
         module("overlay.ovn.package_facts", names=[*ALWAYS_QUERIED, *host.central_packages, *host.chassis_packages, *names])
         # The default packages depend on these facts, which the task did not have when its arguments were evaluated.
         host = settings()
-        for old, new in ((before.central_packages, host.central_packages), (before.chassis_packages, host.chassis_packages)):
-            if names[:len(old)] == old:
-                names = [*new, *names[len(old):]]
+        if for_central or for_chassis:
+            names = [*host.central_packages, *names[len(central):]] if for_central else [*host.chassis_packages, *names[len(chassis):]]
         run_state.save(key, host.installed)
+        return self._apply(module, host, names, sorted(unwanted.intersection(host.installed))) if install else {"changed": False}
+
+    def _apply(self, module: Callable[..., Result], host: Host, names: list[str], obsolete: list[str]) -> Result:
+        """Install the distribution's packages, and then install or delete the libraries from PyPI."""
         missing = [name for name in names if name not in host.installed]
-        return {**self._install(module, host, names), "change": f"install {', '.join(missing)}"} if install and missing else {"changed": False}
+        result: Result = {"changed": False}
+        if set(missing) - set(pypi.PACKAGES):
+            result = self._install(module, host, [name for name in names if name not in pypi.PACKAGES])
+        if obsolete or set(missing) & set(pypi.PACKAGES):
+            result["changed"] |= module("overlay.ovn._pypi_libraries", state="absent" if obsolete else "present")["changed"]
+        changes = [f"{verb} {', '.join(some)}" for verb, some in (("install", missing), ("remove", obsolete)) if some]
+        return {**result, "change": "; ".join(changes)} if changes else result
 
     def _install(self, module: Callable[..., Result], host: Host, names: list[str]) -> Result:
         if host.family not in host.supported_families:
@@ -81,6 +106,16 @@ class ActionModule(ActionBase):
                             "Nothing was changed on this host.")
         if self._task.check_mode:
             return {"changed": True}
+        try:
+            return self._run_package_manager(module, host, names)
+        except PlanError as exc:
+            # Outside the site playbook, no survey has checked the repositories.
+            with suppress(PlanError):
+                report = module("overlay.ovn.survey", checks=packages.installable(host, names))["checks"][0]
+                exc.result["msg"] = f"{exc.result['msg']}\n{packages.problem(host, report['result'])}".strip()
+            raise
+
+    def _run_package_manager(self, module: Callable[..., Result], host: Host, names: list[str]) -> Result:
         if host.distribution.package_manager != "apt":
             return module("ansible.builtin.package", name=names, state="present")
         self._task.environment = [*(self._task.environment or ()), {"NEEDRESTART_SUSPEND": "1"}]

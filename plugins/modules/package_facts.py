@@ -32,6 +32,7 @@ options:
     description:
       - The package names or shell-style wildcard patterns to look for.
       - On RPM systems, a name without wildcards is also looked up in the C(Provides) tags of the installed packages.
+      - V(pypi:ovsdbapp) and V(pypi:pyroute2) stand for the libraries that the variable C(ovn_pypi_libraries) installs.
     type: list
     elements: str
     required: true

@@ -36,7 +36,7 @@ options:
       type:
         description:
           - What to check on the host. Use V(packages), V(services), V(file) or V(port), and pass the arguments in O(checks[].args).
-          - V(packages) checks that the packages in the argument C(names) are installed.
+          - V(packages) checks that the packages in the argument C(names) are installed, and that those in C(absent) are not.
           - V(services) checks that the systemd units in the argument C(units) are running. Each unit is a dictionary with the key C(name).
             Also set C(enabled) if the unit must start at boot.
           - V(file) compares the file at C(path) with the optional arguments C(content), C(mode) and C(owner).
@@ -44,7 +44,8 @@ options:
           - V(managed_bridges) checks that managed bridges conflict neither with each other nor with the host's interfaces and routes.
             Each item of the argument C(uplinks) has the options of M(overlay.ovn.uplink).
           - V(ufw) warns if ufw blocks ports. The argument C(ports) maps each source address to a list of ports such as V(6081/udp).
-          - V(host_config) and V(deployment) are internal to the roles of this collection.
+            V(firewall) also checks firewalld.
+          - V(host_config), V(deployment), V(installable) and V(rpm_releases) are internal to the roles of this collection.
           - V(addresses) returns the addresses and MTUs of the host in C(facts).
           - V(bgp_speaker) takes the options of M(overlay.ovn.bgp_speaker) without passwords, and requires O(checks[].secret_digest).
           - You can also use the name of a module in this collection. The check then runs that module in check mode.
@@ -52,7 +53,7 @@ options:
         required: true
         choices: [packages, services, file, port, host_config, host_integration,
                   pki_info, pki_certificate, cluster_info, deployment, health_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
-                  ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw, addresses,
+                  ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw, firewall, installable, rpm_releases, addresses,
                   external_ports, interconnect, interconnect_daemon, ipsec_host, ipsec_info, lxd_connection,
                   bgp_speaker, container_driver, published_ports, backup_timer, metrics_timer]
       args:
@@ -126,8 +127,8 @@ checks:
     result:
       description: The return values of the check. C(failed) and C(msg) describe an error, and C(skipped) marks a check that did not run.
       type: dict
-ufw:
-  description: Whether ufw is installed and not known to be disabled.
+firewall:
+  description: Whether ufw or firewalld may be active.
   returned: success
   type: bool
   version_added: 0.3.0

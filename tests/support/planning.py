@@ -96,5 +96,5 @@ class SurveyedSite(Inventory):
         return {**self.change, "network_nics": [{"lsp": name, "hwaddr": "00:16:3e:00:00:01", "mtu": 1442} for name in ports]}
 
     def _survey(self, host, arguments):
-        return {"ufw": host in self.ufw,
+        return {"firewall": host in self.ufw,
                 "checks": [{**check, "converged": check["type"] != self.differing.get(host), "result": CONVERGED} for check in arguments["checks"]]}

@@ -7,13 +7,10 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Mapping
-from typing import Any
 
 from ..system.commands import command_output
 from .ports import blocked_warning, ufw_command
 from .rules import Table, read_iptables
-
-CHECK_ARGUMENTS = {"ports": {"type": "dict", "required": True}}
 
 
 def ufw_warnings(ports: Mapping[str, Collection[str]]) -> list[str]:
@@ -23,12 +20,6 @@ def ufw_warnings(ports: Mapping[str, Collection[str]]) -> list[str]:
     if not blocked:
         return []
     return [blocked_warning("ufw", blocked, lambda some: " && ".join(ufw_command(*each) for each in some.items()))]
-
-
-def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
-    """Run the ufw check of the survey module."""
-    warnings = ufw_warnings(params["ports"])
-    return {"changed": False, "firewalls": warnings, "warnings": warnings}
 
 
 def _version(address: str) -> int:

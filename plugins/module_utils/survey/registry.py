@@ -44,9 +44,15 @@ def _health() -> dict[str, Task]:
 
 
 def _firewall() -> dict[str, Task]:
-    from ..firewall import ufw
+    from .firewall import TASKS
 
-    return {"ufw": Task(ufw.CHECK_ARGUMENTS, ufw.run_check)}
+    return TASKS
+
+
+def _repositories() -> dict[str, Task]:
+    from .repositories import TASKS
+
+    return TASKS
 
 
 def _chassis() -> dict[str, Task]:
@@ -122,7 +128,8 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     "health_info": _health,
     **dict.fromkeys(("ovs_ssl", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"), _chassis),
     "managed_bridges": _chassis,
-    "ufw": _firewall,
+    **dict.fromkeys(("ufw", "firewall"), _firewall),
+    **dict.fromkeys(("installable", "rpm_releases"), _repositories),
     "addresses": _system,
     "external_ports": _external_ports,
     **dict.fromkeys(("interconnect", "interconnect_daemon"), _interconnect),

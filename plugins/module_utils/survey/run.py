@@ -14,6 +14,7 @@ from .registry import LOADERS
 
 # Written by roles/common/tasks/record_feature.yml.
 OPTIONAL_ROLES_FILE = Path("/etc/overlay-ovn/optional-roles")
+FIREWALLD_DIRECTORY = Path("/run/firewalld")
 UFW_FILES = (Path("/etc/ufw/ufw.conf"), Path("/var/snap/ufw/current/etc/ufw/ufw.conf"))
 
 ARGUMENTS = {
@@ -45,7 +46,8 @@ def run_survey(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         own_warnings = [] if params.get("keep_going") else result.pop("warnings", [])
         warnings += own_warnings if converged else []
         reports.append({"type": check["type"], "stage": check["stage"], "item": check["item"], "converged": converged, "result": result})
-    return {"changed": False, "checks": reports, "optional_roles": _optional_roles(), "ufw": any(map(_may_enable_ufw, UFW_FILES)), "warnings": warnings}
+    firewall = FIREWALLD_DIRECTORY.exists() or any(map(_may_enable_ufw, UFW_FILES))
+    return {"changed": False, "checks": reports, "optional_roles": _optional_roles(), "firewall": firewall, "warnings": warnings}
 
 
 def _optional_roles() -> list[str]:

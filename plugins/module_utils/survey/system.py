@@ -26,8 +26,10 @@ def _result(differences: list[str]) -> dict[str, Any]:
 
 
 def _packages(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
-    installed = run_package_facts(params, check_mode)["ansible_facts"]["ovn_installed_packages"]
-    return _result([f"package {name} is not installed" for name in params["names"] if name not in installed])
+    absent = params["absent"]
+    installed = run_package_facts({**params, "names": params["names"] + absent}, check_mode)["ansible_facts"]["ovn_installed_packages"]
+    return _result([*(f"package {name} is not installed" for name in params["names"] if name not in installed),
+                    *(f"package {name} must be removed" for name in absent if name in installed)])
 
 
 def _services(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
@@ -67,7 +69,7 @@ def _port(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
 
 TASKS = {
     "addresses": Task(TIMEOUT, run_addresses),
-    "packages": Task(PACKAGE_ARGUMENTS, _packages),
+    "packages": Task({**PACKAGE_ARGUMENTS, "absent": {"type": "list", "elements": "str", "default": []}}, _packages),
     "services": Task({"units": {"type": "list", "elements": "dict", "required": True}, **TIMEOUT}, _services),
     "file": Task(
         {"path": {"type": "path", "required": True}, "content": {"type": "raw"}, "mode": {"type": "str"}, "owner": {"type": "str"}}, _file,

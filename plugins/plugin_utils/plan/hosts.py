@@ -15,6 +15,7 @@ from ..summary import journal
 from ..survey import checks
 from .detection import require_root
 from .facts import address_facts
+from .packages import read_releases
 from .step import Context, Result
 
 UNPRIVILEGED = "run/unprivileged"
@@ -24,8 +25,11 @@ def gather(context: Context) -> Result:
     """Return the facts that the site playbook needs, and record whether the host lacks root privileges."""
     host = context.site.host
     facts = context.module("_builtin", {"module": "gather_facts", "args": {"gather_subset": host.fact_subsets}}).get("ansible_facts", {})
-    if _lacks_root(context, {**host.facts, **namespace_facts(facts)["ansible_facts"]}):
+    host.facts = {**host.facts, **namespace_facts(facts)["ansible_facts"]}
+    if _lacks_root(context, host.facts):
         run_state.append(UNPRIVILEGED, host.name)
+    elif host.is_central or host.is_chassis:
+        read_releases(host, lambda wanted: context.module("survey", {"checks": wanted}))
     return {"ansible_facts": {**facts, **_addresses(context)}, "_ansible_verbose_override": True}
 
 
@@ -47,7 +51,7 @@ def _addresses(context: Context) -> Result:
 
 
 def check_ports(context: Context) -> None:
-    """Warn about OVN ports that ufw blocks. The chassis and cluster_info modules check firewalld."""
+    """Warn about OVN ports that ufw or firewalld blocks."""
     if ports := run_state.load(f"run/ports-{context.site.host.name}"):
-        for warning in context.module("survey", {"checks": checks([{"ports": ports}], "ufw")})["checks"][0]["result"].get("firewalls", ()):
+        for warning in context.module("survey", {"checks": checks([{"ports": ports}], "firewall")})["checks"][0]["result"].get("firewalls", ()):
             journal.notice(warning)

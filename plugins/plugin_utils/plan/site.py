@@ -28,7 +28,7 @@ from ..settings.work import Play, SitePlan, Step
 from ..summary import journal
 from ..summary.progress import Planned, provisional_artifact
 from ..summary.results import resource_phrases
-from . import approval, deployment, features, gateways, orphans, stored
+from . import approval, deployment, features, gateways, orphans, packages, stored
 from .control_plane import ControlPlane, has_no_databases
 from .networks import Validation, save_deletions
 from .nics import require_registered
@@ -177,9 +177,9 @@ class Planner:
 
     @cached_property
     def ports(self) -> dict[str, dict[str, list[str]]]:
-        """The ports that each host with ufw must open, if a host is added or changed."""
+        """The ports that each host with a firewall must open, if a host is added or changed."""
         site = self.site
-        firewalled = [host for host, state in self.states.items() if state.uses_ufw]
+        firewalled = [host for host, state in self.states.items() if state.has_firewall]
         if not (firewalled and (self.work["central"] or self.work["chassis"])):
             return {}
         chassis = list(dict.fromkeys([*self.work["chassis"], *site.hosts.chassis]))
@@ -256,6 +256,7 @@ def create(context: Context) -> Result:
     """Save the plan of the site playbook, or fail if it is unsafe or was not approved."""
     site = context.site
     deployment.verify(context)
+    packages.verify(site)
     planner = Planner(site)
     if planner.removals and (problem := inventory_problem(site.hostvars)):
         raise PlanError(f"This run would remove gateways or uplinks, but {problem}. Correct or remove that source. {UNTOUCHED}")

@@ -17,7 +17,7 @@ from ..settings.pki import Pki
 from ..settings.uplinks import Uplinks
 from ..settings.work import REGISTERS
 from ..survey import host_state
-from . import approval, control_plane, deployment, features, validation
+from . import approval, control_plane, deployment, features, packages, validation
 from .detection import require_root
 from .hosts import UNPRIVILEGED
 from .networks import Validation
@@ -60,7 +60,7 @@ class HostState:
     reason: str = ""
     optional_roles: list[str] = field(default_factory=list)
     has_managed_bridges: bool = False
-    uses_ufw: bool = False
+    has_firewall: bool = False
     # A digest of the host's variables and of the difference, for the plan ID.
     digest: str = ""
 
@@ -110,14 +110,17 @@ def compare(context: Context) -> None:
     stages = [stage for stage in scope.surveyed if host in scope.hosts[stage]]
     optional = features.survey_checks(site, scope.features) if "central" in scope.surveyed else {}
     checks = [{**check, "stage": stage} for stage in stages for check in STAGES[stage][0](site).checks()]
-    survey = context.module("survey", {"checks": [*checks, *(check for own in optional.values() for check in own), deployment.check(site)]})
+    installable = packages.installable(site.host, packages.needed(site, {**scope.hosts, **scope.features}))
+    survey = context.module("survey", {"checks": [*checks, *(check for own in optional.values() for check in own), *installable, deployment.check(site)]})
     deployment.record(site, survey["checks"].pop()["result"])
+    if installable:
+        packages.record(site.host, survey["checks"].pop()["result"])
     survey["checks"] += features.review(site, optional, survey["checks"])
     state = host_state(survey, stages)
     for of_feature in (host_state(survey, [name]) for name in optional):
         state.update(converged=state["converged"] + of_feature["converged"], reason=state["reason"] or of_feature["reason"])
     results = state.pop("results")
-    state["uses_ufw"] = survey.get("ufw", False)
+    state["has_firewall"] = survey.get("firewall", False)
     run_state.save(f"run/surveyed-{host}", {
         REGISTERS["chassis"]: results.get("chassis", [{}])[0],
         REGISTERS["uplink"]: {"results": [each for each in results.get("uplink", ()) if "state" not in each["item"]]},

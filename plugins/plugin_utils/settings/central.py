@@ -159,7 +159,7 @@ class Central(RoleSettings):
     def checks(self) -> list[Check]:
         """Return the desired state as checks of the survey module."""
         return [
-            *checks([{"names": self.packages}] if self.site.host.manages_packages else [], "packages"),
+            *checks([{"names": self.packages}] if self.site.host.manages_packages else [], "packages", absent=self.site.host.unwanted_packages),
             *checks([{"config": {"files": self.unit_files}}, {"config": self.config}], "host_config"),
             *checks([{"port": each["port"]} for each in self.listeners], "port", host=self.address),
         ]

@@ -41,9 +41,9 @@ DEBIAN = Distribution(
 )
 REDHAT = Distribution(
     package_manager="rpm",
-    # RDO's wrapper packages select the OVN and Open vSwitch releases that match its python3-ovsdbapp.
-    central_packages=["rdo-ovn-central", "python3-ovsdbapp"],
-    chassis_packages=["rdo-ovn-host", "rdo-openvswitch", *LIBRARIES],
+    # redhat.py adds OVN and Open vSwitch, whose names depend on the host's repositories.
+    central_packages=["python3-ovsdbapp"],
+    chassis_packages=LIBRARIES,
     ovs_service="openvswitch",
     controller_service="ovn-controller",
     central_units=True,

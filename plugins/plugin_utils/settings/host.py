@@ -10,10 +10,12 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import PACKAGES
+from ansible_collections.overlay.ovn.plugins.module_utils.system import pypi
 
 from .distributions import DEBIAN, DISTRIBUTIONS, LIBRARIES, Distribution
 from .exports import exported
 from .hosts import Hosts
+from .redhat import Releases
 from .run import Run
 from .variables import Variables
 
@@ -92,11 +94,16 @@ class Host:
 
     @exported
     def central_packages(self) -> list[str]:
-        return self._packages("ovn_central_packages", self.is_central, ["ovn25.03-central", "python3-ovsdbapp"], self.distribution.central_packages)
+        return self._packages("ovn_central_packages", self.is_central, "central", self.distribution.central_packages)
 
     @exported
     def chassis_packages(self) -> list[str]:
-        return self._packages("ovn_chassis_packages", self.is_chassis, ["ovn25.03-host", *LIBRARIES], self.distribution.chassis_packages)
+        return self._packages("ovn_chassis_packages", self.is_chassis, "host", self.distribution.chassis_packages)
+
+    @property
+    def unwanted_packages(self) -> list[str]:
+        """The libraries from PyPI are deleted only if the inventory turns them off."""
+        return [] if self._variables.flag("ovn_pypi_libraries", True) else list(pypi.PACKAGES)
 
     @exported
     def ovs_service(self) -> str:
@@ -127,13 +134,19 @@ class Host:
     @exported
     def missing(self) -> bool:
         """Whether the host modules cannot run, because this run does not install the packages that they need."""
-        libraries = [name for name in self.chassis_packages if name.startswith("python3-")]
+        libraries = [name for name in self.chassis_packages if name.startswith(("python3-", *pypi.PACKAGES))]
         return self._run.installs_nothing and (self.lacks_chassis or self._run.check_mode and self.lacks(libraries))
 
     def _setting(self, variable: str, applies: bool, default: Any = None) -> Any:
         """Return a variable of a role. Its template must work only on the hosts that have that role."""
         return (self._variables.value if applies or not self._hosts.chassis else self._variables.optional)(variable, default)
 
-    def _packages(self, variable: str, applies: bool, versioned: list[str], default: list[str]) -> list[str]:
-        """RHEL hosts that already have the versioned packages keep them, because RDO's wrapper packages could select another release."""
-        return self._setting(variable, applies, versioned if versioned[0] in self.installed else default)
+    def _packages(self, variable: str, applies: bool, component: str, default: list[str]) -> list[str]:
+        if self.family == "RedHat":
+            on_central = [name for each in map(Releases.load, self._hosts.central) if each for name in each.installed]
+            default = [*(Releases.load(self.name) or Releases(self.installed)).packages(component, on_central), *default]
+        names = self._setting(variable, applies, default)
+        if not self._variables.flag("ovn_pypi_libraries"):
+            return names
+        pip = ["python3-venv"] if self.distribution.package_manager == "apt" else []
+        return [*(name for name in names if name not in LIBRARIES), *pip, *pypi.PACKAGES]

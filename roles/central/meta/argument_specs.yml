@@ -95,6 +95,14 @@ argument_specs:
           - Whether the role installs packages on the host. With V(false), the required packages must already be installed.
         type: bool
         default: true
+      ovn_pypi_libraries:
+        description:
+          - With V(true), the role installs ovsdbapp and pyroute2 from PyPI into C(/usr/local/lib/overlay-ovn/python), instead of the
+            distribution's packages. Only this collection's modules use that directory. To update the libraries, delete it.
+          - V(false) deletes the directory. If the variable is not set, an existing directory is kept and used.
+          - The variable has no effect with O(ovn_manage_packages=false).
+        type: bool
+        version_added: 0.3.0
       ovn_manage_services:
         description:
           - Whether the role starts and stops the Open vSwitch and OVN services on the host. Set it to V(false) if another tool manages

@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ans
 
 @pytest.mark.parametrize(("facts", "told", "package", "services"), [
     ({"distribution": "Ubuntu", "os_family": "Debian"}, {}, "ovn-host", ["openvswitch-switch", "ovn-host", "ovn-controller"]),
-    ({"distribution": "Rocky", "os_family": "RedHat"}, {}, "rdo-ovn-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
+    ({"distribution": "Rocky", "os_family": "RedHat"}, {}, "ovn26.03-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
     ({"os_family": "RedHat", "ovn_installed_packages": ["ovn25.03-host"]}, {}, "ovn25.03-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
     ({"distribution": "Fedora", "os_family": "RedHat"}, {}, "ovn-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
     ({"distribution": "openSUSE Leap", "os_family": "Suse"}, {}, "ovn-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
