@@ -183,6 +183,9 @@ class Interconnect(Feature):
     def delegates(self) -> list[str]:
         return self.database_hosts
 
+    def packages(self) -> list[str]:
+        return ["ovn-ic"] if self.site.host.distribution.package_manager == "apt" else []
+
     def checks(self) -> list[Check] | None:
         """The central host for database tasks also checks what the whole site shares."""
         site, host = self.site, self.site.host
@@ -192,7 +195,7 @@ class Interconnect(Feature):
             return []
         hosts = DatabaseHosts(self.databases, site.hostvars)
         clients = {"endpoints": hosts.endpoints if hosts.addresses else self.external_endpoints, "ca_certs": list(hosts.members().values())}
-        own = [*checks([{"names": ["ovn-ic"]}] if host.manages_packages and host.distribution.package_manager == "apt" else [], "packages"),
+        own = [*checks([{"names": self.packages()}] if host.manages_packages and self.packages() else [], "packages"),
                *checks([self.daemon_arguments(clients)], "interconnect_daemon")]
         if host.name != site.db.central_host:
             return own
