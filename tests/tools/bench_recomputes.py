@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import subprocess
 from contextlib import ExitStack
-from itertools import product
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -19,23 +18,30 @@ from .bench_acl_flows import NAMED
 
 NICS = 5
 NODES = ("northd", "lflow")
-MAX_RECOMPUTES = {"none": 0, "managed": 2}
+NO_DNS = {"dns_mode": "none"}
+# The options of the network and of the new NICs, and the most recomputes on OVN 26.03.
+CASES: dict[str, tuple[dict[str, object], dict[str, str], int]] = {
+    "DNS": ({}, {}, 2),
+    "DNS, port security": ({"port_security": True}, {}, 2),
+    "no DNS": (NO_DNS, {}, 0),
+    "no DNS, port security": ({**NO_DNS, "port_security": True}, {}, 0),
+    "no DNS, no ACL": ({**NO_DNS, "security_acls": []}, {}, 0),
+    "no DNS, no ACL, limits_max": ({**NO_DNS, "security_acls": []}, {"limits_max": "10Mbit"}, 1),
+}
 
 
 def run(report: kit.Report) -> None:
-    """Report the recomputes for each dns_mode, in a dual-stack network with NAT and an ACL whose rules list the NICs."""
+    """Report the recomputes for each case, by default in a dual-stack network with NAT and an ACL whose rules list the NICs."""
     report.head(f"Recomputes per new NIC with allocated addresses (most of {NICS})", *NODES)
     with cloud.server() as northbound, TemporaryDirectory(prefix="b") as folder, ExitStack() as stack:
         stack.callback(Northd(northbound, Path(folder), schema_roots()[0]).stop)
-        networks = [{**cloud.network(number), "dns_mode": mode, "port_security": secured}
-                    for number, (mode, secured) in enumerate(product(MAX_RECOMPUTES, (False, True)))]
+        networks = [{**cloud.network(number), **options} for number, (options, _nic, _limit) in enumerate(CASES.values())]
         cloud.apply(northbound, {**cloud.document(len(networks)), "networks": networks, "network_acls": [NAMED]})
-        for network in networks:
-            mode, limit = network["dns_mode"] + (", port security" if network["port_security"] else ""), MAX_RECOMPUTES[network["dns_mode"]]
-            counts = [_add_nic(northbound, folder, {"network": network["name"], "instance": f"new{number}"}) for number in range(NICS)]
+        for network, (title, (_options, nic, limit)) in zip(networks, CASES.items()):
+            counts = [_add_nic(northbound, folder, {"network": network["name"], "instance": f"new{number}", **nic}) for number in range(NICS)]
             most = [max(each) for each in zip(*counts)]
-            report.line(f"dns_mode: {mode}", *most)
-            report.target(f"new NIC with dns_mode: {mode} (OVN 26.03)", max(most), limit, "recomputes")
+            report.line(title, *most)
+            report.target(f"new NIC with {title} (OVN 26.03)", max(most), limit, "recomputes")
 
 
 def _add_nic(northbound: Server, folder: str, nic: dict[str, str]) -> list[int]:

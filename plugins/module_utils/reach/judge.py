@@ -98,10 +98,10 @@ class Judge:
     log: TraceLog
 
     def judge(self, pairs: Iterable[Pair], tracers: Callable[[], Tracers]) -> list[Verdict]:
-        """Return a verdict for each pair. First packets and replies need separate daemons, so all first packets are traced first."""
+        """Return a verdict for each pair. A daemon cannot alternate between conntrack states, so all first packets are traced first."""
         with tracers() as tracer:
             verdicts = [self._arrives(pair, tracer) for pair in PROGRESS.counted(pairs)]
-        with tracers() as tracer:
+            tracer.end_first_packets()
             return [self._with_reply(each, tracer) if each.to_be_answered else each for each in verdicts]
 
     def _arrives(self, pair: Pair, tracer: Tracers) -> Verdict:

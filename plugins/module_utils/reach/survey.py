@@ -25,6 +25,7 @@ from .placement import COLUMNS as SOUTHBOUND
 from .placement import Placement, placement
 from .places import Places
 from .reasons import Reasons
+from .tracer import STATES
 from .tracers import TraceLog, Tracers
 from .wiring import COLUMNS as NORTHBOUND
 from .wiring import Wiring, wiring
@@ -34,6 +35,8 @@ ACLS = {"ACL": ["priority", "match", "action", "name", "external_ids"]}
 SHARE, MOST_TRACERS = 2000, 4
 # Up to this many combinations of sources and targets in an expectation, tracing all of them is cheaper than finding equivalent ports.
 MAX_EXHAUSTIVE = 400
+# One daemon traces both directions if the site has this many ports for each connection. It gets these states for the first packets.
+PORTS_PER_CONNECTION, LEAD, LEAD_PER_CONNECTION = 16, 128, 12
 # Serializes reads, because all threads of a process share one session per database.
 READING = Lock()
 
@@ -99,12 +102,18 @@ class Survey:
         reasons = Reasons(self.wiring, lambda: _read(self.connection.northbound, ACLS)["ACL"])
         log = log or TraceLog()
         judge = Judge(self.wiring, reasons, self.placement, ignore_down, bool(stateless), log)
-        tracers = partial(Tracers, current_endpoints(self.connection.southbound()), self.connection.tls, self.wiring, log)
+        tracers = partial(Tracers, current_endpoints(self.connection.southbound()), self.connection.tls, self.wiring, log, self._lead(pairs))
         parts = min(1 + len(pairs) // SHARE, os.cpu_count() or 1, MOST_TRACERS)
         PROGRESS.begin("tracing connections", len(pairs))
         with ThreadPoolExecutor(parts) as several:
             judged = several.map(lambda part: judge.judge(pairs[part::parts], tracers), range(parts))
             return {verdict.pair: verdict for some in judged for verdict in some}
+
+    def _lead(self, pairs: list[Pair]) -> int:
+        """Return the leading states of a Tracer. They pay off if loading the flows dominates, and no packet is flooded to all ports."""
+        if len(pairs) * PORTS_PER_CONNECTION > len(self.wiring.ports) or any(pair.via and pair.via.address.is_multicast for pair in pairs):
+            return 0
+        return min(LEAD + LEAD_PER_CONNECTION * len(pairs), STATES)
 
 
 def _read(opened: Callable[[], Session], wanted: Mapping[str, list[str]]) -> dict[str, list[dict]]:

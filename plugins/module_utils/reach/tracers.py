@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
 
@@ -15,7 +15,7 @@ from ..ovsdb.session import Session
 from .packet import Packet
 from .shadow import Shadow
 from .trace import Flow, Trace
-from .tracer import Tracer
+from .tracer import ANSWER, FIRST, LeadUsedUp, Tracer
 from .wiring import NORMAL, Wiring, address_and_port
 
 # All targets in a network share the traces of one sender's broadcast and multicast packets.
@@ -34,11 +34,18 @@ class TraceLog:
 class Tracers(ExitStack):
     """A context manager for the ovn-trace daemons of one thread. Each starts when it is first needed."""
 
-    def __init__(self, endpoints: list[Endpoint], tls: Tls, wiring: Wiring, log: TraceLog) -> None:
+    def __init__(self, endpoints: list[Endpoint], tls: Tls, wiring: Wiring, log: TraceLog, lead: int) -> None:
         super().__init__()
         self._endpoints, self._tls, self._wiring, self._log = endpoints, tls, wiring, log
+        self._lead = lead
         self._running: dict[tuple[str, bool], Tracer] = {}
         self.follow = lru_cache(CACHED_PACKETS)(self._follow)
+
+    def end_first_packets(self) -> None:
+        """Free the memory of the daemons that cannot trace replies."""
+        for (state, _secured), tracer in self._running.items():
+            if state == FIRST:
+                tracer.stop()
 
     def _follow(self, packet: Packet, state: str) -> list[Trace]:
         """Return every trace of a packet whose conntrack lookups all yield C(state).
@@ -49,11 +56,11 @@ class Tracers(ExitStack):
         """
         self._log.inports.add(packet.inport)
         if not self._may_hairpin(packet):
-            traces = self._tracer(state, secured=True).follow(str(packet))
+            traces = self._traces(packet, state, secured=True)
             if not any(self._is_wrongly_dropped(packet, trace) for trace in traces):
                 return traces
         return [trace if packet.is_flooded or self._is_accepted(packet, trace) else replace(trace, outputs=(), last=Flow(OUTPUT_CHECK, "1", 0))
-                for trace in self._tracer(state, secured=False).follow(str(packet))]
+                for trace in self._traces(packet, state, secured=False)]
 
     def _may_hairpin(self, packet: Packet) -> bool:
         port, service = self._wiring.ports.get(packet.inport), packet.service
@@ -74,9 +81,15 @@ class Tracers(ExitStack):
         targets = [address_and_port(each)[0] for each in trace.targets] or [packet.target]
         return not port or port.kind != NORMAL or any(each.is_multicast or str(each) == "255.255.255.255" or port.permits(each) for each in targets)
 
+    def _traces(self, packet: Packet, state: str, *, secured: bool) -> list[Trace]:
+        with suppress(LeadUsedUp):
+            return self._tracer(ANSWER, secured=secured).follow(str(packet), state)
+        return self._tracer(FIRST, secured=secured).follow(str(packet), state)
+
     def _tracer(self, state: str, *, secured: bool) -> Tracer:
         if (state, secured) not in self._running:
-            self._running[state, secured] = self.enter_context(Tracer(self._endpoints if secured else self._unsecured_copy, self._tls, state))
+            endpoints = self._endpoints if secured else self._unsecured_copy
+            self._running[state, secured] = self.enter_context(Tracer(endpoints, self._tls, state, self._lead if state == ANSWER else 0))
         return self._running[state, secured]
 
     @cached_property
