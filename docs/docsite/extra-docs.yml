@@ -47,6 +47,7 @@ sections:
       - guide_playbooks
       - guide_modules
       - guide_sizing
+      - guide_large_sites
       - guide_lxd_differences
   - title: Development
     toctree:

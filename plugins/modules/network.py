@@ -311,6 +311,13 @@ options:
         type: str
         choices: [l2proxy, routed]
         default: l2proxy
+      shared_switch:
+        description:
+          - Whether all networks on the uplink share one external logical switch, which more than 50 networks need to answer ARP and
+            neighbor discovery. By default, each network has its own, as in LXD.
+          - Changing this option briefly interrupts external traffic, but keeps addresses, gateways and open connections.
+        type: bool
+        version_added: 0.3.0
       description:
         description:
           - Free-form description of the uplink. It is stored with the configuration and does not affect traffic.
@@ -534,6 +541,7 @@ options:
         recommended for networks with several gateway chassis.
       - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with O(flavor=incus).
         For subnets and IPv6, it requires OVN 23.06 or later.
+      - On an uplink with C(shared_switch), the router always uses V(dnat_and_snat).
     type: str
     choices: [dnat_and_snat, arp_proxy]
   port_security:

@@ -94,6 +94,12 @@ membership:
       as in M(overlay.ovn.chassis_membership_info).
   returned: when O(membership=true) and the southbound database is reachable
   type: dict
+northd_options:
+  description: The probe and backoff intervals of ovn-northd in C(NB_Global). An unset key is null, and one that OVN does not support is omitted.
+  returned: when O(document_only=true)
+  type: dict
+  sample: {northd_probe_interval: "60000", northd-backoff-interval-ms: null}
+  version_added: 0.3.0
 pending:
   description:
     - The OVN components that are still applying a configuration change. Only changes from tasks that used the C(wait) option are tracked.

@@ -38,7 +38,7 @@ FIELDS = {
     "in_port": 0x80000004, "metadata": 0x80000408, "tun_id": 0x80004C08, "reg14": 0x00011C04, "reg15": 0x00011E04,
     "eth_dst": 0x80000606, "eth_src": 0x80000806, "eth_type": 0x80000A02, "ip_proto": 0x80001401,
     "ip_src": 0x80001604, "ip_dst": 0x80001804, "ipv6_src": 0x80003410, "ipv6_dst": 0x80003610,
-    "tcp_src": 0x80001A02, "tcp_dst": 0x80001C02, "icmp_type": 0x80002601, "icmpv6_type": 0x80003A01,
+    "tcp_src": 0x80001A02, "tcp_dst": 0x80001C02, "icmp_type": 0x80002601, "icmpv6_type": 0x80003A01, "arp_spa": 0x80002C04, "arp_tpa": 0x80002E04,
 }
 HAS_MASK = 0x100
 
@@ -65,9 +65,13 @@ class Capture:
         """Capture and drop packets, except those that copy() has given the marker and label in `unless`."""
         self._add(label, table, TOP_PRIORITY - 1, _match(match, _bit(*unless, 0) if unless else b""), b"")
 
-    def inject(self, table: int, fields: Match, frame: bytes) -> None:
+    def skip(self, table: int, match: Match) -> None:
+        """Pass packets on to the next table, without capturing them."""
+        self._modify(ADD, 0, table, TOP_PRIORITY, _match(match) + _padded(APPLY_ACTIONS, bytes(4) + _resubmit(table + 1)))
+
+    def inject(self, table: int, fields: Match, frame: bytes, in_port: int = CONTROLLER_PORT) -> None:
         actions = b"".join(_padded(SET_FIELD, _field(*each), counts_padding=True) for each in fields.items()) + _resubmit(table)
-        self.bridge.send(PACKET_OUT, struct.pack("!IH2x", NO_BUFFER, len(actions)) + _match({"in_port": CONTROLLER_PORT}) + actions + frame)
+        self.bridge.send(PACKET_OUT, struct.pack("!IH2x", NO_BUFFER, len(actions)) + _match({"in_port": in_port}) + actions + frame)
 
     def collect(self) -> Iterator[tuple[int, bytes]]:
         """Wait until the bridge has processed all requests, and yield the label and frame of each packet that it has captured."""

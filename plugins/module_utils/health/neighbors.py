@@ -1,18 +1,21 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Ask the devices on an uplink which of them have an address."""
+"""Ask the devices or the logical routers on an uplink which of them have an address."""
 
 from __future__ import annotations
 
 import time
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
+from itertools import cycle
 
 from .capture import Capture
 from .packets import ADVERTISEMENT, ARP, ICMP6, IPV6, advertised, solicitation
 
 LABEL, ATTEMPTS, SECONDS = 31, 3, 0.4
+# Each batch of requests to routers waits for its answers, because ovn-controller drops what it cannot process in time.
+BATCH = 50
 # A patch port clears the registers, so a provider bridge can use one to mark the packets that it has captured.
 MARKER = "reg14"
 
@@ -46,6 +49,29 @@ class ProviderBridge:
                 return answers
         return set()
 
-    def _answers(self) -> set[tuple[str, str]]:
-        time.sleep(SECONDS)
+    def unanswered(self, sources: Mapping[str, str], macs: Collection[str], wait: float) -> set[str]:
+        """Return the addresses for which no router with one of `macs` answers a request. `sources` has the sender for each address.
+
+        The requests seem to arrive from the external network, so they take the same path as real ones. A bond accepts them on only one
+        of its ports, so the ports take turns.
+        """
+        for mac in self.ports.values():
+            self.capture.consume(LABEL, 0, {"eth_dst": mac})
+        missing, idle, deadline = set(sources), 0, time.monotonic() + wait
+        for port, mac in cycle(sorted(self.ports.items())):
+            asked = sorted(missing)
+            for batch in (asked[start:start + BATCH] for start in range(0, len(asked), BATCH)):
+                for address in batch:
+                    self.capture.inject(0, {}, solicitation(mac, address, sources[address]), port)
+                for _poll in range(20):
+                    missing -= {address for address, sender in self._answers(SECONDS / 20) if sender in macs}
+                    if missing.isdisjoint(batch):
+                        break
+            idle = idle + 1 if len(missing) == len(asked) else 0
+            if not missing or idle > ATTEMPTS and time.monotonic() > deadline:
+                break
+        return missing
+
+    def _answers(self, seconds: float = SECONDS) -> set[tuple[str, str]]:
+        time.sleep(seconds)
         return {answer for label, frame in self.capture.collect() if label == LABEL and (answer := advertised(frame))}

@@ -27,7 +27,7 @@ from .capture import Capture, open_capture
 from .daemons import Daemon, find_daemon
 from .forwarding import Switch
 from .neighbors import MARKER, ProviderBridge
-from .packets import Match, Request, request_index, source_address
+from .packets import ARP, Match, Request, request_index, source_address
 
 ROUND_SECONDS, MIN_ROUNDS, MAX_SECONDS = 1, 3, 60
 # ovs-vswitchd drops captured packets that are not read in time, and gateways limit the rate of their replies.
@@ -69,6 +69,9 @@ class RouterPath:
     entry: Mapping[str, int]
     internal: Mapping[str, int]
     external: Mapping[str, int]
+    # The addresses for which the router must answer ARP or NDP. It answers ARP only to a source in the uplink's subnet.
+    answers: Sequence[str] = ()
+    arp_source: str = ""
 
     @property
     def mac_number(self) -> int:
@@ -108,6 +111,7 @@ def probe_routers(switch: Switch, params: Row) -> list[Row]:
             probe = Probe(integration, {uplink: bridges[name] for uplink, name in names.items()}, tables, paths)
             probe.run(params["wait_timeout"])
             probe.ask_neighbors()
+            probe.ask_routers(params["wait_timeout"])
             with suppress(RpcError):
                 if probe.pending and (vswitchd := find_daemon(str(folder), "ovs-vswitchd", params["timeout"])):
                     probe.trace_policies(vswitchd, switch.name)
@@ -180,6 +184,21 @@ class Probe:
             for each in lost:
                 each.details["gateway_macs"] = sorted(mac for address, mac in answers if address == each.path.gateway)
                 each.details["conflicts"] = sorted(mac for address, mac in answers if address == each.path.address and mac != each.path.mac)
+
+    def ask_routers(self, wait: float) -> None:
+        """Find the addresses that do not answer ARP or NDP, although their router reaches the uplink."""
+        for uplink, bridge in self._uplinks.items():
+            attached = [each for each in self._paths if each.path.uplink == uplink and each.stage >= Stage.SENT and bridge.ports]
+            for path in (each.path for each in attached if each.path.arp_source):
+                # Otherwise the router would store a MAC binding for the sender.
+                self._integration.skip(self._tables["learn_neighbor"], {
+                    "metadata": path.external["datapath"], "eth_type": ARP,
+                    "arp_spa": int(ip_address(path.arp_source)), "arp_tpa": int(ip_address(path.address))})
+            self._collect()
+            sources = {address: each.path.arp_source for each in attached for address in each.path.answers}
+            missing = bridge.unanswered(sources, {each.path.mac for each in attached}, wait)
+            for each in attached:
+                each.details["unanswered"] = sorted(missing.intersection(each.path.answers))
 
     def trace_policies(self, vswitchd: Daemon, bridge: str) -> None:
         """Record the cookie of the router policy that applies to each lost packet."""

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..model.marks import DERIVED_MARK, ENTRY_MARKS, NETWORK_MARK, OWNER_MARK
+from ..model.marks import DERIVED_MARK, ENTRY_MARKS, NETWORK_MARK, OWNER_MARK, UPLINK_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 
@@ -32,6 +32,9 @@ def read_extra_rules(northbound: Database) -> list[dict[str, Any]]:
     # The ACLs of a port group apply to every switch that has one of its ports.
     network_of = {port: row["external_ids"][NETWORK_MARK] for row in (*parents["Logical_Switch"], *parents["Logical_Router"])
                   if NETWORK_MARK in row["external_ids"] for port in row["ports"]}
+    for switch in (row for row in parents["Logical_Switch"] if UPLINK_MARK in row["external_ids"]):
+        ports = northbound.read([op.select("Logical_Switch_Port", [op.by_uuid(uuid)], ["_uuid", "external_ids"]) for uuid in switch["ports"]])
+        network_of.update((row["_uuid"], row["external_ids"][NETWORK_MARK]) for rows in ports for row in rows if NETWORK_MARK in row["external_ids"])
     return [
         {"table": RULES[column][0], "uuid": uuid, "columns": {name: rules[uuid][name] for name in RULES[column][1]},
          "parent_table": table, "parent": parent["name"], "column": column, "networks": networks, "declared": OWNER_MARK in rules[uuid]["external_ids"]}

@@ -12,7 +12,7 @@ from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 
 # The stages of a router's ingress pipeline that the router probe uses, in the order on which it relies.
-STAGES = ("ip_routing", "policy", "arp_resolve")
+STAGES = ("learn_neighbor", "ip_routing", "policy", "arp_resolve")
 SAMPLES, PAUSE = 40, 0.05
 Encaps = set[tuple[str, str, str]]
 

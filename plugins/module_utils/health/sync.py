@@ -12,6 +12,7 @@ from ..arguments import CONNECTION, SOUTHBOUND
 from ..connect import Connection, read_only
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
+from .listen_addresses import read_listen_addresses
 from .rules import read_extra_rules
 from .southbound import contested_chassis, read_encaps, read_routing
 
@@ -45,7 +46,8 @@ def run_sync_info(params: dict[str, Any], connection: Connection) -> dict[str, A
 
 def _diagnostics(northbound: Database, southbound: Database) -> dict[str, Any]:
     encaps = read_encaps(southbound)
-    return {"rules": read_extra_rules(northbound), **read_routing(southbound), "contested": contested_chassis(southbound, encaps)}
+    return {"rules": read_extra_rules(northbound), "listen_addresses": read_listen_addresses(northbound), **read_routing(southbound),
+            "contested": contested_chassis(southbound, encaps)}
 
 
 def _global_row(database: Database, table: str) -> dict[str, Any]:

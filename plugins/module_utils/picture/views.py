@@ -125,7 +125,8 @@ def _is_joint(ports: list[Port]) -> bool:
 
 def _router(router: Router, doors: list[Door], joined: list[str], survey: Survey) -> Box:
     """Return a router's box, with its forwards, load balancers and DNAT rules."""
-    addresses = [str(interface.ip) for door in doors for interface in door.beside.interfaces]
+    addresses = [str(interface.ip) for door in doors for interface in door.beside.interfaces
+                 if interface.network.num_addresses > 1 or interface.ip not in survey.wiring.listen_addresses]
     details = [f"uplink address {addresses[0]}", *addresses[1:]] if addresses else []
     details += [f"active gateway {host.name}" for door in doors if (host := survey.placement.host(door))]
     details += [f"peered with {name}" for name in joined]

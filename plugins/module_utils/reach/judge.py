@@ -277,7 +277,7 @@ class Judge:
         """Trace a packet until it leaves OVN. Where a router sends an ARP or ND request, as with l3only, assume that the NIC replies."""
         state = ANSWER if is_answer else FIRST
         sent = packet(pair.source, pair.target, pair.service, self.wiring, is_answer=is_answer, hop=pair.via.hop if pair.via else None)
-        traces = tracer.follow(sent, state)
+        traces = [self._toward_neighbor_router(trace, pair.target) for trace in tracer.follow(sent, state)]
         resolved = {trace.resolved for trace in traces if not trace.question}
         for trace in traces:
             question = None if sent.is_flooded else trace.question or self._learned_shared_address(trace, pair.target)
@@ -292,6 +292,14 @@ class Judge:
                 packets = handed_on(question, _as_seen(pair.source, so_far), Spot(address, pair.target.port), service, self.wiring, is_answer=is_answer)
                 yield from [replace(so_far, resolved=str(address)).then(rest) for each in packets for rest in tracer.follow(each, state)] or [trace]
 
+    def _toward_neighbor_router(self, trace: Trace, target: Spot) -> Trace:
+        """Let a packet leave through the uplink if its trace ends because a shared switch answered ARP or ND for another router."""
+        asked = trace.question
+        door = next((each for each in self.wiring.doors if each.beside.name == asked.port), None) if asked else None
+        if door and any(each.port == door.port and each != door and each.shows(target.address) for each in self.wiring.doors):
+            return replace(trace, question=None, outputs=((door.port.name, LOCALNET),), ends_before_snat=True)
+        return trace
+
     def _learned_shared_address(self, trace: Trace, target: Spot) -> Question | None:
         """Ignore which NIC a router has learned for a shared address, because another NIC can take it over at any time."""
         addresses = [address_and_port(each)[0] for each in trace.targets] or [target.address]
@@ -300,7 +308,7 @@ class Judge:
     def _with_snat(self, trace: Trace, sender: Spot) -> Trace:
         """Apply the gateway's SNAT rules to a trace that ended before them, as it does in OVN 23.03."""
         doors = self.wiring.doors_on(tuple(self.wiring.names.get(each, each) for each in trace.path))
-        source = doors[-1].router.snat_address(sender.address) if doors else sender.address
+        source = doors[0].router.snat_address(sender.address) if doors else sender.address
         return trace if source == sender.address else replace(trace, source=str(source), is_changed=True)
 
     def _first_packets(self, pair: Pair, tracer: Tracers) -> Iterator[Trace]:

@@ -30,7 +30,7 @@ from ..reach.placement import activated_chassis
 from ..reconcile.engine import Outcome, reconcile
 from ..reconcile.result import diff
 from ..run import uncollected
-from .document.recollection import read_memory, read_whole
+from .document.recollection import read_memory, read_whole, unsupported_keys
 from .format_updates import split_plan
 from .gateway.chassis_membership import read_membership
 from .mac_bindings import wrong_mac_bindings
@@ -76,9 +76,11 @@ def _stored(params: dict, connection: Connection) -> dict:
         raise InvalidInput([Fault("strangers", "this option cannot be combined with document_only: true. Omit one of the two options.")])
     with connection.northbound() as session:
         memory = read_memory(session)
-        counters = session.read([op.select("NB_Global", [], ["nb_cfg", "sb_cfg", "hv_cfg"])])[0]
+        counters = session.read([op.select("NB_Global", [], ["nb_cfg", "sb_cfg", "hv_cfg", "options"])])[0]
+        keys = {"northd_probe_interval", "northd-backoff-interval-ms"} - unsupported_keys(session)
     pending = [stage for row in counters for stage in ("sb", "hv") if row[f"{stage}_cfg"] < row["nb_cfg"]]
-    return {"changed": False, "pending": pending, "document": _document([each for each in memory if _is_chosen(each, params)])}
+    return {"changed": False, "pending": pending, "northd_options": {key: row["options"].get(key) for row in counters for key in keys},
+            "document": _document([each for each in memory if _is_chosen(each, params)])}
 
 
 def _all(params: dict, connection: Connection) -> dict:

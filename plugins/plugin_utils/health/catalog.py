@@ -69,6 +69,8 @@ CHECKS = {
     "unmanaged-drop": Check(ERROR, "Delete the rule, or declare it in the inventory instead."),
     "address-conflict": Check(ERROR, "Remove the address from that device, and keep the uplink's OVN ranges out of all other address pools."),
     "gateway-mac": Check(ERROR, "Delete the stale MAC binding."),
+    "router-address": Check(ERROR, "If ovs-vswitchd on {host} logs 'over 4096 resubmit actions', set shared_switch: true on the uplink "
+                                   f"and run {SITE}. Otherwise, check the ACLs of the external switch."),
     "router-path": Check(ERROR, "The cause is unknown. The overlay.ovn.explain playbook shows the logical path."),
     "port-duplicate": Check(ERROR, "Delete the ports that the instance does not use with ovs-vsctl del-port."),
     "port-binding": Check(ERROR, f"Stop the copy of the instance on the wrong host, or correct its host in the inventory. Then run {SITE}."),
@@ -81,6 +83,7 @@ CHECKS = {
     "certificate-expiring": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
     "backup-age": Check(ERROR, "Run the overlay.ovn.backup playbook, and check the job that should create the backups."),
     "router-path-unconfirmed": Check(WARNING, "Test the connection from an instance."),
+    "uplink-capacity": Check(WARNING, "Move some networks to another uplink."),
     "unmanaged-rule": Check(WARNING, "Delete the rule, or declare it in the inventory instead."),
     "nic-orphaned": Check(WARNING, f"Add the instance to ovn_instances, with state: absent to remove its interface, and run {SITE}."),
     "migration-unprepared": Check(WARNING, f"Run {SITE} before you migrate the instance."),

@@ -15,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING
 from .site import Site
 
 TRAFFIC = "host-traffic backend-offline ping-failed"
-ROUTERS = "router-path*"
+ROUTERS = "router-*"
 TUNNELS = f"tunnel-* gateway-missing {TRAFFIC}"
 CHASSIS = f"chassis-* flows-missing port-binding nic-down {ROUTERS} {TUNNELS}"
 # The underlay can be an Open vSwitch bridge, and then the host loses all of its connections.
@@ -63,6 +63,7 @@ LOCAL = {
     "unmanaged-drop": f"unmanaged-rule {ROUTERS} ping-failed",
     "address-conflict": "ping-failed",
     "gateway-mac": "ping-failed",
+    "router-address": "router-path* ping-failed",
     "router-path": "uplink-gateway ping-failed",
     "port-*": f"nic-down {TRAFFIC}",
     "host-traffic": TRAFFIC,

@@ -12,7 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, UNKNOWN, WARNING, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status
 
-from . import control_plane, data_plane, forwarding, hosts, identity, pings, rules, tunnel_sample
+from . import capacity, control_plane, data_plane, forwarding, hosts, identity, pings, rules, tunnel_sample
 from .catalog import CHECKS, FEATURE
 from .causes import is_symptom, root_causes
 from .routers import Routers
@@ -22,7 +22,7 @@ EVALUATORS = (
     control_plane.quorum, control_plane.databases, control_plane.daemons, control_plane.progress, control_plane.versions,
     data_plane.tunnels, data_plane.tunnel_mtu, data_plane.address_ranges, data_plane.reachability,
     forwarding.flows, forwarding.nics, forwarding.uplinks, hosts.access, hosts.certificates, hosts.disks, hosts.features,
-    forwarding.conntrack, identity.settings, identity.duplicates, identity.addresses, identity.ports, rules.unmanaged,
+    forwarding.conntrack, identity.settings, identity.duplicates, identity.addresses, identity.ports, rules.unmanaged, capacity.uplinks,
 )
 SEVERITIES = (ERROR, UNKNOWN, WARNING)
 RETRY = "Fix the cause and run the overlay.ovn.status playbook again."

@@ -66,5 +66,16 @@ def _probe(site: Site, network: Result, options: Result, uplink: Result, used: S
         "host": site.in_service[network["active_chassis"]], "nat": bool(options.get("nat")), "static_mac": uplink.get("gateway_hwaddr"),
         "expects_reply": bool(unused and is_known_upstream and not (uses_routes and uplink.get("routes_anycast"))),
         "path": asdict(RouterPath(uplink["name"], str(ip_interface(gateway).ip), network["uplink_address"], network["hwaddr"].lower(),
-                                  unused, tcp_source, bool(options.get("l3only")), *keys)),
+                                  unused, tcp_source, bool(options.get("l3only")), *keys)) | _neighbor_requests(site, network, uplink, gateway),
     }
+
+
+def _neighbor_requests(site: Site, network: Result, uplink: Result, gateway: str) -> dict[str, Any]:
+    """Return the addresses that the upstream router must be able to resolve, and an ARP source that no device has. A /31 has none."""
+    link, inside = ip_interface(gateway).network, ip_interface(network["address"]).network
+    if link.version == 4 and link.prefixlen > 30:
+        return {}
+    listening = map(ip_address, site.diagnostics.get("listen_addresses", {}).get(network["base_name"], ()))
+    is_proxied = uplink.get("ovn_ingress_mode") != "routed"
+    addresses = {str(each) for each in listening if each in link or is_proxied and each.version == link.version and each not in inside}
+    return {"answers": sorted({network["uplink_address"], *addresses}), "arp_source": str(link[0]) if link.version == 4 else ""}

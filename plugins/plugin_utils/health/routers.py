@@ -13,7 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.health.router_probe import Stage
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import table
-from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import Names
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import Names, shared_switch_name
 
 from . import rules
 from .catalog import SITE
@@ -68,6 +68,7 @@ class Routers:
 
     def findings(self) -> Iterator[Finding]:
         """Yield one finding for the networks of a host that fail in the same way."""
+        yield from self._unanswered()
         groups: dict[tuple[str, str, Verdict], list[Result]] = {}
         for each, verdict in self._verdicts:
             if verdict.check:
@@ -77,6 +78,16 @@ class Routers:
             yield from (rules.blocking(self._site, rule) for rule in blockers)
             yield Finding(verdict.check, f"host {host}: path from {first_few(map(_label, probes))} to the uplink's gateway: {text}",
                           verdict.remedy.replace("{bindings}", " ".join(map(self._binding, probes))), host=host, related=tuple(map(rules.location, blockers)))
+
+    def _unanswered(self) -> Iterator[Finding]:
+        groups: dict[tuple[str, str], list[str]] = {}
+        for each, verdict in self._verdicts:
+            # A declared ACL that stops the probe can stop ARP too.
+            for address in each.get("unanswered", ()) if verdict.check or each["stage"] != Stage.RETURNED else ():
+                groups.setdefault((each["host"], each["uplink"]), []).append(f"{address} ({each['network']})")
+        for (host, uplink), addresses in groups.items():
+            yield Finding("router-address", f"host {host}: {len(addresses)} address(es) on uplink {uplink} do not answer ARP or NDP: {first_few(addresses)}",
+                          host=host)
 
     def _verdict(self, probe: Result) -> Verdict:
         if probe["stage"] == Stage.ANSWERED:
@@ -126,7 +137,7 @@ class Routers:
     def _suspects(self, probe: Result) -> Iterator[Result]:
         for rule in rules.of_network(self._site, probe["network"]):
             row = rule["columns"]
-            filters = rule["parent"] == self._names(probe).external_switch and row.get("action") in ("drop", "reject")
+            filters = rule["parent"] in (self._names(probe).external_switch, shared_switch_name(probe["uplink"])) and row.get("action") in ("drop", "reject")
             routes = any(_covers(row.get("ip_prefix", ""), probe[end]) for end in ("gateway", "tcp_source"))
             if rule["column"] == OBSTACLES.get(probe["stage"]) and (filters or routes):
                 yield rule

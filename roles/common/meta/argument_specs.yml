@@ -227,6 +227,7 @@ argument_specs:
           dns_search: *list_of_str
           raw_dnsmasq: *str
           vlan_tagged: *list_of_str
+          shared_switch: *bool
       ovn_networks:
         description: *see
         type: raw

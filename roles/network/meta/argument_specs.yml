@@ -465,6 +465,7 @@ argument_specs:
                 recommended for networks with several gateway chassis.
               - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with C(flavor=incus). For subnets
                 and IPv6, it requires OVN 23.06 or later.
+              - On an uplink with C(shared_switch), the router always uses V(dnat_and_snat).
             type: str
             choices: [dnat_and_snat, arp_proxy]
           security_acls:
@@ -878,6 +879,13 @@ argument_specs:
               - Networks use the untagged VLAN. To use a tagged VLAN, create a C(localnet) port with that tag.
             type: list
             elements: str
+          shared_switch:
+            description:
+              - Whether all networks on the uplink share one external logical switch, which more than 50 networks need to answer ARP and
+                neighbor discovery. By default, each network has its own, as in LXD.
+              - Changing this option briefly interrupts external traffic, but keeps addresses, gateways and open connections.
+            type: bool
+            version_added: 0.3.0
       ovn_system_id:
         description:
           - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.

@@ -319,6 +319,13 @@ argument_specs:
               - The next hop that BGP announces for all IPv6 prefixes of this uplink. The default is the uplink address of each network's
                 router or, for a managed bridge, an address of the gateway host.
             type: str
+          shared_switch:
+            description:
+              - Whether all networks on the uplink share one external logical switch, which more than 50 networks need to answer ARP and
+                neighbor discovery. By default, each network has its own, as in LXD.
+              - Changing this option briefly interrupts external traffic, but keeps addresses, gateways and open connections.
+            type: bool
+            version_added: 0.3.0
       ovn_docker_firewall:
         description:
           - Whether to let the traffic of managed bridges pass Docker's firewall. See O(overlay.ovn.uplink#module:docker_firewall).

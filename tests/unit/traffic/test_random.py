@@ -10,7 +10,7 @@ import json
 import pytest
 
 from ...support.long import rounds
-from .random_sites import RandomSite
+from .random_sites import UPLINK, RandomSite
 
 pytestmark = pytest.mark.each_release
 # For each state of a site: the new connections, and those that stay open during the next change.
@@ -36,9 +36,10 @@ def broken_streams(world, site: RandomSite) -> list[str]:
 
 
 @pytest.mark.parametrize("seed", range(rounds(1, 4)))
-def test_random_sites(world, schema_root, seed):
+@pytest.mark.parametrize("shared", [False, pytest.param(True, marks=pytest.mark.long)], ids=["separate", "shared"])
+def test_random_sites(world, schema_root, seed, shared):
     site = RandomSite(f"{schema_root.name} {seed}", ("lxd", "incus")[(seed + (schema_root.name == "trixie")) % 2])
-    world.apply(**site.config)
+    world.apply(**{**site.config, "uplinks": [{**UPLINK, "shared_switch": shared}]})
     found = []
     for step in range(rounds(2, 3)):
         found += broken_streams(world, site) if step else []

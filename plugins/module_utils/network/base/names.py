@@ -93,6 +93,11 @@ class Names:
         return name.replace("-", "_")
 
 
+def shared_switch_name(uplink: str) -> str:
+    """Return the name of the external switch that the networks of an uplink can share."""
+    return f"{PREFIX}uplink-{uplink}-ls-shared"
+
+
 def base_name(name: str, given: str | None) -> str:
     """The base name of a network. Raises ValueError when rows could not be named after it."""
     base = given or PREFIX + name

@@ -13,6 +13,7 @@ from ..state.listener import identity as listener_identity
 from .addresses import reserved
 from .forward import check_forward, forward_absent, forward_rows, forward_scopes, read_forward
 from .load_balancer import check_load_balancer, load_balancer_absent, load_balancer_rows, load_balancer_scopes, read_load_balancer
+from .port_addresses import port_address_inputs
 from .published import publishing_hosts
 from .rows import guards as listener_guards
 from .shared_rows import shared_rows
@@ -21,10 +22,10 @@ LISTENERS = ("network_forwards", "network_load_balancers")
 
 
 def _of_listener(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """Return the network if its reserved addresses, the hosts that publish its ports, or its shared rows change."""
+    """Return the network if its reserved or port addresses, the hosts that publish its ports, or its shared rows change."""
     name = identity[0]
-    kept, was = ((reserved(name, side), publishing_hosts(name, side), shared_rows(side.networks[name], side)) if name in side.networks else ()
-                 for side in (document, former))
+    kept, was = ((reserved(name, side), publishing_hosts(name, side), shared_rows(side.networks[name], side), port_address_inputs(side.networks[name], side))
+                 if name in side.networks else () for side in (document, former))
     return [("networks", identity[:1])] if kept != was else []
 
 

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Ref, Row, row
@@ -25,10 +27,11 @@ def shared_rows(network: Network, document: Document) -> list[Row]:
     """Return the rows that depend on all forwards and load balancers of a network."""
     own = listeners(network.name, document)
     rows = _probe_rows({each.address.version for each in own if each.is_probed}, network, document)
-    if network.outer:
+    if network.outer and not network.settings.shared_switch:
         # Recent releases pass a neighbor solicitation to a router only if the target is in its subnet, or if its port gets all multicast.
         flood = "true" if any(_is_solicited_off_subnet(each, network) for each in own) else None
         rows.append(Row(Ref(nb.LOGICAL_SWITCH_PORT, (network.names.external_switch_port,)), {"options": Merge({"mcast_flood": flood})}))
+    if network.outer:
         rows += [_uplink_drop_row(address, network) for address in sorted((each.address for each in own if _is_private(each, network)), key=str)]
     return rows
 
@@ -58,8 +61,12 @@ def _is_private(listener: Listener, network: Network) -> bool:
 def _uplink_drop_row(address: Address, network: Network) -> Row:
     """Hide an internal listen address from the uplink. A router serves its load balancers, and answers ARP for them, on all ports."""
     match = f"ip4.dst == {address} || arp.tpa == {address}" if address.version == 4 else f"ip6.dst == {address}"
-    return row(nb.ACL, ("from-lport", SHARED_PRIORITY, f'inport == "{network.names.provider_port}" && ({match})', None),
-               {"action": "drop", "external_ids": derived_marks(network.names)}, parent=refs_of(network.names).external_switch)
+    switch, direction, port = network.names.external_switch, "from-lport", f'inport == "{network.names.provider_port}"'
+    if shared := network.settings.shared_switch:
+        # Other routers on the switch are senders too, and may use the same address.
+        switch, direction, port = shared, "to-lport", f"outport == {json.dumps(network.settings.external_switch_port)}"
+    return row(nb.ACL, (direction, SHARED_PRIORITY, f"{port} && ({match})", None),
+               {"action": "drop", "external_ids": derived_marks(network.names)}, parent=Ref(nb.LOGICAL_SWITCH, (switch,)))
 
 
 def _is_solicited_off_subnet(listener: Listener, network: Network) -> bool:

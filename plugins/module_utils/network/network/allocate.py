@@ -78,9 +78,9 @@ def _underlay(settings: Settings, former: Settings | None) -> dict:
 
 
 def present_addresses(settings: Settings, observed: Observed) -> dict[int, Interface]:
-    """The addresses that a network's router has on its uplink."""
+    """The addresses that a network's router has on its uplink, without listen addresses (listener/port_addresses.py)."""
     texts = observed.ports.get(settings.names.external_router_port, ()) if settings.uplink else ()
-    return {each.version: each for each in map(ipaddress.ip_interface, texts)}
+    return {each.version: each for each in map(ipaddress.ip_interface, texts) if each.network.prefixlen < each.max_prefixlen}
 
 
 def outer_addresses(

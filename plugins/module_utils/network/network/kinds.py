@@ -52,7 +52,7 @@ def _told_by_uplink(identity: tuple, document: Document, former: Document) -> li
 
 def _only_tells(identity: tuple, document: Document, former: Document) -> bool:
     """Return whether a change to an uplink affects at most the DNS servers that its networks announce."""
-    return is_same("uplinks", identity, document, former, lambda uplink: (uplink.sides, uplink.ingress_mode, uplink.is_unattached))
+    return is_same("uplinks", identity, document, former, lambda uplink: (uplink.sides, uplink.ingress_mode, uplink.is_unattached, uplink.shared_switch))
 
 
 def _of_network(identity: tuple, document: Document, former: Document) -> list[Address]:

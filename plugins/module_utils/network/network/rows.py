@@ -20,6 +20,7 @@ from ..base.refs import NETWORK_TABLES, Refs, network_marks, refs_of
 from ..gateway.priorities import priorities, standby_priorities
 from ..gateway.turnover import turnover
 from ..listener.addresses import reserved
+from ..listener.port_addresses import port_address_rows
 from ..listener.published import publishing_hosts
 from ..listener.shared_rows import shared_rows
 from ..nic.dhcp import dhcp_rows
@@ -31,6 +32,7 @@ from ..state.nic_addressing import addressing
 from ..state.settings import Settings
 from .baseline import baseline_rows
 from .router import address_set_rows, binding_absent_rows, internal_port, router_rows
+from .shared_switch import own_switch_absent, shared_switch_scopes
 from .switch import external_switch, switch_rows
 
 
@@ -51,6 +53,8 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *port_security_rows(settings, document),
         *meter_rows(settings, network_marks(settings.names)),
         *binding_absent_rows(former, settings),
+        *own_switch_absent(settings, former),
+        *port_address_rows(network, document),
     ]
 
 
@@ -65,7 +69,9 @@ def _telling(settings: Settings, document: Document) -> dict[Ref, Row]:
     """The rows in which an uplink's name servers stand, and the uplink itself."""
     refs = Refs(settings.names)
     rows = [internal_port(settings, refs), *dhcp_rows(settings, refs), *baseline_rows(settings, refs)]
-    return {each.ref: each for each in [*rows, *([external_switch(settings, refs)] if document.networks[settings.name].outer else [])]}
+    if document.networks[settings.name].outer and not settings.shared_switch:
+        rows.append(external_switch(settings, refs))
+    return {each.ref: each for each in rows}
 
 
 def network_home(options: dict) -> Ref:
@@ -89,6 +95,7 @@ def network_scopes(settings: Settings, document: Document) -> list[Scope]:
     refs = refs_of(settings.names)
     own = [Scope(table, ((NETWORK_MARK, settings.names.base),), refs.places.get(table)) for table in NETWORK_TABLES]
     own += meter_scopes(settings, document.former_network(settings.identity), (NETWORK_MARK, settings.names.base))
+    own += shared_switch_scopes(settings, document.former_network(settings.identity))
     return [*own, *port_security_scopes(settings, document), *acl_network_scopes(Network(settings), document)]
 
 

@@ -11,14 +11,15 @@ from ...errors import never, sure
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.marks import NETWORK_MARK, TUNNELS_MARK
-from ...model.rows import Row, row
+from ...model.rows import Ref, Row, row
 from ..base.addresses import Address, excluded, last_usable
 from ..base.memory import remembered
-from ..base.refs import Refs, flag, network_marks
+from ..base.refs import Refs, derived_marks, flag, network_marks
 from ..state.document import Network
 from ..state.nic_addresses import pools
 from ..state.settings import Settings
 from .baseline import baseline_rows, failover_rows, hushed_rows
+from .shared_switch import localnet_port
 
 
 def switch_rows(network: Network, refs: Refs, reserved: Collection[Address], shared: Collection[Address] = ()) -> list[Row]:
@@ -30,7 +31,7 @@ def switch_rows(network: Network, refs: Refs, reserved: Collection[Address], sha
     rows = [_internal(settings, refs, {*reserved, *shared}), *_external_ports(settings, refs)]
     rows += [*baseline_rows(settings, refs), *hushed_rows(settings, refs, reserved), *failover_rows(settings, refs, shared)]
     if settings.has_router:
-        rows.append(_router_port(settings, refs.internal_switch, names.internal_switch_port, names.internal_router_port))
+        rows.append(_router_port(network_marks(names), refs.internal_switch, names.internal_switch_port, names.internal_router_port))
     return [*rows, *_external(settings, refs)] if network.outer else rows
 
 
@@ -73,15 +74,14 @@ def _external_ports(settings: Settings, refs: Refs) -> list[Row]:
 
 def _external(settings: Settings, refs: Refs) -> list[Row]:
     names = settings.names
+    if settings.shared_switch:
+        # The task that changes the uplink creates this port, and may have another owner than the network.
+        return [_router_port(derived_marks(names), Ref(nb.LOGICAL_SWITCH, (settings.shared_switch,)), settings.external_switch_port,
+                             names.external_router_port)]
     return [
         external_switch(settings, refs),
-        _router_port(settings, refs.external_switch, names.external_switch_port, names.external_router_port),
-        row(nb.LOGICAL_SWITCH_PORT, (names.provider_port,), {
-            "type": "localnet",
-            "addresses": ["unknown"],
-            "options": Merge({"network_name": sure(settings.uplink).name}),
-            "external_ids": network_marks(names),
-        }, parent=refs.external_switch),
+        _router_port(network_marks(names), refs.external_switch, names.external_switch_port, names.external_router_port),
+        localnet_port(refs.external_switch, sure(settings.uplink), network_marks(names)),
     ]
 
 
@@ -92,11 +92,11 @@ def external_switch(settings: Settings, refs: Refs) -> Row:
     })
 
 
-def _router_port(settings: Settings, switch, port: str, router_port: str) -> Row:
+def _router_port(marks: Merge, switch: Ref, port: str, router_port: str) -> Row:
     return row(nb.LOGICAL_SWITCH_PORT, (port,), {
         "type": "router",
         "addresses": ["router"],
         # The gateway chassis announces the router's addresses when it takes over.
         "options": Merge({"router-port": router_port, "nat-addresses": "router"}),
-        "external_ids": network_marks(settings.names),
+        "external_ids": marks,
     }, parent=switch)

@@ -16,22 +16,24 @@ from ...model.rows import Ref, Row, Scope, row
 from ..base.memory import remembered
 from ..state.document import Document
 from ..state.uplink import Uplink
+from .shared_switch import shared_switch_rows
 
 KIND = "uplinks"
 
 
 def uplink_rows(uplink: Uplink, document: Document) -> list[Row]:
     marks = {UPLINK_MARK: uplink.name, **remembered(KIND, uplink.options)}
-    return [row(nb.COPP, uplink_home(uplink.options).key, {"external_ids": Merge(marks)})]
+    return [row(nb.COPP, uplink_home(uplink.options).key, {"external_ids": Merge(marks)}),
+            *shared_switch_rows(uplink, document.former.get(KIND, {}).get(uplink.identity))]
 
 
 def uplink_scopes(uplink: Uplink, document: Document) -> list[Scope]:
-    """All is named."""
-    return []
+    """An interrupted change can leave a shared switch that the stored uplink does not have."""
+    return [Scope(nb.LOGICAL_SWITCH, ((UPLINK_MARK, uplink.name),))]
 
 
 def uplink_absent(uplink: Uplink, document: Document) -> list[Row]:
-    return [Row(uplink_home(uplink.options), state="absent")]
+    return [Row(uplink_home(uplink.options), state="absent"), *shared_switch_rows(None, uplink)]
 
 
 def uplink_home(options: dict) -> Ref:

@@ -68,4 +68,4 @@ def _words(here: Addressing) -> frozenset[str]:
 def _list(settings: Settings, words: Words) -> list[Row]:
     if settings.uplink is None or not (words.add or words.remove):
         return []
-    return [Row(Ref(nb.LOGICAL_SWITCH_PORT, (settings.names.external_switch_port,)), {"options": Merge({ARP_PROXY: words})})]
+    return [Row(Ref(nb.LOGICAL_SWITCH_PORT, (settings.external_switch_port,)), {"options": Merge({ARP_PROXY: words})})]

@@ -139,9 +139,21 @@ class Settings:
         return self.uplink is not None and not (self.is_incus and self.uplink.is_unattached)
 
     @property
+    def shared_switch(self) -> str | None:
+        """The name of the uplink's switch, if the network uses that instead of an external switch of its own."""
+        return self.uplink.shared_switch if self.uplink else None
+
+    @property
+    def external_switch_port(self) -> str:
+        """The name of the switch port that attaches the router to the uplink."""
+        return f"{self.shared_switch}-lsp-router-{self.names.base}" if self.shared_switch else self.names.external_switch_port
+
+    @property
     def proxy(self) -> str | None:
         """How the router answers on the uplink for addresses behind it; None where nobody asks it: the outside has routes."""
-        return self.l2proxy if self.uplink and not self.uplink.is_routed else None
+        # One port with arp_proxy would make the standby gateways answer for all routers on a shared switch.
+        method = DNAT_AND_SNAT if self.shared_switch else self.l2proxy
+        return method if self.uplink and not self.uplink.is_routed else None
 
     @property
     def addressing(self) -> tuple:

@@ -12,6 +12,7 @@ from ...model import values
 from ...model.vlans import vlan_range
 from ..base import forms
 from ..base.addresses import Address, Interface, Prefix, Range, free, in_subnet, lies_in, parse_range
+from ..base.names import shared_switch_name
 from ..base.reading import Reading
 from .managed_bridge import ManagedBridge, read_managed_bridge
 
@@ -63,6 +64,11 @@ class Uplink:
     def is_unattached(self) -> bool:
         """Whether the hosts have no interface for it."""
         return self.options.get("parent") == NONE and self.options.get("type") != BRIDGE
+
+    @property
+    def shared_switch(self) -> str | None:
+        """The name of the external switch of all its networks, or None if each network has its own."""
+        return shared_switch_name(self.name) if self.options.get("shared_switch") else None
 
     def anycast(self, version: int) -> bool:
         """Whether several networks may have the same outside addresses of a family."""

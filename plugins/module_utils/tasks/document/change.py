@@ -6,11 +6,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from itertools import chain, count
 
 from ...apply import TaskOptions, apply_northbound
-from ...errors import InvalidInput, Unreachable
+from ...errors import InvalidInput, Unreachable, having_done
 from ...model import northbound as nb
 from ...model.marks import MARKED
 from ...network.document.compiler import Compiled, DocumentChange, Entry
@@ -24,6 +25,8 @@ from .foreseen import foreseen, is_foreseeable
 from .occupied import occupied_networks
 from .other_routes import check_other_routes, report_site_peerings
 from .recollection import compiled
+from .replaced_switches import check_replaced_switches
+from .staging import STAGED, StagingNeeded, can_stage, stage, staging_rows
 from .stale_neighbours import forget_stale
 from .stale_udp import stale_streams
 
@@ -42,7 +45,7 @@ def run_change(
     Raises InvalidInput when it is at fault, as far as that can be told where no database can be reached, and Unreachable then.
     """
     try:
-        result, last = _apply(options, change, adopt, whole)
+        result, last = _apply_in_stages(options, change, adopt, whole)
     except Unreachable:
         judge_alone(change)
         raise
@@ -64,7 +67,17 @@ def _doubts(last: Compiled) -> list[str]:
     return [*map(damage, document.observed.unread), *chain.from_iterable(gateways), *document.notices]
 
 
-def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: bool) -> tuple[dict, Compiled]:
+def _apply_in_stages(options: TaskOptions, change: DocumentChange, adopt: bool, whole: bool) -> tuple[dict, Compiled]:
+    """Apply a change. One that needs staging is validated first, and reported without its temporary rows."""
+    with suppress(StagingNeeded):
+        return _apply(options, change, adopt, whole, stops_for_staging=can_stage(options))
+    planned, last = _apply(replace(options, check_mode=True), change, adopt, whole)
+    stage(options, last.document)
+    with having_done(STAGED):
+        return planned, _apply(options, change, adopt, whole)[1]
+
+
+def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: bool, stops_for_staging: bool = False) -> tuple[dict, Compiled]:
     seen: dict[str, Compiled] = {}
     attempts = count(1)
     streams: list[dict] = []
@@ -73,7 +86,10 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
         seen["last"] = compiled(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
         if change.prune and (occupied := occupied_networks(database, seen["last"])):
             seen["last"] = compiled(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
+        if stops_for_staging and staging_rows(seen["last"].document):
+            raise StagingNeeded
         check_other_routes(database, seen["last"])
+        check_replaced_switches(database, seen["last"])
         report_site_peerings(database, seen["last"])
         return seen["last"].want
 

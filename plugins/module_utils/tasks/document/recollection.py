@@ -63,8 +63,13 @@ NETWORKS, NICS, SETS = "networks", "network_nics", "network_address_sets"
 HOME = ("_uuid", "external_ids")
 COLUMNS = {NETWORKS: (*HOME, "name", "ports"), NICS: (*HOME, "name", "addresses", "dynamic_addresses")}
 Choose = Callable[[Remembered], bool]
-# The option keys that the compiler omits on older servers, and the release that introduced each.
-OPTIONAL_KEYS = {"mac_binding_age_threshold": "22.09", "ct_flush": "23.03", "ovn-owned": "24.03"}
+# The option keys that are omitted on older servers, and the release that introduced each.
+OPTIONAL_KEYS = {"mac_binding_age_threshold": "22.09", "ct_flush": "23.03", "northd-backoff-interval-ms": "23.09", "ovn-owned": "24.03"}
+
+
+def unsupported_keys(database: Database) -> frozenset[str]:
+    """Return the optional keys that the server's release does not support."""
+    return frozenset(key for key, release in OPTIONAL_KEYS.items() if is_older(database.schema, release))
 
 
 def compiled(database: Database, change: DocumentChange, adopt: bool = False, *, whole: bool = False) -> Compiled:
@@ -158,7 +163,7 @@ class Recollection:
             switches=self._switches,
             census=self._census,
             northd=settings["options"].get("northd_internal_version", "") if settings else "",
-            unsupported=frozenset(key for key, release in OPTIONAL_KEYS.items() if is_older(self.database.schema, release)),
+            unsupported=unsupported_keys(self.database),
             unread=tuple(each for each in self._all() if not each.options),
             **self.around.facts(),
             **self._adopted,

@@ -48,6 +48,7 @@ OPTIONS = {
     "raw_dnsmasq": TEXT,
     "dns_nameservers": TEXTS,
     "ovn_ingress_mode": {"type": "str", "choices": ["l2proxy", "routed"], "default": "l2proxy"},
+    "shared_switch": FLAG,
     "description": TEXT,
     "user": {"type": "dict"},
 }
