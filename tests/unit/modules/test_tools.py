@@ -55,6 +55,11 @@ def test_a_rehearsal_that_is_required_is_never_left_out(cloud):
     assert short.status != 0 and "'c1' is not a known" in short.text and not short.on("nics"), short.text
 
 
+def test_an_unchanged_site_verifies_expectations_only_at_the_end(cloud):
+    run = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({"ovn_expectations": [{"from": "c0", "to": "c1", "port": 80, "reachable": False}]}))
+    assert run.status != 0 and "1 of 1 expectations are not met" in run.text and "Expectation not met" not in run.text, run.text
+
+
 def test_a_question_is_answered(cloud):
     run = cloud.play("explain.yml", "-e", "ovn_from=c0", "-e", "ovn_to=c1", "-e", "ovn_port=80")
     assert run.status == 0 and "does not reach c1 eth0 (10.10.0.3): c0 eth0 is down: nothing is attached to its port." in run.text, run.text

@@ -93,6 +93,7 @@ def test_similar_nics_need_one_connection_for_each_address_family(site, monkeypa
     assert (found.is_met, found.checked_count, len(found.outcomes.by_groups)) == (True, 800, 2)
 
 
+@pytest.mark.once
 @pytest.mark.parametrize("exception", EXCEPTIONS.values(), ids=EXCEPTIONS)
 def test_exceptions_are_found(site, database, both_ways, exception):
     build(site)
@@ -102,6 +103,14 @@ def test_exceptions_are_found(site, database, both_ways, exception):
         database.nbctl("--wait=sb", *exception)
     found = both_ways(lambda: site.expect(ISOLATED))
     assert 0 < found.broken_count < found.checked_count and len(found.outcomes.by_groups) < found.checked_count
+
+
+def test_an_exception_in_a_network_beyond_the_uplink_is_found(site, both_ways):
+    build(site, nat=False)
+    site.networks(wait="sb", networks=[network("a3", **uplinked(nat=True))], network_nics=[nic("a3", 10, "one")],
+                  network_acls=[{"name": "one", "ingress": [{"action": "allow", "source": ["10.0.1.12"]}]}],
+                  network_forwards=[{"network": "a3", "listen_address": "198.18.1.200", "target_address": "10.0.3.10"}])
+    assert both_ways(lambda: site.expect({**ISOLATED, "to": "198.18.1.200"})).broken_count == 1
 
 
 def test_acls_that_tie_are_traced_for_each_nic(site, database, both_ways):
