@@ -76,14 +76,15 @@ def both_ways(monkeypatch):
     return compare
 
 
-def build(site, hosts=HOSTS, nat=True, **options):
-    site.networks(wait="sb", uplinks=[WAN], network_acls=[WEB, SSH], network_peers=[{"network": "a1", "target_network": "a2"}],
+def build(site, hosts=HOSTS, nat=True, shared_switch=False, **options):
+    site.networks(wait="sb", uplinks=[{**WAN, "shared_switch": shared_switch}], network_acls=[WEB, SSH],
+                  network_peers=[{"network": "a1", "target_network": "a2"}],
                   networks=[network("b1"), *(network(name, **uplinked(nat), security_acls=["web"], port_security=True, **options) for name in ("a1", "a2"))],
                   network_nics=[nic(name, host) for name in ("a1", "a2", "b1") for host in hosts])
 
 
 @pytest.mark.each_release
-@pytest.mark.parametrize("options", [{"security_acls_default_ingress_logged": True}, {"nat": False},
+@pytest.mark.parametrize("options", [{"security_acls_default_ingress_logged": True}, {"nat": False, "shared_switch": True},
                                      {"ipv4_l3only": True, "ipv6_l3only": True, "flavor": "incus"}])
 def test_similar_nics_need_one_connection_for_each_address_family(site, monkeypatch, options):
     build(site, range(10, 30), **options)
@@ -105,8 +106,9 @@ def test_exceptions_are_found(site, database, both_ways, exception):
     assert 0 < found.broken_count < found.checked_count and len(found.outcomes.by_groups) < found.checked_count
 
 
-def test_an_exception_in_a_network_beyond_the_uplink_is_found(site, both_ways):
-    build(site, nat=False)
+@pytest.mark.parametrize("shared_switch", [False, True])
+def test_an_exception_in_a_network_beyond_the_uplink_is_found(site, both_ways, shared_switch):
+    build(site, nat=False, shared_switch=shared_switch)
     site.networks(wait="sb", networks=[network("a3", **uplinked(nat=True))], network_nics=[nic("a3", 10, "one")],
                   network_acls=[{"name": "one", "ingress": [{"action": "allow", "source": ["10.0.1.12"]}]}],
                   network_forwards=[{"network": "a3", "listen_address": "198.18.1.200", "target_address": "10.0.3.10"}])
