@@ -44,9 +44,12 @@ class QuickStart:
     def sh(self, command: str) -> str:
         return self.host.check_output(command)
 
-    def play(self, playbook: str, *options: str, fails: bool = False) -> Run:
+    def play(self, playbook: str | dict[str, Any], *options: str, fails: bool = False) -> Run:
+        """Run a playbook of the collection, or a play of the user."""
+        (own := STATE / "play.yml").write_text(json.dumps([playbook]), encoding="utf-8")
+        target = f"overlay.ovn.{playbook}" if isinstance(playbook, str) else str(own)
         (inventory := STATE / f"{self.name}.json").write_text(json.dumps(self.inventory), encoding="utf-8")
-        run = run_playbook_command(["ansible-playbook", "-v", "-i", str(inventory), *options, f"overlay.ovn.{playbook}"])
+        run = run_playbook_command(["ansible-playbook", "-v", "-i", str(inventory), *options, target])
         with (STATE / f"{self.name}.log").open("a", encoding="utf-8") as log:
             log.write(run.text)
         assert bool(run.rc) == fails, run.text[-4000:]

@@ -13,11 +13,17 @@ from quick_start import QuickStart, login, printed_commands
 PRIVATE = "/usr/local/lib/overlay-ovn/python"
 RDO = "dnf install --assumeyes centos-release-openstack-epoxy"
 NFV_PACKAGES = ["openvswitch3.5", "ovn26.03-central", "ovn26.03-host"]
+ROLE = {"hosts": "host1", "gather_facts": False, "vars": {"ovn_tls": False}, "roles": ["overlay.ovn.central"]}
 SITE = QuickStart("host1", ovn_pypi_libraries=True)
 
 
 def ovn_packages() -> list[str]:
     return sorted(SITE.sh("rpm --query --all --queryformat '%{NAME} ' '*ovn*' 'openvswitch*'").split())
+
+
+def test_a_role_reports_the_error_of_dnf_with_the_remedy() -> None:
+    error = QuickStart("host1").play(ROLE, fails=True).text
+    assert "No package ovn26.03-central available" in error and "centos-release-nfv-openvswitch" in error, error[-2000:]
 
 
 def test_missing_repositories_are_reported_before_any_change() -> None:
@@ -30,8 +36,11 @@ def test_missing_repositories_are_reported_before_any_change() -> None:
 def test_a_host_with_rdo_gets_its_packages() -> None:
     SITE.sh(RDO)
     plan = QuickStart("host1").play("site", "--check", "--tags=central,chassis").text
+    SITE.sh("echo enabled=0 >> /etc/yum.repos.d/rdo.repo")
+    on_request = QuickStart("host1").play({**ROLE, "module_defaults": {"ansible.builtin.dnf": {"enablerepo": "rdo"}}}, "--check").text
     SITE.sh("rpm --erase centos-release-openstack-epoxy && rm /etc/yum.repos.d/rdo.repo")
     assert "install rdo-ovn-central, python3-ovsdbapp" in plan and "install rdo-ovn-host, rdo-openvswitch" in plan and not ovn_packages()
+    assert "install rdo-ovn-central" in on_request
 
 
 def test_a_missing_pypi_mirror_is_reported_before_any_change() -> None:

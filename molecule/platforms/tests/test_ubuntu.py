@@ -11,9 +11,10 @@ from lab import comes_true
 from quick_start import QuickStart
 
 SITE = QuickStart("host2", ansible_become_exe="sudo.ws")
+# Without a private cgroup namespace, runc fails in a lab host that has cgroup v1.
 COMPOSE = {
     "services": {"web": {"image": "busybox", "pull_policy": "never", "container_name": "web", "command": "busybox sleep infinity",
-                         "stop_signal": "SIGKILL", "restart": "always", "networks": ["net1"]}},
+                         "cgroup": "private", "stop_signal": "SIGKILL", "restart": "always", "networks": ["net1"]}},
     "networks": {"net1": {"external": True}},
 }
 
