@@ -15,4 +15,4 @@ lab:
           lab_packages: [createrepo-c, dnf, dnsmasq-base, firewalld, network-manager, python3-venv, rpm]
         host2:
           ansible_host: 198.18.0.12
-          lab_packages: [busybox-static, libnss-resolve, netplan-generator, systemd-resolved, ufw]
+          lab_packages: [busybox-static, libnss-resolve, netplan.io, systemd-resolved, ufw]

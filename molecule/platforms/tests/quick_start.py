@@ -67,7 +67,8 @@ class QuickStart:
         for socket in filter(lambda path: path.is_socket(), STATE.iterdir()):
             subprocess.run(["ssh", "-S", str(socket), "-O", "exit", self.name], check=False, capture_output=True)
         subprocess.run(["podman", "restart", "--time=60", f"{LAB}-{self.name}"], check=True, capture_output=True)
-        assert comes_true(lambda: self.host.run("systemctl is-system-running").rc == 0, 300), self.sh("systemctl --failed")
+        state = comes_true(lambda: re.findall("running|degraded", self.host.run("systemctl is-system-running").stdout), 300)
+        assert state == ["running"], self.sh("systemctl --failed")
         assert comes_true(lambda: self.host.run("ping -c 1 -W 1 198.18.1.1").rc == 0, 60)
 
     def reaches_the_outside(self, client: str = "ip netns exec c1 curl -sf --max-time 4") -> bool:
