@@ -1,0 +1,34 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Every ovn_* variable is declared. Facts are gathered and misspellings are detected only for declared variables."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.plugin_utils.playbook_variables import PLAYBOOK_VARIABLES, PROVIDED_VARIABLES
+from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import declared_variables
+
+pytestmark = pytest.mark.once
+
+ROOT = Path(__file__).parents[3]
+SOURCES = ("roles/*/tasks/*.yml", "roles/*/handlers/*.yml", "roles/*/vars/**/*.yml", "roles/*/defaults/*.yml", "roles/*/templates/*",
+           "playbooks/**/*.yml", "extensions/eda/rulebooks/*.yml", "plugins/action/*.py", "plugins/inventory/*.py",
+           "plugins/module_utils/inventory/*.py", "plugins/plugin_utils/**/*.py")
+# Groups, files, options, and examples in comments.
+NOT_VARIABLES = {"ovn_chosen", "ovn_ic_nb_db", "ovn_ic_sb_db", "ovn_ingress_mode", "ovn_networks_a", "ovn_networks_b"}
+
+
+def names_in(*patterns):
+    return {name for pattern in patterns for path in ROOT.glob(pattern) for name in re.findall(r"\bovn_[a-z0-9_]*[a-z0-9]\b", path.read_text())}
+
+
+def test_each_variable_in_the_source_is_declared():
+    groups = {name.removesuffix("_group") for name in declared_variables()}
+    tags = {f"ovn_{role.name}" for role in ROOT.glob("roles/*")}
+    undeclared = names_in(*SOURCES) - declared_variables().keys() - PLAYBOOK_VARIABLES - PROVIDED_VARIABLES - groups - tags - NOT_VARIABLES
+    assert not undeclared, f"Declare {sorted(undeclared)} in a role's meta/argument_specs.yml or in playbook_variables.py."
