@@ -6,3 +6,5 @@ minor_changes:
     answer ARP and NDP.
   - status playbook - the check ``router-address`` reports addresses that do not answer ARP or NDP, and ``uplink-capacity`` warns before an
     uplink has too many networks.
+  - network role - add ``ovn_max_gateways``, ``ovn_northd_probe_interval`` and ``ovn_northd_backoff_interval``. The ``site`` playbook warns
+    when a site needs them or ``shared_switch``.

@@ -13,6 +13,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks impo
 from .. import run_state
 from ..gateway_admission import tunnel_test_plan, tunnel_test_verdict
 from ..settings.networks import REJECTED_GATEWAYS, Networks
+from ..settings.scale import Scale
+from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
 from .step import Context, Result
@@ -25,10 +27,15 @@ def plan_tunnel_test(context: Context) -> Result:
     if not site.variables.flag("ovn_gateway_tunnel_test"):
         return {"test": {}}
     return {"test": tunnel_test_plan(site.hostvars, {
-        "networks": network_entries(site.resources.networks, Networks(site).attached_gateways, {}), "membership": site.stored.membership,
+        "networks": _with_gateways(site), "membership": site.stored.membership,
         "system_ids": site.hosts.system_ids, "hosts": Work(site).participants, "check_mode": site.run.check_mode,
         "returning": "network_returning" in site.variables,
     })}
+
+
+def _with_gateways(site: Site) -> list[dict[str, Any]]:
+    """Return the networks with the chassis that this run adds to them."""
+    return Scale(site).limited(network_entries(site.resources.networks, Networks(site).attached_gateways, {}))
 
 
 def evaluate_tunnel_test(context: Context) -> Result:
@@ -72,6 +79,8 @@ def plan_return(context: Context) -> Result:
     site = context.site
     attached = {uplink for uplink, chassis in Networks(site).attached_gateways.items() if site.host.system_id in chassis}
     existing = {each["network"] for each in site.stored.membership["gateways"]}
+    if Scale(site).max_gateways:
+        existing &= {each["name"] for each in _with_gateways(site) if site.host.system_id in each["chassis"]}
     uplinks = {each["name"]: each["network"] for each in site.resources.networks if "network" in each}
     return {"joins": [name for name, uplink in uplinks.items() if uplink in attached and name in existing],
             "leaves": [name for name, uplink in uplinks.items() if uplink not in attached], "evacuated": site.host.name in site.stored.evacuated}

@@ -20,11 +20,12 @@ from ..features import hooks
 from ..prune import IDENTITY
 from ..settings.networks import APPLIED, DELETIONS, VALIDATION, Networks
 from ..settings.nics import PRUNED
+from ..settings.scale import Scale
 from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
 from ..summary.results import describe
-from . import approval, orphans, stored
+from . import approval, orphans, scale, stored
 from .control_plane import has_no_databases
 from .step import Context, Result, succeeded
 
@@ -68,12 +69,13 @@ def validate(context: Context) -> None:
     # The end of the run verifies the expectations, so unchanged networks are traced here only if that can prevent changes to hosts.
     simulation = {**networks.simulation_arguments, "verify_unchanged": site.run.simulation == "required"} if simulates else {}
     result = context.try_module("networks", {
-        **networks.site_arguments, **simulation, **hooks.network_options(site),
+        **_arguments(networks), **simulation, **hooks.network_options(site),
         "timeout": None if available else 1, "report_rows": -1 if approval.is_wanted(site) else 0,
     })
     # Errors of a database that is missing or busy are reported when the networks are applied.
     if "faults" in result or simulates and site.run.simulation == "required":
         succeeded(result)
+    scale.review(networks)
     if simulates:
         _report_simulation(context, result)
     if not available:
@@ -85,6 +87,11 @@ def validate(context: Context) -> None:
     networks.nics.distribute(result.get("network_nics", ()))
 
 
+def _arguments(networks: Networks) -> dict[str, Any]:
+    """Return the module arguments for all resources, with at most ovn_max_gateways for each network."""
+    return {**networks.site_arguments, "networks": Scale(networks.site).limited(networks.site_arguments["networks"])}
+
+
 def save_deletions(found: Iterable[dict[str, Any]]) -> None:
     """Limit pruning to the deleted ones of these orphans. Another run may create resources before the change is applied."""
     run_state.save(DELETIONS, [each["label"] for each in found if each["status"] == "deleted"])
@@ -94,7 +101,7 @@ def find_pruned_nics(context: Context) -> None:
     """Record the NICs to prune. Hosts detach them before their ports are deleted, so that an interrupted run can still find them."""
     networks = Networks(context.site)
     listed = {each["lsp"] for each in networks.nics.entries}
-    found = networks.pruned if context.site.db.missing else context.module("networks", {**networks.site_arguments, "report_rows": 0}).get("orphans", ())
+    found = networks.pruned if context.site.db.missing else context.module("networks", {**_arguments(networks), "report_rows": 0}).get("orphans", ())
     save_deletions(found)
     run_state.save(PRUNED, [each for each in found if each["status"] == "deleted" and each.get("chassis") and each["lsp"] not in listed])
 
@@ -110,7 +117,9 @@ def prepare(context: Context) -> Result:
         return {"arguments": {}, "changed": not site.run.removing and _predict(networks)}
     if not (networks.work.plan and networks.work.plan.stored_is_current):
         stored.networks(context)
-    arguments = {**networks.site_arguments, **networks.write_arguments}
+        if Scale(site).max_gateways:
+            stored.membership(context)
+    arguments = {**_arguments(networks), **networks.write_arguments}
     if site.run.check_mode and site.run.simulation != "never" or must_simulate(site):
         arguments.update(networks.simulation_arguments)
     if site.run.check_mode and (file := site.variables.value("ovn_plan_graph")):

@@ -23,6 +23,7 @@ from ..features import hooks
 from ..inventory_sources import inventory_problem
 from ..required_ports import required_ports
 from ..settings.networks import Networks
+from ..settings.scale import Scale
 from ..settings.site import Site
 from ..settings.work import Play, SitePlan, Step
 from ..summary import journal
@@ -193,6 +194,8 @@ class Planner:
             yield Step("common", "find_evacuated")
 
     def _network_steps(self) -> Iterator[Step]:
+        if "networks" in self.tags and Scale(self.site).northd_differs:
+            yield Step("network", "northd")
         if "networks" in self.tags and self.runs_networks:
             routing, prunes = self.routing_changes, self.prunes_nics
             if routing and len(self.site.hosts.chassis) + len(self.site.stored.gateway_chassis) > 1:

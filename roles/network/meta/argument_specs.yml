@@ -28,6 +28,25 @@ argument_specs:
           - If the group is missing or empty, all chassis are gateways.
         type: str
         default: ovn_gateways
+      ovn_max_gateways:
+        description:
+          - Maximum number of gateways, at least V(2), for each network that does not set C(chassis). By default, there is no limit.
+          - The standby gateways with the lowest priorities leave. The active gateway, the hosts in C(chassis_order) and hosts that publish
+            ports of the network always stay. If you raise or remove the limit, a joining host can become the active gateway.
+        type: int
+        version_added: 0.3.0
+      ovn_northd_probe_interval:
+        description:
+          - Inactivity probe interval of the database connections of ovn-northd, in milliseconds. It must be at least V(1000).
+          - If the variable is unset, the current value stays. OVN's default is V(5000).
+        type: int
+        version_added: 0.3.0
+      ovn_northd_backoff_interval:
+        description:
+          - Maximum time, in milliseconds, for which ovn-northd collects changes between two computations. Requires OVN 23.09 or later.
+          - If the variable is unset, the current value stays. OVN's default is V(0).
+        type: int
+        version_added: 0.3.0
       ovn_central_address: &central_address
         description:
           - IP address on which the OVN databases of a central host listen. Set it per host.

@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Configure ovn-northd
+  ansible.builtin.import_tasks: northd.yml
+
 # The site playbook validates the variables once for all hosts, and includes apply.yml directly.
 - name: Apply the network configuration
   ansible.builtin.import_tasks: apply.yml

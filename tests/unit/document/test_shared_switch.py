@@ -146,3 +146,5 @@ def test_an_acl_of_the_user_is_not_deleted(site, old, new, switch):
     with pytest.raises(InvalidInput, match=r"tcp\.dst==25") as caught:
         site.document(uplinks=[new])
     assert [each.path for each in caught.value.faults] == ["shared_switch"] and rows(site) == before
+    site.document(uplinks=[old], **CONFIG, state="absent")
+    assert not rows(site)

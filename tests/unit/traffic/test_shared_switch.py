@@ -97,10 +97,9 @@ def test_failover_and_a_new_upstream_router(fabric, stack, short_path, schema_ro
     def stale():
         return Counter(row["ip"] for row in uplink.bindings() if row["ip"] in ROUTER.values() and row["mac"] != uplink.lan.mac.hex(":"))
 
-    before = stale()
     uplink.lan.replace_router()
     assert not uplink.unanswered()
-    print("MAC bindings of the upstream router:", before, "stale after its announcement:", stale())
+    print("stale MAC bindings after the announcement:", stale())
     for seconds in (20, 300):  # do not wait five minutes
         uplink.nbctl(*(f"set Logical_Router overlay-{name}-lr options:mac_binding_age_threshold={seconds}" for name in uplink.networks))
         until(lambda: not stale())

@@ -39,7 +39,8 @@ def _replaced(change: Compiled) -> Iterator[str]:
     stored, desired = change.document.former, change.document.entries
     for identity, before in dict.items(stored["uplinks"]):
         after = dict.get(desired["uplinks"], identity)
-        if before.shared_switch and not (after and after.shared_switch):
+        # As with a network, an explicit deletion includes the added rows, and pruning does not.
+        if before.shared_switch and (not after.shared_switch if after else any(each.address == ("uplinks", identity) for each in change.orphans)):
             yield before.shared_switch
     for identity, after in dict.items(desired["networks"]):
         before = dict.get(stored["networks"], identity)

@@ -1,0 +1,70 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The settings for large sites."""
+
+from __future__ import annotations
+
+from functools import cached_property
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import uplink_wishes
+
+from ..gateway_limit import GatewayLimit
+from .exports import exported
+from .resources import Resource
+from .site import RoleSettings
+from .variables import require_resolved
+
+# The key in NB_Global and the smallest value of each variable.
+NORTHD = {"ovn_northd_probe_interval": ("northd_probe_interval", 1000), "ovn_northd_backoff_interval": ("northd-backoff-interval-ms", 0)}
+LARGEST = 2**31 - 1
+
+
+class Scale(RoleSettings):
+    """An unset variable leaves OVN as it is. Invalid values raise InvalidInput."""
+
+    @property
+    def max_gateways(self) -> int | None:
+        return self._number("ovn_max_gateways", 2)
+
+    @exported
+    def northd_options(self) -> dict[str, str]:
+        return {key: str(value) for name, (key, least) in NORTHD.items() if (value := self._number(name, least)) is not None}
+
+    @property
+    def stored_northd_options(self) -> dict[str, str | None]:
+        """The current value of each key that OVN supports. It is empty if the database was not read."""
+        return self.site.stored.networks.get("northd_options", {})
+
+    @property
+    def northd_differs(self) -> bool:
+        return not self.northd_options.items() <= self.stored_northd_options.items()
+
+    @cached_property
+    def gateways(self) -> dict[str, list[str]]:
+        """The gateway chassis of the whole inventory, by uplink."""
+        site = self.site
+        found: dict[str, list[str]] = {}
+        for host in site.hosts.gateways:
+            for uplink in uplink_wishes(site.resources.uplinks, told(site.hostvars[host], "ovn_uplink_parents"), all_go=False):
+                found.setdefault(uplink["name"], []).append(site.hosts.system_ids.get(host, host))
+        return found
+
+    def limited(self, entries: list[Resource]) -> list[Resource]:
+        """Apply ovn_max_gateways to a result of network_entries() for the inventory's networks."""
+        if not self.max_gateways:
+            return entries
+        site = self.site
+        limit = GatewayLimit(self.max_gateways, self.gateways, site.stored.membership)
+        forwards = (*site.resources.canonical("ovn_network_forwards"), *site.stored.document.get("network_forwards", ()))
+        published = {(each["network"], site.hosts.system_ids.get(each["host"], each["host"])) for each in forwards if each.get("host")}
+        return [entry if "chassis" in given else limit.apply(entry, [chassis for network, chassis in published if network == entry["name"]])
+                for given, entry in zip(site.resources.networks, entries)]
+
+    def _number(self, name: str, least: int) -> int | None:
+        value = require_resolved(self.variables.get(name))
+        if value is not None and not (str(value).isdecimal() and least <= int(value) <= LARGEST):
+            raise InvalidInput([Fault(name, f"{value!r} is not an integer from {least} to {LARGEST}. Correct the value, or remove the variable.")])
+        return None if value is None else int(value)

@@ -1,0 +1,38 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The site playbook applies the settings for large sites. The databases are real, and the hosts are simulated."""
+
+from __future__ import annotations
+
+import pytest
+
+from ...support.cloud import UPLINK, Cloud
+from ..acl.conftest import Site
+
+pytestmark = pytest.mark.long
+
+
+def test_following_the_warning(short_path, schema_root, request):
+    cloud = Cloud(short_path, schema_root, hosts=3, instances=0, networks=51)
+    request.addfinalizer(cloud.stop)
+    cloud.register_chassis()
+    rows = Site(cloud.northbound).rows
+
+    def site(*arguments):
+        run = cloud.play("site.yml", "--tags", "uplinks,networks", *arguments)
+        assert run.status == 0, run.text
+        print(summary := run.text.partition("Show the summary")[2])
+        return summary
+
+    def state():
+        options = rows("NB_Global")[0]["options"]
+        return len(rows("Logical_Switch")), len(rows("HA_Chassis")), options.get("northd_probe_interval"), options.get("northd-backoff-interval-ms")
+
+    assert "shared_switch" in site()
+    cloud.variables.update(ovn_uplinks=[{**UPLINK, "shared_switch": True}], ovn_max_gateways=2, ovn_northd_probe_interval=60000,
+                           ovn_northd_backoff_interval=300)
+    assert "northd_probe_interval" in site("--check") and state() == (102, 153, None, None)
+    assert "move network" not in site() and state() == (52, 102, "60000", "300")
+    unchanged = site()
+    assert not any(word in unchanged for word in ("northd", "UPLINK", "net0"))
