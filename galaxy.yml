@@ -59,6 +59,7 @@ build_ignore:
   - tests/kernel
   - tests/oracle
   - tests/output
+  - tests/scenario
   - tests/support
   - tests/tools
   - tests/unit

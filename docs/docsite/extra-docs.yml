@@ -23,6 +23,7 @@ sections:
       - guide_dns
   - title: Operations
     toctree:
+      - guide_inventory_tests
       - guide_changes
       - guide_pruning
       - guide_maintenance

@@ -14,7 +14,7 @@ description:
   - Runs commands as root with C(nsenter), in the container that the collection's Molecule scenario created for a host.
   - The plugin opens no network connection and ignores the host's address. A host without a container is unreachable.
   - The controller's environment is not passed on.
-  - If E(LAB_MODULE_CACHE) names a directory, each module is packed only once for all runs. Empty that directory whenever a module changes.
+  - If the environment variable C(LAB_MODULE_CACHE) names a directory, each module is packed only once. Empty it when a module changes.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 options:

@@ -31,7 +31,7 @@ EXTERNAL_PORTS = ("tunnels", "bridge_external_interfaces")
 INSTALLATION = {
     "ovn_distribution": "Debian", "ovn_manage_packages": True, "ovn_manage_services": True, "ovn_docker_firewall": False,
     "ovn_ovs_connection": ["unix:/var/run/openvswitch/db.sock"], "ovn_bgp_packages": ["frr"], "ovn_dns_packages": ["nsd"],
-    "ovn_dns_configuration_dir": DEBIAN.nsd_folder, "ovn_pki_files": {},
+    "ovn_dns_configuration_dir": DEBIAN.nsd_folder, "ovn_pki_files": {}, "ovn_pypi_libraries": False,
     **{f"ovn_{name}": getattr(DEBIAN, name) for name in ("central_packages", "chassis_packages", "ovs_service", "controller_service", "service_user",
                                                          "central_units", "central_options_file", "central_options_variable")},
 }

@@ -29,6 +29,8 @@ def imported(path: Path, task: dict) -> Path | None:
     if name.endswith("import_tasks"):
         return path.parent / task[name]
     role = task[name] if isinstance(task[name], dict) else {"name": task[name]}
+    if "{{" in role["name"]:  # a role of the user
+        return None
     return PLACE / "roles" / role["name"].split(".")[-1] / "tasks" / f"{role.get('tasks_from', 'main')}.yml"
 
 

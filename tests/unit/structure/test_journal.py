@@ -15,7 +15,7 @@ yaml = pytest.importorskip("yaml")
 
 ROOT = Path(__file__).parents[3]
 # These change neither a managed host nor a database. At most, they write a report on the controller.
-NO_SUMMARY = {"acl_log", "awx", "drift", "explain", "graph", "import_lxd", "status", "support"}
+NO_SUMMARY = {"acl_log", "awx", "drift", "explain", "graph", "import_lxd", "status", "support", "validate"}
 REPORTING_TASKS = ("roles/diagnostics/tasks/*", "roles/lxd/tasks/import.yml")
 PLAYBOOKS = sorted(path for path in ROOT.glob("playbooks/*.yml") if path.stem not in NO_SUMMARY)
 FILES = [path for pattern in ("roles/*/tasks/*.yml", "roles/*/handlers/*.yml") for path in ROOT.glob(pattern) if not any(map(path.match, REPORTING_TASKS))]

@@ -1,0 +1,5 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Destroy the lab
+  ansible.builtin.import_playbook: overlay.ovn.lab.destroy

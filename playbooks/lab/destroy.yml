@@ -1,0 +1,10 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Delete the lab
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Delete the containers
+      overlay.ovn._lab:
+        step: destroy

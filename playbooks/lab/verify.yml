@@ -1,0 +1,44 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Fail unless the lab is healthy and meets ovn_expectations, and list what it could not test.
+- name: Enter the lab
+  ansible.builtin.import_playbook: enter.yml
+  vars:
+    __lab_verifies: true
+
+- name: Verify the expectations
+  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Run the reachability tests
+      ansible.builtin.import_role:
+        name: overlay.ovn.network
+        tasks_from: expect
+
+    - name: Read the prefixes that need a route on the upstream router
+      overlay.ovn.bgp_info:
+        nb_connection: "{{ lookup('overlay.ovn._settings', 'db').northbound }}"
+      delegate_to: "{{ lookup('overlay.ovn._settings', 'db.host') }}"
+      environment: "{{ lookup('overlay.ovn._settings', 'db.credentials') }}"
+      register: __lab_prefixes
+      run_once: true  # noqa: run-once[task]
+
+    - name: Add the routes to the upstream router
+      overlay.ovn._lab:
+        step: route
+        routes: "{{ __lab_prefixes.routes }}"
+      run_once: true  # noqa: run-once[task]
+
+- name: Verify the health of the site
+  ansible.builtin.import_playbook: ../status.yml
+
+- name: Report the limits of this test
+  hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
+  gather_facts: false
+  tasks:
+    - name: List what the containers cannot show
+      ansible.builtin.debug:
+        msg: "{{ __lab_connected.untested | map('regex_replace', '^', 'Not tested: ') | list }}"
+      run_once: true  # noqa: run-once[task]

@@ -1,0 +1,90 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Compile the resources of an inventory for a site on which nothing is deployed, and evaluate its expectations."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT
+from ansible_collections.overlay.ovn.plugins.module_utils.nested import perform_nested
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.programs import PATIENCE, program, schemas
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.shadow import Shadow
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
+from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import run
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks, reachability
+
+from ..settings.networks import Networks
+from ..settings.site import Site
+from ..summary import journal
+from ..survey import without_nulls
+from .report import Report, faults_of
+from .resources import Remaining, located
+
+
+class NewSite:
+    """The input and result of the networks module, assuming that every chassis is registered and has its uplinks."""
+
+    def __init__(self, site: Site, remaining: Remaining) -> None:
+        site.stored.membership = {"chassis": [{"name": name, "registered": True, "evacuated": False} for name in site.hosts.system_ids.values()]}
+        self.site, self.networks, self._remaining, self._own_paths = site, Networks(site), remaining, remaining.paths()
+        self.networks.attached_gateways = self.networks.assumed_gateways
+        self.result: dict[str, Any] = {}
+
+    @cached_property
+    def nic_paths(self) -> list[str]:
+        """The inventory path of each item of Nics.entries."""
+        resources, paths = self.site.resources, self._own_paths
+        instances = zip(paths.get("ovn_instances", ()), resources.canonical("ovn_instances"))
+        return [*(f"{path}.nics[{index}]" for path, each in instances for index in range(len(each["nics"]))),
+                *(path for path, pool in zip(paths.get("ovn_container_pools", ()), resources.pools) for _member in pool.members)]
+
+    def compile(self) -> list[Fault]:
+        """Set `result`, or return the errors."""
+        return self._run(Task(networks.ARGUMENTS, networks.compile_networks), {})
+
+    def evaluate(self, report: Report) -> int:
+        """Report the expectations that temporary databases do not meet, and return how many were evaluated."""
+        results: list[dict[str, Any]] = []
+        with Shadow.empty() as shadow:
+            endpoints = {"nb_connection": [shadow.endpoint], "sb_connection": [shadow.endpoint]}
+            if faults := self._run(Task(networks.ARGUMENTS, networks.run_networks), endpoints):
+                report.add(faults)
+                return 0
+            # The module would need ovsdbapp to wait.
+            run(program("ovn-nbctl"), f"--db={shadow.endpoint}", "--wait=sb", "sync", timeout=10 * PATIENCE,
+                environment={"OVN_NB_DAEMON": "", "OVN_NBCTL_OPTIONS": ""})
+
+            def trace() -> None:
+                arguments = {"expectations": self._remaining.lists["ovn_expectations"], "ignore_down": True, **endpoints}
+                result = perform_nested(Task(reachability.ARGUMENTS, reachability.run_reachability), arguments, check_mode=False)
+                results.extend(result["expectations"])
+                for warning in result.get("warnings", ()):
+                    journal.warn(warning)
+
+            self._remaining.settle(lambda: located(faults_of(trace), {"expectations": self._remaining.paths()["ovn_expectations"]}))
+        report.add(Fault(path, f"not met: {'; '.join(each['broken'])}.", each["expectation"])
+                   for path, each in zip(self._remaining.paths()["ovn_expectations"], results) if not each["met"])
+        return len(results)
+
+    def _run(self, task: Task, endpoints: dict[str, list[str]]) -> list[Fault]:
+        arguments = without_nulls({**self.networks.arguments(self.networks.resources), **endpoints})
+        faults = faults_of(lambda: self.result.update(perform_nested(task, arguments, check_mode=False)))
+        return located(faults, self._module_paths()) if faults else []
+
+    def _module_paths(self) -> dict[str, list[str]]:
+        paths, chassis = self._own_paths, set(self.site.hosts.chassis)
+        used = {each["name"] for each in self.networks.resources["uplinks"]}
+        return {
+            **{name.removeprefix("ovn_"): own for name, own in paths.items()},
+            "uplinks": [path for path, each in zip(paths.get("ovn_uplinks", ()), self.site.resources.uplinks) if each["name"] in used],
+            "network_nics": [path for path, each in zip(self.nic_paths, self.networks.nics.entries) if each["state"] != PRESENT or each["host"] in chassis],
+        }
+
+
+def has_ovn() -> bool:
+    """Return whether the controller can run temporary databases."""
+    return not faults_of(lambda: [*map(program, ("ovsdb-server", "ovsdb-tool", "ovn-northd", "ovn-nbctl", "ovn-trace")), schemas()])

@@ -1,0 +1,47 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Collect the errors of an offline validation, and what it could not check."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, Fault, InvalidInput, OvnError, first_few, shorten
+
+from ..plan.step import PlanError
+
+
+def faults_of(check: Callable[[], object]) -> list[Fault]:
+    """Run one of the site playbook's checks, and return the errors that it raises."""
+    try:
+        check()
+    except InvalidInput as exc:
+        return exc.faults
+    except (OvnError, PlanError) as exc:
+        return [Fault("", str(exc).partition(UNTOUCHED.rstrip("."))[0].strip())]
+    return []
+
+
+@dataclass
+class Report:
+    """Each text is listed once, with the hosts that it applies to."""
+
+    errors: dict[str, list[str]] = field(default_factory=dict)
+    unchecked: dict[str, list[str]] = field(default_factory=dict)
+
+    def add(self, faults: Iterable[Fault | str], host: str = "") -> None:
+        for fault in faults:
+            self.errors.setdefault(shorten(str(fault)), []).append(host)
+
+    def skip(self, text: str, host: str = "") -> None:
+        self.unchecked.setdefault(text, []).append(host)
+
+    def lines(self) -> list[str]:
+        return [f"{title}{_on(hosts)}: {text}" for title, texts in (("Error", self.errors), ("Not checked", self.unchecked)) for text, hosts in texts.items()]
+
+
+def _on(hosts: Iterable[str]) -> str:
+    names = first_few(filter(None, dict.fromkeys(hosts)))
+    return f" on {names}" if names else ""
