@@ -45,12 +45,12 @@
   overlay.ovn._plan:
     step: plan.gateways.evaluate_tunnel_test
     test: "{{ __network_planned.test }}"
-  register: __network_result
+  register: __network_admission
   run_once: true
 
 - name: Require working tunnels on a new gateway
   ansible.builtin.fail:
-    msg: "{{ __network_result.rejected[__common_host.system_id] }}"
-  when: __common_host.system_id in __network_result.rejected
+    msg: "{{ __network_admission.rejected[__common_host.system_id] }}"
+  when: __common_host.system_id in __network_admission.rejected
   # A real run may repair the tunnels before it tests them.
   ignore_errors: "{{ ansible_check_mode }}"
