@@ -35,7 +35,7 @@ class Project:
     def __init__(self, path, environment, decoy):
         self.path, self.environment, self._decoy, self._markers = path, environment, decoy, []
         self.collection = Path(environment["ANSIBLE_COLLECTIONS_PATH"], INSTALLED)
-        shutil.copytree(self.collection / "extensions/molecule/inventory", path / "molecule/default")
+        shutil.copytree(self.collection / "extensions/molecule/default", path / "molecule/default")
 
     def run(self, *command, succeeds=True):
         log = self.path / f"{len(list(self.path.glob('*.log')))}.log"
