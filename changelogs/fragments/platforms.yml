@@ -12,6 +12,7 @@ bugfixes:
   - roles - errors include the cause that a built-in module returned, such as the package that dnf could not find.
   - playbooks - later errors and the summary repeat why a host was unreachable, with the remedy for the password prompt of sudo-rs.
   - roles - warn if firewalld does not answer, instead of assuming that there is no firewall.
+  - uplink - on a Docker host with a managed bridge, IPv4 forwarding is disabled again on the host ends of NICs after a reboot.
 security_fixes:
   - roles - the suggested firewalld commands open ports only for the other OVN hosts. Earlier releases suggested ``--add-port``, which opens
     Geneve and the databases to the whole zone. If you ran that command, replace those ports with rules for your hosts.

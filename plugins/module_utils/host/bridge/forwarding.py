@@ -131,9 +131,15 @@ def forwarding_steps(links: Links, uplink: str, versions: Collection[int]) -> tu
 
 
 def _late_unit_steps(versions: Collection[int]) -> list[Step]:
-    unit = Unit(LATE_UNIT, "IP forwarding for managed OVN uplink bridges", tuple(_boot_actions(versions)),
+    unit = Unit(LATE_UNIT, "IP forwarding for managed OVN uplink bridges", (*_boot_actions(versions), *([_silence_nics()] if 4 in versions else [])),
                 before="", after=" ".join(("network.target", *DOCKER_UNITS)))
     return unit_steps(unit) if versions else unit_removal_steps(LATE_UNIT)
+
+
+def _silence_nics() -> Run:
+    """Return the action that disables IPv4 forwarding on the NICs again. They exist before Docker enables it on every interface."""
+    names = f"grep -ls '^{MARK} nic ' /sys/class/net/*/ifalias | cut -d/ -f5"
+    return Run(("sh", "-c", f"{names} | xargs -I NIC sysctl --ignore -w net/ipv4/conf/NIC/forwarding=0"))
 
 
 def _enabled(original: Mapping[str, str]) -> dict[str, str]:
