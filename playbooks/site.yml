@@ -52,9 +52,9 @@
     tags: *stages
     gather_facts: false
   tasks:
-    - name: >-  # noqa: key-order[task]
+    - name:
         Run the planned roles (external_ports, ipsec, interconnect, containers, lxd, published_ports, bgp, backup_schedule, metrics,
-        uplink, common, central)
+        uplink, common, central)  # noqa: key-order[task]
       <<: &planned_roles
         ansible.builtin.include_role:
           name: overlay.ovn.{{ __common_step.include.role }}
@@ -116,8 +116,9 @@
   vars: {__common_play: late_features}
   <<: *planned_hosts
   tasks:
-    - name: >-  # noqa: key-order[task]
-        Run the planned roles (common, external_ports, interconnect, containers, published_ports, bgp, backup_schedule, metrics)
+    - name:
+        Run the planned roles (common, external_ports, interconnect, containers, published_ports, bgp, backup_schedule,
+        metrics)  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Remove obsolete gateways and uplinks  # noqa: key-order[play]

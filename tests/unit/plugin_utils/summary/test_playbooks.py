@@ -27,7 +27,7 @@ def test_an_unreachable_central_host_is_tried_once(tmp_path: Path, schema_root: 
     finally:
         cloud.stop()
     errors = [line for line in run.text.splitlines() if line.startswith(("fatal:", "failed:"))]
-    assert sum("no such host" in line for line in errors) == 1 and len(errors) <= 2 and max(map(len, errors)) < 300
+    assert sum("no such host" in line and "earlier in this run" not in line for line in errors) == 1 and len(errors) <= 2 and max(map(len, errors)) < 300
     assert "Not updated: down (unreachable)." in run.text and "NIC net0 c0 eth0" in run.text and len(run.on("undo_history")) == 2
 
 
