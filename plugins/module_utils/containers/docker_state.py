@@ -62,12 +62,13 @@ class Container:
         if lines and len(self.networks) > len(nics):
             # Only Docker knows the names in its own networks, and they take precedence. It also resolves them as NAME.NETWORK.
             # Its usual ndots:0 is the last resort, because musl then ignores the search domains.
-            servers = [EMBEDDED_DNS, *servers]
             networks = sorted(self.networks.keys() - {nic.network for nic in nics} - {"bridge"})
             if all(map(DOMAIN_LABEL.fullmatch, networks)):
                 domains = [*networks, *(each for each in domains if each != ".")]
             elif not any(each.startswith("ndots:") for each in settings):
                 settings.append("ndots:0")
+            # Docker forwards to the servers of --dns. musl would ask them in parallel, and accept their denial of a Docker name.
+            servers = [EMBEDDED_DNS, *(() if options.get("Dns") else servers)]
         lines += [f"nameserver {each}" for each in dict.fromkeys(servers)]
         lines += [" ".join([key, *dict.fromkeys(words)]) for key, words in (("search", domains), ("options", settings)) if words]
         # The file is bind-mounted, so it cannot be replaced.
